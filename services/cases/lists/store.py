@@ -19,6 +19,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import Competence, department_values, find_competence, in_department, passes_rules
 from onehall.contracts.actors import Actor
+from onehall.contracts.collection import UNANNOUNCED
 from onehall.contracts.regions import significant
 from services.cases.core import authorization_sql
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
@@ -50,7 +51,16 @@ NEEDS_CALL: Final = f"""(
 conditions of the indexes `cases_unreached` and `cases_to_call`."""
 IN_APPLICANTS_STEP: Final = "in-applicants-step"
 """A state by which only worklists filter."""
+TO_PREPARE: Final = "to-prepare"
+"""Another such state: approved automatically, so that no officer has seen that there may be a paper to prepare."""
+# Where there is no paper, staff do nothing, so only time ends this. It also limits what is read of `cases_automatic`.
+MAY_NEED_PAPER: Final = f"""(
+    is_automatic AND number >= to_char(CAST(:today AS date) - 30, 'YYYYMMDD')
+    AND collection = '{UNANNOUNCED}' AND delivered_by IS NULL AND reopened_at IS NULL
+    AND NOT EXISTS (SELECT FROM results WHERE results.number = cases.number AND results.status = 'revoked' OFFSET 0)
+)"""
 _STATES: Final = {
+    TO_PREPARE: MAY_NEED_PAPER,
     IN_APPLICANTS_STEP: AWAITS_APPLICANT,
     "open": _OPEN,
     "automatic": "is_automatic",

@@ -31,7 +31,7 @@ from services.cases.lists import officers, store
 from services.cases.lists.done_today import list_done
 from services.cases.lists.filters import FILED, LIMIT, SORTS, TURN, Filters
 from services.cases.lists.queries import is_date_and_number
-from services.cases.lists.store import Scope
+from services.cases.lists.store import TO_PREPARE, Scope
 from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import call_tasks, states, undelivered_request_hold
@@ -42,7 +42,7 @@ from services.cases.rules.workflow.states import SUPERVISOR
 ALL, MINE, FREE, LATE, ESCALATED = "all", "mine", "unassigned", "late", "escalated"
 PASSED, WAITING, TO_CHECK, TO_CONFIRM, OPINIONS = "overdue", "waiting", "to-check", "to-confirm", "opinions"
 DONE, TO_CALL = "done", "to-call"
-NOT_OPEN: Final = (TO_CHECK, TO_CONFIRM, OPINIONS, DONE)
+NOT_OPEN: Final = (TO_PREPARE, TO_CHECK, TO_CONFIRM, OPINIONS, DONE)
 """The filters that list more than open cases of the department. Nobody can be assigned to these."""
 FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, LATE, ESCALATED, *NOT_OPEN)
 MAX_COUNTED: Final = 100
@@ -57,6 +57,7 @@ _COUNTED: Final = {
     PASSED: f"due_on <= :today AND due_stage >= {OVERDUE} AND clock_from IS NOT NULL",
     WAITING: f"(status IN ({_AWAITING}) OR {states.AWAITS_APPLICANT})",
     TO_CALL: store.NEEDS_CALL,
+    TO_PREPARE: store.MAY_NEED_PAPER,
     ESCALATED: "due_on <= :today AND due_stage >= :escalated AND clock_from IS NOT NULL",
 }
 
@@ -66,7 +67,7 @@ def _count_of(name: str, condition: str, inherits: bool) -> str:
 
     It reads the indexes of open cases, and stops at `MAX_COUNTED`.
     """
-    if name != TO_CALL:
+    if name not in (TO_CALL, TO_PREPARE):
         condition = f"status IN ({_OPEN}) AND {condition}"
     found = " UNION ALL ".join(
         f"(SELECT FROM cases WHERE {whose} AND {condition} AND {_VISIBLE} LIMIT :most)"
@@ -131,6 +132,7 @@ def list_work(
     `shown` is one of `FILTERS`. `late` includes cases that are due soon. `waiting` has cases that wait for the
     applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
     message has not reached, also closed ones (`casework.applicant_contact`). These are in the order of their deadlines.
+    `to-prepare` has automatic approvals whose collection is not announced, the newest first.
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
     `to-confirm` those for which an officer waits for a colleague
     (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
@@ -150,6 +152,9 @@ def list_work(
     staff_departure.release_own_cases(tx)
     if shown not in NOT_OPEN:
         return _list_open(tx, _filters_for(tx, shown or ALL, assigned, sort), cursor, limit)
+    if shown == TO_PREPARE:
+        unannounced = Filters(handler=tx.actor.department, status=(TO_PREPARE,), today=day_of(tx.now))
+        return _list_open(tx, unannounced, cursor, limit)
     if shown == TO_CHECK:
         response = list_to_check(tx, cursor, limit)
     elif shown == TO_CONFIRM:

@@ -453,7 +453,7 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
     assert listed(work, OFFICER, "mine")["items"] == []
     work.act(undated, CLERK, "request_correction")
     assert [case["number"] for case in listed(work, OFFICER, "waiting")["items"]] == [undated]
-    none = {"mine": 0, "overdue": 0, "to-call": 0, "to-check": 0, "to-confirm": 0, "opinions": 0}
+    none = {"mine": 0, "overdue": 0, "to-call": 0, "to-prepare": 0, "to-check": 0, "to-confirm": 0, "opinions": 0}
     counts = listed(work, OFFICER)["counts"]
     assert counts.pop("done") >= 1
     assert counts == none | {"unassigned": 2, "waiting": 1}

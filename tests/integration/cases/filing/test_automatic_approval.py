@@ -46,6 +46,7 @@ GUIDES = [
     read_guide("manual", "申请人身份证", "备案表"),
     read_guide("untouched"),
     read_guide("plain") | ON,
+    read_guide("paper") | ON | {"result": {"name": "备案回执", "collection": "announced"}},
     read_guide("matched") | {"automatic": {"assurance": 2}},
     read_guide("corporate") | ON | {"applicant": ["company_name", "credit_code"]},
     read_guide("refund") | ON | INVOICE,
@@ -316,3 +317,20 @@ def test_an_automatic_filing_stays_within_its_budget(city):
         case = ann.call("submit_case", "plain", ann.form, account=ann.account)
     assert case["is_automatic"]
     assert len(statements) <= 40, statements
+
+
+def test_a_case_that_may_have_a_paper_is_in_a_worklist_until_staff_have_dealt_with_it(city):
+    def list_numbers():
+        work = city.call("list_work", "to-prepare", None, 100, None, actor=SUPERVISOR)
+        assert work["counts"]["to-prepare"] == len(work["items"])
+        return {row["number"] for row in work["items"]}
+
+    before = list_numbers()
+    announced, delivered, revoked = (Applicant(city).file("paper") for _ in range(3))
+    Applicant(city).file("mine")
+    city.decide(Applicant(city, acr=2).file("paper"), "accept_and_approve")
+    assert list_numbers() - before == {case["number"] for case in (announced, delivered, revoked)}
+    city.decide(announced, "announce_collection")
+    city.call("act_on_case", delivered["number"], "deliver", details={"way": "counter"}, versions="*", actor=SUPERVISOR)
+    city.revoke(revoked)
+    assert list_numbers() == before
