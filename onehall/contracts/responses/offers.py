@@ -73,6 +73,7 @@ class OfferRow(TypedDict):
     number: str
     state: OfferState
     case: str | None
+    is_available: bool
     has_account: bool
     is_repeated: bool
     listed: list[Field]

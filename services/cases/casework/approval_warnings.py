@@ -24,7 +24,7 @@ from onehall.contracts.approval_warnings import (
 )
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
-from services.cases.casework.offer_views import lacks_offer
+from services.cases.casework.offer_approval import claim_contested, lacks_offer
 from services.cases.casework.step_records.queries import list_not_passed
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
@@ -53,9 +53,11 @@ def require_confirmed(
     approval: licences.Approval,
 ) -> Change:
     """Return the approval with the confirmations that its history keeps. Raise `InvalidInput` with each warning that
-    is not `confirmed`. API clients that send no list approve without any, unless a step was not passed."""
+    is not `confirmed`. API clients that send no list approve without any, unless a step was not passed or
+    the case lacks its row of a list."""
     not_passed = list_not_passed(tx, change.case, item.procedure)
-    if sent.confirmed is None and not not_passed:
+    is_unlisted = lacks_offer(tx, change.case, item)
+    if sent.confirmed is None and not not_passed and not is_unlisted:
         return change
     if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
         raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
@@ -72,10 +74,11 @@ def require_confirmed(
         warnings.insert(0, NOT_PASSED)
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
-    if lacks_offer(tx, change.case, item):
+    if is_unlisted:
         warnings.append(NOT_LISTED)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
+    claim_contested(tx, change.case, item)
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
     details = dict(change.details)
     if identity:

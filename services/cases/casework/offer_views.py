@@ -9,7 +9,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
 from services.cases.core.offers import domain, store
 from services.cases.core.offers.domain import Offer
-from services.cases.core.offers.matching import takes_lists
+from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.views import describe_values
 from services.cases.rules.workflow.case import Case
@@ -35,7 +35,7 @@ def fit_to_item(tx: Transaction, offer: Offer, item: ServiceItem) -> dict[str, A
 
 
 def describe_for_staff(tx: Transaction, case: Case, item: ServiceItem) -> CaseOffer | None:
-    offer = store.load_for_case(tx, case.number) if _is_listed(tx, item) else None
+    offer = store.load_for_case(tx, case.number) if is_listed(tx.catalogue, item) else None
     if offer is None:
         return None
     return {
@@ -46,15 +46,3 @@ def describe_for_staff(tx: Transaction, case: Case, item: ServiceItem) -> CaseOf
         "is_cancelled": offer.is_cancelled,
         "granted": fit_to_item(tx, offer, item) or {},
     }
-
-
-def lacks_offer(tx: Transaction, case: Case, item: ServiceItem) -> bool:
-    """A case may have lost its row since the filing: it was cancelled, or used by another while this one was closed."""
-    if not _is_listed(tx, item):
-        return False
-    offer = store.load_for_case(tx, case.number)
-    return offer is None or offer.is_cancelled
-
-
-def _is_listed(tx: Transaction, item: ServiceItem) -> bool:
-    return bool(item.automatic and item.automatic.is_listed) or takes_lists(tx.catalogue, item.code)

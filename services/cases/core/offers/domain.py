@@ -11,6 +11,9 @@ from typing import Any, Final
 from onehall.contracts.actors import IN_PERSON, OWN_CLIENTS, Actor
 from onehall.contracts.responses.offers import ListStatus, OfferState
 
+UNPROVED: Final = "offer-unproved"
+USED: Final = "offer-used"
+
 _CARD_SEEN: Final = frozenset({"id-number", "counter"})
 _WORDING: Final = frozenset({"x-title", "x-hint", "examples"})
 
@@ -50,12 +53,15 @@ class Entitlement:
 
 @dataclass(frozen=True, slots=True)
 class Offer:
+    """`is_available` says that whoever proves the name and number can use the row, even if another case holds it."""
+
     id: str
     line: int
     account: str | None
     case: str | None
     state: OfferState
     is_cancelled: bool
+    is_available: bool
     item: str
     item_version: int
     title: str

@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from onehall.contracts.authorization import may_file
-from services.cases.catalogue.in_memory import Catalogue
+from onehall.contracts.listed_numbers import normalize_listed
+from services.cases.catalogue.applicant_facts import CREDIT_CODE, MARK
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.offers import domain, store
 from services.cases.core.offers.domain import Offer
 from services.cases.core.transaction import Transaction
@@ -20,13 +22,18 @@ def takes_lists(catalogue: Catalogue, code: str) -> bool:
     return item.is_online and item.automatic is not None and item.automatic.is_listed
 
 
+def is_listed(catalogue: Catalogue, item: ServiceItem) -> bool:
+    """Return whether a case's version of the item, or the published one, is offered from a list."""
+    return bool(item.automatic and item.automatic.is_listed) or takes_lists(catalogue, item.code)
+
+
 def match_offers(tx: Transaction, account: Mapping[str, Any] | None) -> list[Offer]:
     """Find offers by the verified number, and remember the account, so that pages without the number show them, too."""
     keys = domain.list_verified_keys(account)
     if not keys or not domain.can_see(tx.actor):
         return []
     subject = tx.actor.subject
-    found = [offer for offer in store.find_running(tx, keys) if offer.state == "open"]
+    found = [offer for offer in store.find_running(tx, keys) if offer.is_available]
     own = [offer for offer in found if domain.is_entitled(offer.entitlement, account)]
     store.bind(tx.session, [offer.id for offer in own if offer.account != subject], subject)
     # somebody who has changed their name would keep a task that leads nowhere
@@ -40,6 +47,15 @@ def find_next(tx: Transaction, item: str, account: Mapping[str, Any] | None = No
         return None
     offers = match_offers(tx, account) if account else store.list_for_account(tx, tx.actor.subject)
     for offer in offers:
-        if offer.item == item and offer.state == "open" and offer.last_day >= filing_day(tx.now):
+        if offer.item == item and offer.is_available and offer.last_day >= filing_day(tx.now):
             return offer
     return None
+
+
+def list_typed_keys(item: ServiceItem, form: Mapping[str, Any], fact: str) -> list[str]:
+    is_company = fact == CREDIT_CODE
+    answers = [
+        form.get(name, "") for name, question in item.form.questions.items() if question.schema.get(MARK) == fact
+    ]
+    numbers = [normalize_listed(str(answer), is_company=is_company) for answer in answers]
+    return [domain.make_key(number, is_company=is_company) for number in numbers if number]

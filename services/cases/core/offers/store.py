@@ -14,7 +14,7 @@ from sqlalchemy import Row, TextClause, text
 from chassis.db.database import Database, Session
 from onehall.contracts.responses.offers import BATCH_SIZE
 from services.cases.core.encryption import Ciphers
-from services.cases.core.offers.domain import Entitlement, Offer
+from services.cases.core.offers.domain import UNPROVED, Entitlement, Offer
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.states import OPEN
@@ -32,11 +32,17 @@ _STATE: Final = f"""
         WHEN {_IS_CANCELLED} THEN 'cancelled'
         ELSE 'open' END
 """
+# Anybody can type a number, so a case without proof keeps the row from nobody until it is approved.
+_IS_AVAILABLE: Final = f"""
+    CASE WHEN c.status IN {OPEN} AND '{UNPROVED}' = ANY (string_to_array(c.referral_reasons, ' '))
+        THEN NOT {_IS_CANCELLED} AND NOT EXISTS ({_APPROVAL} OFFSET 0)
+        ELSE {_STATE} = 'open' END
+"""
 _FROM: Final = "offers o JOIN offer_lists l ON l.id = o.list LEFT JOIN cases c ON c.number = o.number"
 _IS_RUNNING: Final = "l.status = 'approved' AND l.last_day >= :today"
 _SELECT: Final = f"""
-    SELECT CAST(o.id AS text), o.line, o.account, o.number, {_STATE}, {_IS_CANCELLED}, l.item, l.item_version, l.title,
-        l.last_day, o.content
+    SELECT CAST(o.id AS text), o.line, o.account, o.number, {_STATE}, {_IS_CANCELLED}, {_IS_AVAILABLE}, l.item,
+        l.item_version, l.title, l.last_day, o.content
     FROM {_FROM}
 """
 _OLDEST_FIRST: Final = "ORDER BY l.last_day, l.approved_at, o.id"
@@ -50,6 +56,7 @@ _LOCK_KEYS: Final = text(
 _LOCK_LINE: Final = text("SELECT FROM offers WHERE list = :list AND line = :line FOR UPDATE")
 _BY_ACCOUNT: Final = text(f"{_SELECT} WHERE o.account = :account AND l.approved_at IS NOT NULL {_OLDEST_FIRST}")
 _BY_CASE: Final = text(f"{_SELECT} WHERE o.number = :number")
+_LOCK_BY_CASE: Final = text(f"{_SELECT} WHERE o.number = :number FOR UPDATE OF o")
 _PAGE: Final = text(f"{_SELECT} WHERE o.list = :list AND o.line >= :line ORDER BY o.line, o.id LIMIT :limit")
 _COUNTS: Final = text(
     f"SELECT {_STATE} AS state, count(*) AS rows, count(o.account) AS accounts FROM {_FROM}"
@@ -104,7 +111,7 @@ def select_waiting(accounts: str) -> str:
     """Return the query for the to-dos of `accounts`, which is an SQL expression. It needs `:today`."""
     return f"""
         SELECT o.account, l.item, min(l.last_day) AS last_day FROM {_FROM}
-        WHERE o.account = {accounts} AND {_IS_RUNNING} AND {_STATE} = 'open' GROUP BY o.account, l.item
+        WHERE o.account = {accounts} AND {_IS_RUNNING} AND {_IS_AVAILABLE} GROUP BY o.account, l.item
     """
 
 
@@ -131,6 +138,10 @@ def list_for_account(tx: Transaction, account: str) -> list[Offer]:
 
 def load_for_case(tx: Transaction, number: str) -> Offer | None:
     return next(iter(_read(tx, _BY_CASE, number=number)), None)
+
+
+def lock_for_case(tx: Transaction, number: str) -> Offer | None:
+    return next(iter(_read(tx, _LOCK_BY_CASE, number=number)), None)
 
 
 def load_page(tx: Transaction, list_id: str, first_line: int, limit: int) -> list[Offer]:

@@ -43,10 +43,10 @@ def approve_or_refer(tx: Transaction, case: Case, item: ServiceItem, form: Mappi
                 return _approve(tx, case, listing.granted)
     except InvalidInput as refusal:
         is_about_granted = any(fault["pointer"].startswith(_GRANTED) for fault in refusal.faults)
-        reasons = ["granted" if is_about_granted else "warning"]
+        reasons = ["granted" if is_about_granted else "warning", *listing.reasons]
     except Exception:
         log.exception("the automatic approval of case %s failed, so it goes to an officer", case.number)
-        reasons = ["error"]
+        reasons = ["error", *listing.reasons]
     cases.save_referral(tx.session, case.number, reasons)
     return case_view(case, tx.catalogue)
 

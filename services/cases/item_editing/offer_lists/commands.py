@@ -67,7 +67,7 @@ def cancel_offer(tx: Transaction, list_id: str, line: int) -> None:
         raise NotFound("offer", str(line))
     if offer.is_cancelled:
         return
-    if offer.state != "open":
+    if not offer.is_available:
         raise ActionNotAllowed("cancel_offer", "used")
     store.cancel(tx.session, offer.id, tx.actor.subject)
     totals = add_amounts(tx.item(offer.item, offer.item_version), offer_list.totals, [offer.entitlement], -1)

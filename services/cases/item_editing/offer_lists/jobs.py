@@ -35,7 +35,7 @@ def announce(tx: Transaction, due: Due) -> None:
         return
     offers = store.load_page(tx, offer_list.id, due.data["line"], MESSAGES_AT_ONCE)
     events = [
-        OfferMade(offer.id, offer.item, offer.account) for offer in offers if offer.account and offer.state == "open"
+        OfferMade(offer.id, offer.item, offer.account) for offer in offers if offer.account and offer.is_available
     ]
     outbox.add_alone(tx.session, events, SYSTEM)
     if len(offers) == MESSAGES_AT_ONCE:

@@ -146,6 +146,7 @@ def _describe_row(tx: Transaction, offer: Offer, repeated: Collection[int]) -> O
         "number": offer.entitlement.number,
         "state": offer.state,
         "case": None if offer.state in _UNUSED else offer.case,
+        "is_available": offer.is_available,
         "has_account": offer.account is not None,
         "is_repeated": offer.line in repeated,
         "listed": describe_listed(tx, offer),

@@ -416,12 +416,64 @@ def test_a_withdrawal_or_a_strangers_refusal_frees_the_row_and_a_revocation_does
     stranger.form = ann.form
     for action, actor in (("withdraw", stranger.actor), ("accept_and_refuse", OFFICER)):
         case = stranger.file()
-        assert ann.offers() == []
+        assert city.read(offer_list)["counts"] == {"with-officer": 1}
         city.act(case, action, actor)
+        assert city.read(offer_list)["counts"] == {"open": 1}
         assert ann.offers() == ["600.00"]
     city.call("revoke_result", ann.file()["number"], "misused", "理由", actor=SUPERVISOR)
     assert "offer-used" in city.case_file(ann.file())["referral_reasons"]
     assert city.read(offer_list)["counts"] == {"revoked": 1}
+
+
+def file_with_number_of(person):
+    stranger = Person(person.city)
+    stranger.form = person.form
+    return stranger.file()
+
+
+@pytest.mark.parametrize("is_matched", [True, False])
+def test_a_typed_number_keeps_nothing_from_the_listed_person(city, is_matched):
+    ann = Person(city)
+    offer_list = city.offer(ann, is_matched=is_matched)
+    typed = file_with_number_of(ann)
+    assert ann.offers() == ["600.00"]
+    assert ann.todos() == ["offer"]
+    city.run_jobs(jobs.ANNOUNCE, jobs.announce, timedelta(0))
+    assert city.sql("SELECT 1 FROM outbox WHERE routing_key ^@ 'offer.made' AND body ~ :who", who=ann.actor.subject)
+    assert ann.file()["decision"] == "approved"
+    for sent in ({"confirmed": []}, {}):
+        with pytest.raises(InvalidInput, match="not-listed"):
+            city.act(typed, "accept_and_approve", granted={"amount": "600"}, **sent)
+    assert city.read(offer_list)["counts"] == {"granted": 1}
+
+
+def test_an_officers_approval_uses_the_row_that_another_case_had_held(city):
+    ann = Person(city)
+    offer_list = city.offer(ann)
+    file_with_number_of(ann)
+    ann.actor = replace(ann.actor, acr=2)
+    own = ann.file()
+    city.act(own, "accept_and_approve", granted={"amount": "600"}, confirmed=["not-listed"])
+    assert [(row["state"], row["case"]) for row in city.read(offer_list)["rows"]] == [("granted", own["number"])]
+
+
+def test_a_row_that_is_still_offered_can_be_cancelled_despite_a_typed_number(city):
+    ann = Person(city)
+    url = f"/department/offers/{city.offer(ann)}"
+    file_with_number_of(ann)
+    editor = open_pages(city, EDITOR)
+    assert f"{url}/cancel/2" in editor.get(url).text
+    editor.post(f"{url}/cancel/2", data={"sure": "yes"})
+    assert ann.offers() == ann.todos() == []
+
+
+def test_a_reopened_grant_is_not_offered_again(city):
+    ann = Person(city)
+    city.offer(ann)
+    typed = file_with_number_of(ann)
+    city.act(typed, "accept_and_approve", granted={"amount": "600"})
+    city.act(typed, "reopen", SUPERVISOR)
+    assert ann.offers() == ann.todos() == []
 
 
 def test_a_cancelled_list_grants_nothing_and_warns_the_officer_of_a_running_case(city):

@@ -1,0 +1,33 @@
+"""Keeps an officer's approval and an applicant's confirmation from both granting one row of a list."""
+
+from __future__ import annotations
+
+from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import store as cases
+from services.cases.core.offers import domain, store
+from services.cases.core.offers.matching import is_listed, list_typed_keys
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow.case import Case
+
+
+def lacks_offer(tx: Transaction, case: Case, item: ServiceItem) -> bool:
+    """A case may have lost its row since the filing: it was cancelled, or another case has taken it. The lock keeps it
+    from being taken during the approval."""
+    if not is_listed(tx.catalogue, item):
+        return False
+    offer = store.lock_for_case(tx, case.number)
+    return offer is None or offer.is_cancelled
+
+
+def claim_contested(tx: Transaction, case: Case, item: ServiceItem) -> None:
+    """Let an approved case use up the row that it has named, but that another case had held without being approved."""
+    reasons = (case.referral_reasons or "").split()
+    if {domain.USED, domain.UNPROVED}.isdisjoint(reasons) or store.load_for_case(tx, case.number):
+        return
+    form = cases.load_form(tx.session, case.number)
+    # in a company's form, the ID number is its handler's
+    keys = list_typed_keys(item, form, CREDIT_CODE) or list_typed_keys(item, form, ID_NUMBER)
+    available = [offer for offer in store.lock_running(tx, case.item, keys) if offer.is_available]
+    if available:
+        store.claim(tx.session, available[0].id, case.number, None)
