@@ -2,12 +2,14 @@
 
 from typing import Final, Literal, NotRequired, TypedDict
 
+from onehall.contracts.city import Text
+
 MAX_COUNTER: Final = 999
 COUNTER_STATES: Final = ("open", "paused", "closed")
 
 Outlook = Literal["open", "unstaffed", "full", "closed"]
 """`unstaffed`: no open counter serves the line, so the wait is unknown. `full`: the call would come after closing time.
-`closed`: the line issues no numbers now."""
+`closed`: the line issues no numbers now; of a ticket: the hall has closed for the day."""
 
 
 class TicketView(TypedDict):
@@ -37,6 +39,14 @@ class QueuedTicket(TypedDict):
     calls: int
 
 
+class CalledBooking(TypedDict):
+    """What the ticket at a counter was booked for. It names nobody."""
+
+    item_name: Text
+    is_for_company: bool
+    has_agent: bool
+
+
 class QueueView(TypedDict):
     """What a clerk sees. `waiting` counts by line, `upcoming` are the first in calling order, and `missed` may still
     return."""
@@ -49,6 +59,7 @@ class QueueView(TypedDict):
     missed: list[QueuedTicket]
     # Version skew with 0.5: it responds without what is not required.
     state: NotRequired[str]
+    booking: NotRequired[CalledBooking | None]
 
 
 class OwnTicket(TypedDict):

@@ -19,6 +19,10 @@ MAX_LISTED: Final = 6
 def get_board(tx: Transaction, hall: str) -> Board:
     queue = snapshot.load_cached(tx, line_schedule.require_hall(tx, hall))
     called = [ticket for ticket in queue.tickets if ticket.state in ("called", "serving")]
+    if not queue.hall.machine_calls:
+        # nobody ends the last calls of a machine that the hall has stopped using
+        at_counters = {counter.ticket for counter in queue.counters}
+        called = [ticket for ticket in called if ticket.id in at_counters]
     called.sort(key=lambda ticket: _rank_call(ticket, tx.now), reverse=True)
     missed = [ticket for ticket in queue.tickets if ticket.state == "missed"]
     missed.sort(key=lambda ticket: (ticket.ended_at, ticket.id), reverse=True)

@@ -10,8 +10,15 @@ from typing import Any, Final
 from sqlalchemy import Row, select, text
 
 from chassis.domain.working_days import day_of
+from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
-from onehall.contracts.responses.queue_tickets import COUNTER_STATES, MAX_COUNTER, QueuedTicket, QueueView
+from onehall.contracts.responses.queue_tickets import (
+    COUNTER_STATES,
+    MAX_COUNTER,
+    CalledBooking,
+    QueuedTicket,
+    QueueView,
+)
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_notifications, booking_parties, counter_states, forecast, store
 from services.cases.hall_queue.call_order import CallOrder, find_deleted_lines
@@ -169,9 +176,20 @@ def get_queue(tx: Transaction) -> QueueView:
         state=counter.state if counter else "closed",
         lines=lines,
         ticket=_listed(current) if current else None,
+        booking=_describe_booking(tx, current),
         waiting=store.count_waiting(tx.session, hall.code, today),
         upcoming=[_listed(each) for each in order],
         missed=sorted((_listed(each) for each in found if can_return(tx, each)), key=lambda each: each["number"]),
+    )
+
+
+def _describe_booking(tx: Transaction, ticket: Ticket | None) -> CalledBooking | None:
+    if ticket is None or ticket.item is None:
+        return None
+    return CalledBooking(
+        item_name=tx.catalogue.name_of(ticket.item),
+        is_for_company=is_company(ticket.account or ""),
+        has_agent=ticket.agent is not None,
     )
 
 

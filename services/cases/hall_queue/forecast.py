@@ -67,7 +67,8 @@ class Simulation:
     def run(self, counters: Sequence[HallCounter]) -> Forecast:
         free = self._list_staffed(counters)
         unstaffed = {*self._hall.lines, *self._deleted}.difference(*(lines for _, lines in free))
-        for letter in unstaffed:
+        free += self._list_paused(counters, unstaffed)
+        for letter in unstaffed.difference(*(lines for _, lines in free)):
             free += self._list_planned(letter)
         heapify(free)
         present = self._waiting + [self._make_newcomer(letter) for letter in self._hall.lines]
@@ -94,7 +95,8 @@ class Simulation:
             if ticket.state == "waiting":
                 forecast.tickets[ticket.id] = wait
             order.call(ticket)
-            ahead.update(lines)
+            # it is unknown which lines will share the counter that opens
+            ahead.update([ticket.line] if ticket.line in unstaffed else lines)
             heappush(free, (moment + self._visit_length(ticket.line), lines))
         return forecast
 
@@ -109,8 +111,15 @@ class Simulation:
             if counter.state == "open" or self._is_at_lunch(counter)
         ]
 
+    def _list_paused(self, counters: Sequence[HallCounter], unstaffed: set[str]) -> list[tuple[datetime, list[str]]]:
+        """Expect the paused counters of unstaffed lines back. With all planned ones, a pause would end a full day."""
+        if self._hall.machine_calls:
+            return []
+        paused = [sorted(unstaffed.intersection(counter.lines)) for counter in counters if counter.state == "paused"]
+        return [(self._now, lines) for lines in paused if lines]
+
     def _list_planned(self, letter: str) -> list[tuple[datetime, list[str]]]:
-        """Assume the line's planned counters, where a machine calls or none is open."""
+        """Assume the line's planned counters, where a machine calls or none is open or paused."""
         places = self._hall.lines[letter]["places"] if letter in self._hall.lines else 1
         busy = [ticket for ticket in self._tickets if ticket.line == letter and ticket.state in ("called", "serving")]
         times = sorted(map(self._free_at, busy), reverse=True) + [self._now] * places

@@ -156,7 +156,10 @@ def view(tx: Transaction, ticket: Ticket, load: Callable[[Transaction, Hall], Sn
     wait = Wait()
     hall = tx.places.halls.get(ticket.hall)
     if ticket.state == "waiting" and hall:
-        wait = load(tx, hall).forecast.tickets.get(ticket.id, wait)
+        queue = load(tx, hall)
+        wait = queue.forecast.tickets.get(ticket.id, wait)
+        if queue.is_closed:
+            wait = wait._replace(outlook="closed")
     return TicketView(
         id=ticket.id,
         hall=ticket.hall,

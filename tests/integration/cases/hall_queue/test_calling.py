@@ -222,6 +222,48 @@ def test_a_full_day_gives_a_number_only_if_a_clerk_insists(do):
     assert "下班前可能叫不到您" in desk.press("issue", line="A", despite="full").text
 
 
+def test_a_full_day_stays_full_while_its_counter_is_paused(do):
+    late = MONDAY.replace(hour=23, minute=40)
+    take(do, now=late)
+    take(do, now=late)
+    do(counter_actions.set_counter_state, "paused", now=late)
+    with pytest.raises(ActionNotAllowed, match="day-full"):
+        take(do, now=late)
+    do(counter_actions.choose_counter, 2, ["A"], actor=replace(CLERK, subject="clerk-2"), now=late)
+    do(counter_actions.set_counter_state, "open", now=late)
+    assert take(do, now=late) == "A003"
+
+
+def test_a_waiting_ticket_says_that_the_hall_has_closed(do):
+    book(do, starts_at=later(300), code="1")
+    ticket = do(booking_check_in.check_in, HALL, "1")["id"]
+    desk = Desk(do)
+    desk.rpc.answers["cases.get_ticket_status"] = lambda ticket: do(board.get_ticket_status, ticket)
+    assert "15:00 仍然有效" in desk.client.get(f"/tickets/{ticket}").text
+    do(lambda tx: tx.session.execute(store.hall_days.update().values(closed=True)))
+    page = desk.client.get(f"/tickets/{ticket}").text
+    assert "大厅今天暂停服务" in page
+    assert "仍然有效" not in page
+
+
+@pytest.mark.parametrize(
+    ("parties", "hints"),
+    [({}, []), ({"agent": "son"}, ["由他人代约"]), ({"account": "company:1", "agent": "owner"}, ["为企业预约"])],
+)
+def test_the_console_says_what_was_booked_and_whose_card_to_expect(do, parties, hints):
+    book(do, state="waiting", number="A001", arrived_at=MONDAY, item="elderly-card", **parties)
+    page = Desk(do).press("next").text
+    assert "老年人优待证申领" in page
+    assert [hint for hint in ("由他人代约", "为企业预约") if hint in page] == hints
+
+
+def test_the_last_calls_of_a_machine_leave_the_board_when_clerks_call_again(do):
+    book(do, state="called", number="YA001", counter=1, called_at=MONDAY, revision=1)
+    take(do)
+    do(counter_actions.call_next, None)
+    assert [call["number"] for call in do(board.get_board, HALL)["calls"]] == ["A001"]
+
+
 def test_an_idle_counter_is_paused_and_its_ticket_returns(do, cases_database):
     def states_after(minutes):
         def check(session, due):
@@ -257,7 +299,10 @@ def test_the_board_has_a_repeated_call_first_and_the_next_and_missed_numbers(do)
     for _ in range(4):
         take(do)
     own = do(counter_actions.call_next, do(counter_actions.call_next, None)["id"], True)
-    book(do, state="called", number="B001", counter=2, called_at=later(1))
+    colleague = replace(CLERK, subject="clerk-2")
+    take(do, "B")
+    do(counter_actions.choose_counter, 2, ["B"], actor=colleague)
+    do(counter_actions.call_next, None, actor=colleague, now=later(1))
     do(counter_actions.call_again, own["id"], now=later(2))
     shown = do(board.get_board, HALL, now=later(2))
     assert [call["number"] for call in shown["calls"]] == ["A002", "B001"]
