@@ -58,6 +58,7 @@ helped:
 
 # for WeChat, which shows 20 characters: replaces each subject that needs more to say what has happened
 short-subjects:
+  offer.made: Confirm your offer
   case.submitted: Application received
   case.accepted: Work has begun
   case.correction-requested: Something is missing

@@ -31,6 +31,7 @@ FOUND_BY = (
     "doctor/unchosen_audiences",
     "doctor/manual_repairs",
     "doctor/unstaffed_services",
+    "doctor/upload_decoding",
     "doctor/initial_setup",
     "doctor/verified_identity",
     "common/unfinished_upgrade",

@@ -8,6 +8,7 @@ from typing import Any
 
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import OWN_CLIENTS, Mandate, is_company
+from onehall.contracts.authorization import Target, is_in_scope
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.responses.offers import OFFER
 from onehall.contracts.responses.tasks import CORRECT, STEP, SUPPLY, CompanyTasks, MemberScope
@@ -50,7 +51,7 @@ def describe_offers(tx: Transaction, rows: Sequence[Row], scopes: Sequence[Scope
     todos = []
     for row in rows:
         mandate = mandates[row["account"]]
-        if takes_lists(tx.catalogue, row["item"]) and (mandate is None or mandate.covers(row["item"])):
+        if takes_lists(tx.catalogue, row["item"]) and is_in_scope(mandate, Target(row["account"], row["item"])):
             about = {"number": None, "named": None, "applicant": row["account"], "item": row["item"]}
             todos.append(_describe(tx, about, OFFER, row["last_day"]))
     return todos

@@ -159,7 +159,7 @@ def test_closed_entries_keep_their_names_but_are_not_offered():
     places = Places.of(directory.for_readers(CITY | {"halls": halls, "offices": [OFFICE, grain]}))
     assert [hall.code for hall in places.halls_for("330102")] == ["east", "lake", "city"]
     assert [hall["code"] for hall in contacts_of(places, "housing", "330102")["halls"]] == ["city"]
-    assert [hall["code"] for hall in contacts_of(places, "water", "330102")["halls"]] == ["lake", "city"]
+    assert [hall["code"] for hall in contacts_of(places, "water", "330102001")["halls"]] == ["lake", "city"]
     assert (places.region_of("east"), places.name_of("330102001")["zh-Hant"]) == ("330102", "湖濱街道")
     assert [office.department for office in places.offices] == ["housing"]
     assert places.issuers["grain", "330102"].name["en"] == "东区粮食局"

@@ -39,7 +39,7 @@ def _dependencies(dependant):
 def test_all_endpoints_and_dependencies_are_async():
     """FastAPI runs a plain function in a thread, which takes longer than anything that such a function does here."""
     called = {call for route in ROUTE_INDEX.routes for call in (route.endpoint, *_dependencies(route.dependant))}
-    functions = [call for call in called if inspect.isfunction(call)]
+    functions = [call for call in called if inspect.isfunction(call) and not inspect.isasyncgenfunction(call)]
     assert functions
     assert [call for call in functions if not inspect.iscoroutinefunction(call)] == []
 
