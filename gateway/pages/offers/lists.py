@@ -56,7 +56,7 @@ async def cancel_offer_list(page: ThisPage, offer_list: str) -> Response:
     return RedirectResponse(f"{HERE}/{offer_list}", 303)
 
 
-@router.get("/{offer_list:code}/cancel/{line:int}")
+@router.get("/{offer_list:code}/cancel/{line:id}")
 async def ask_to_cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
     rows = (await page.call(cases.get_offer_list, offer_list, line))["rows"]
     if not rows or rows[0]["line"] != line:
@@ -64,7 +64,7 @@ async def ask_to_cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Re
     return _ask(page, offer_list, rows[0]["name"], page.translate("list-offer.cancel-line", line=line))
 
 
-@router.post("/{offer_list:code}/cancel/{line:int}")
+@router.post("/{offer_list:code}/cancel/{line:id}")
 async def cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
     if not is_confirmed(await page.form()):
         return await ask_to_cancel_offer(page, offer_list, line)
