@@ -64,8 +64,9 @@ async def record_caller_told(page: ThisPage, booking: str) -> Response:
 
 @router.post("")
 async def check_in(page: ThisPage) -> Response:
+    posted = await page.form()
     try:
-        return _show(page, arrived=await _check_in(page, text_in(await page.form(), "person")))
+        return _show(page, arrived=await _check_in(page, text_in(posted, "ticket") or text_in(posted, "person")))
     except NotFound:
         return _show(page, page.translate("booking.fault-unknown"))
     except ActionNotAllowed:
