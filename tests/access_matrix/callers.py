@@ -99,6 +99,9 @@ def sign_in_again(caller: Caller) -> None:
 
 def _person(base: str, name: str) -> Caller:
     browser = _signed_in(base, PEOPLE[name], "/cases")
+    if name.startswith("clerk"):
+        # the hall's pages have a session of their own
+        assert browser.get("/hall/login", params={"next": "/hall/"}, follow_redirects=True).url.path == "/hall/"
     return Caller(name, _bearer(base, _token_of(base, APP, PEOPLE[name], browser)), browser)
 
 

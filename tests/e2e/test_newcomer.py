@@ -159,7 +159,7 @@ def press(page: Page, words: str) -> None:
 @pytest.mark.slow
 def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path: Path) -> None:
     tour = (ROOT / "README.md").read_text("utf-8").split("## Two minutes with it")[1].split("\n## ")[0]
-    first_page, sign_in_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
+    first_page, sign_in_page, automatic_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
     apply, as_citizen, as_officer, approve = re.findall('"([^"]+)"', " ".join(tour.split()))
 
     with english_window(browser, base) as citizen, english_window(browser, base) as officer:
@@ -199,6 +199,12 @@ def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path
         press(citizen, "See your certificate")
         before, after = map(re.escape, translate("result.qr-alt", code="|").split("|"))
         code = re.findall(f'aria-label="{before}([^"]+){after}"', citizen.content())[0]
+
+        citizen.goto(automatic_page)
+        press(citizen, apply)
+        send(citizen)
+        require_english(citizen)
+        expect(citizen.get_by_text(translate("automatic.decided"))).to_be_visible()
 
     with english_window(browser, base) as anybody:
         anybody.goto("/verify")

@@ -162,6 +162,7 @@ class Imported(Service):
     """A guide for persons and companies that nobody has edited. Like most guides, it asks nothing about a company."""
 
     name = "imported"
+    title = "锅炉使用登记"
     linked: tuple[str, ...] = tuple(LINKED_MATERIALS)
     asks_for_company = False
 
@@ -169,7 +170,7 @@ class Imported(Service):
         header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,服务对象,法定办结时限,承诺办结时限,材料名称"
         limits = f"20个工作日,{6 - edition}个工作日"
         materials = "；".join(("锅炉合格证", *self.linked))
-        guide = f"{code},锅炉使用登记,行政许可,市场监督管理局,{self.region},自然人、企业法人,{limits},{materials}"
+        guide = f"{code},{self.title},行政许可,市场监督管理局,{self.region},自然人、企业法人,{limits},{materials}"
         if self.needs_visit:
             header = f"到办事现场次数,办理地点,{header}"
             guide = "\n".join(f"1,{VISIT_PLACE},{row}" for row in guide.splitlines())
@@ -191,6 +192,8 @@ class Township(Imported):
     """A township's guide. The county's officer decides its cases, and the next township's sees none."""
 
     name = "township"
+    # under the name of the county's guides, pages would first ask for the region
+    title = "小型锅炉登记"
     linked = ()
     region = TOWNSHIP
 

@@ -97,7 +97,7 @@ def _check_case_file(journey: Journey, package: Package) -> None:
     expected = {
         journey.applicant.name: True,
         journey.filer.person.name: True,
-        ABSENCE: bool(journey.city.staff_api.read(f"/cases/{journey.number}/documents").get("absent")),
+        ABSENCE: combination.service.lacks_documents,
         translate("archive.automatic"): is_automatic,
         translate("archive.offer"): combination.service.name == "listed",
         translate("archive.visit"): combination.service.needs_visit and journey.is_approved,

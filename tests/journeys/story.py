@@ -99,11 +99,11 @@ def arrive(journey: Journey) -> None:
         if service not in city.items:
             city.items[service] = service.publish(city)
         journey.item = city.items[service]
-    combination.change.prepare(journey)
     journey.entitled = combination.applicant.arrive(journey)
     journey.filer = journey.entitled[0]
     if service.is_listed:
         offer(city, journey.item.code, journey.applicant)
+    combination.change.prepare(journey)
 
 
 def _file(journey: Journey) -> None:

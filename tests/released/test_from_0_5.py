@@ -64,8 +64,9 @@ SINCE_THEN = {
     "cases": "; ".join(
         (
             LATER,
+            # the booking must stay possible: line A is always open, and `upgraded` moves its service to another city
             (
-                "UPDATE tickets SET day = current_date + 7,"
+                "UPDATE tickets SET line = 'A', item = 'residence-permit', day = current_date + 7,"
                 " starts_at = starts_at + (current_date + 7 - day) * interval '1 day'"
                 " WHERE state = 'booked'"
             ),
