@@ -202,6 +202,7 @@ def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path
 
         citizen.goto(automatic_page)
         press(citizen, apply)
+        press(citizen, "Continue")
         send(citizen)
         require_english(citizen)
         expect(citizen.get_by_text(translate("automatic.decided"))).to_be_visible()
