@@ -37,7 +37,7 @@ class Editor(InteractionCounter):
     def only_if(self, entry: Locator, *tests: str) -> None:
         self.open(entry)
         for test in tests:
-            self.choose(entry.locator(f'select:has(option:text-is("{test}"))'), test)
+            self.choose(entry.locator(f'select:not([name$=any-of]):has(option:text-is("{test}"))'), test)
             self.expect_saved()
 
     def expect_saved(self) -> None:
