@@ -183,7 +183,8 @@ class CaseAction(Body):
         default=None,
         max_length=100,
         description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
-        " `unverified`. If you send it, even empty, any other warning is 422. Without it, the case is approved",
+        " `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed` and"
+        " `not-listed` stop the approval",
         examples=[["unverified"]],
     )
     confirmed_reason: Note | None = Field(

@@ -31,7 +31,8 @@ async def ask_second_officer(
     services: Services, actor: Colleague, number: str, asking: SecondOfficerAsking, if_match: IfMatch = None
 ) -> Response:
     """For officers: ask a colleague to confirm what takes something back from the applicant. Nothing changes until
-    then, and the request ends if somebody changes the case. `reopen` needs `If-Match`.
+    then. The request ends only if it is withdrawn or declined, somebody does what it asks for, or the case is reopened.
+    Asking for `reopen` needs `If-Match`.
 
     The response is 409 if you may do this alone, or if a colleague has asked for something already.
     """

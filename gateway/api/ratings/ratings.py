@@ -77,7 +77,7 @@ async def get_statistics(
 ) -> Response:
     """Get public statistics about ratings.
 
-    `items` covers all ratings since the beginning, and only `item` and `department` filter it. `statistics` covers one
+    `items` covers all ratings since the beginning, and only `item` and `department` filter it. `figures` covers one
     month, or the last twelve months. `/figures/ratings.csv` has the same statistics for spreadsheets. New ratings are
     added at night, at least five at once.
     """
