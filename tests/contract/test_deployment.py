@@ -462,6 +462,18 @@ def test_the_network_policy_keeps_ingress_nginx_as_its_first_peer() -> None:
     assert first == {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "ingress-nginx"}}}
 
 
+def test_only_processes_with_a_broker_account_may_reach_the_broker() -> None:
+    (policy,) = (each for each in base() if (each["kind"], each["metadata"]["name"]) == ("NetworkPolicy", "broker"))
+    allowed = {workload["metadata"]["name"] for workload in kubernetes.selected(policy["spec"]["podSelector"], base())}
+    with_account = {
+        workload["metadata"]["name"]
+        for workload in kubernetes.selected({}, base())
+        for container in containers(workload)
+        if any(variable["name"] == "AMQP_URI" for variable in container.get("env", ()))
+    }
+    assert allowed == with_account
+
+
 def test_the_example_overlay_restricts_every_open_egress_rule() -> None:
     overlay = yaml.safe_load((ROOT / "deploy" / "k8s" / "overlay" / "kustomization.yaml").read_text())
     policies = {each["metadata"]["name"]: each for each in base() if each["kind"] == "NetworkPolicy"}

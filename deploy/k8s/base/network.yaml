@@ -212,9 +212,20 @@ metadata:
 spec:
   podSelector:
     matchExpressions:
-      - key: app.kubernetes.io/component
+      # by name, because some processes of the component `relay` have no account at the broker
+      - key: app.kubernetes.io/name
         operator: In
-        values: [relay, service, gateway, operation]
+        values:
+          - gateway
+          - identity
+          - cases
+          - notify
+          - rating
+          - relay-identity
+          - relay-cases
+          - relay-rating
+          - webhooks-cases
+          - operator
   policyTypes: [Egress]
   egress:
     - ports:
