@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import json
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
@@ -18,6 +20,7 @@ from services.identity.authentication.upstreams import commands, store, trial_si
 from services.identity.authentication.upstreams.base import HasHealthCheck, Kind, NotSignedIn, Options
 from services.identity.authentication.upstreams.domain import PURPOSE
 from services.identity.authentication.upstreams.http_client import TIMEOUT_SECONDS, open_client
+from services.identity.authentication.upstreams.providers import openid
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core.accounts.domain import LOCALES
 from services.identity.people.staff import role_sync
@@ -60,6 +63,8 @@ def add(
     If NAME exists, labels and settings that you do not give stay as they are, and `changed` lists the others.
     """
     given = given | ({"issuer": issuer} if issuer else {})
+    if "issuer" in given:
+        given["issuer"] = _resolve_issuer(given["issuer"])
     with explaining_key_errors(), identity_call().transaction() as tx:
         known = store.get(tx.session, name)
         chosen = KINDS[kind or (known.kind if known else "openid")]
@@ -71,6 +76,16 @@ def add(
     _print(_urls(name) | ({"changed": saved.changes} if known else {}))
 
 
+def _resolve_issuer(url: str) -> str:
+    async def resolve() -> str:
+        async with open_client() as http, asyncio.timeout(TIMEOUT_SECONDS):
+            return await openid.resolve_issuer(http, url)
+
+    # this request has no secret that the response could quote
+    with _explaining_upstream_errors(redact=str):
+        return asyncio.run(resolve())
+
+
 def _check(kind: Kind, options: Options) -> None:
     async def check() -> None:
         async with open_client() as http:
@@ -79,11 +94,17 @@ def _check(kind: Kind, options: Options) -> None:
                 async with asyncio.timeout(TIMEOUT_SECONDS):
                     await opened.health_check()
 
-    try:
+    with _explaining_upstream_errors(options.redact):
         asyncio.run(check())
+
+
+@contextmanager
+def _explaining_upstream_errors(redact: Callable[[str], str]) -> Iterator[None]:
+    try:
+        yield
     except NotSignedIn as error:
         parts = [f"it does not answer as it should: {error.word} ({error.reason})."]
-        parts += [f"It said “{options.redact(error.detail)}”."] if error.detail else []
+        parts += [f"It said “{redact(error.detail)}”."] if error.detail else []
         raise click.ClickException(" ".join([*parts, _ADVICE.get(error.reason, "")])) from None
     except TimeoutError:
         raise click.ClickException(f"it did not answer within {TIMEOUT_SECONDS:.0f} seconds") from None

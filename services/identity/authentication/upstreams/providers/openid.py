@@ -13,7 +13,7 @@ from typing import Any, Final
 from urllib.parse import quote, urlencode
 
 import httpx2
-from pydantic import Field, SecretStr, field_validator
+from pydantic import Field, SecretStr
 
 from onehall.contracts import identity_documents
 from services.identity.authentication.upstreams.base import (
@@ -85,12 +85,6 @@ class OpenIdOptions(Options):
         "", "the levels to ask for, the preferred one first; many providers send no `acr` otherwise"
     )
     are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
-
-    @field_validator("issuer")
-    @classmethod
-    def _strip_discovery_path(cls, url: str) -> str:
-        # providers' consoles often show only the URL of the discovery document
-        return url.removesuffix(_DISCOVERY)
 
     @property
     def source(self) -> str:
@@ -307,6 +301,22 @@ class OpenId:
             return None
         ago = min(max(0.0, issued - signed_in), float(_OLDEST))
         return self._now() - timedelta(seconds=ago)
+
+
+async def resolve_issuer(http: httpx2.AsyncClient, url: str) -> str:
+    """Return the issuer whose discovery document is at `url`, which is all that some providers' consoles show. Return
+    any other URL as it is."""
+    if not url.endswith(_DISCOVERY):
+        return url
+    try:
+        require_https(url)
+    except ValueError:
+        # the validation of the settings reports it
+        return url
+    issuer = url.removesuffix(_DISCOVERY)
+    # the URL does not show whether the issuer ends in a slash (OpenID Connect Discovery, section 4.1)
+    document = _content_of(await fetch_json(http, "GET", url))
+    return f"{issuer}/" if document.get("issuer") == f"{issuer}/" else issuer
 
 
 def _revealed(options: OpenIdOptions) -> str:

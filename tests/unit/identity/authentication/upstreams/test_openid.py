@@ -219,8 +219,3 @@ def test_issuer_must_be_https_without_credentials(issuer):
 def test_each_error_class_has_its_own_code():
     words = [error.word for error in UpstreamError.__subclasses__()]
     assert sorted(words) == ["away", "refuses-us", "slow", "unreadable", "wrong-token"]
-
-
-def test_the_url_of_the_discovery_document_is_accepted_as_the_issuer():
-    options = OpenIdOptions(issuer="https://id.example/city/.well-known/openid-configuration", client_id="hall")
-    assert options.issuer == "https://id.example/city"
