@@ -12,6 +12,8 @@ WINDOW = "$__rate_interval"
 """Grafana's variable for a time span that contains enough values."""
 RANGE = "$__range"
 """Grafana's variable for the time span that the dashboard shows."""
+STEP = "$__interval"
+"""Grafana's variable for the time between two points of a line."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,23 +21,27 @@ class Query:
     """A query whose results are lines in a panel.
 
     `legend` is the template for the names of these lines. With `is_right` they belong to the axis on the right, which
-    is in seconds. `limit` keeps only the lines with the highest peaks. With `may_be_empty`, a healthy platform can
-    have no line.
+    is in seconds. `limit` keeps only the lines with the highest peaks, or with `is_low_bad` the lowest dips. With
+    `may_be_empty`, a healthy platform can have no line.
     """
 
     expression: str
     legend: str
     is_right: bool = False
     limit: int | None = None
+    is_low_bad: bool = False
     may_be_empty: bool = False
 
     @property
     def promql(self) -> str:
         if self.limit is None:
             return self.expression
-        # a plain topk() chooses anew at each point in time, and so draws more lines
-        peaks = f"max_over_time(({self.expression})[{RANGE}:] @ end())"
-        return f"({self.expression}) and topk({self.limit}, {peaks})"
+        # A plain topk() chooses again at each point in time, and so draws more lines. Without the step, Prometheus
+        # would hold a value for every ten seconds of the range in memory.
+        history = f"({self.expression})[{RANGE}:{STEP}] @ end()"
+        if self.is_low_bad:
+            return f"({self.expression}) and bottomk({self.limit}, min_over_time({history}))"
+        return f"({self.expression}) and topk({self.limit}, max_over_time({history}))"
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,8 +76,8 @@ def _action_panel(title: str, action: str) -> Panel:
         "Right: 95 of 100 attempts are answered within this time.",
         "percentunit",
         (
-            Query(f"{bad} / ({every})", "{{channel}}: share that fails"),
-            Query(f"histogram_quantile(0.95, {times})", "{{channel}}: time for an answer", is_right=True),
+            Query(f"{bad} / ({every})", "{{channel}}: share that fails", limit=5),
+            Query(f"histogram_quantile(0.95, {times})", "{{channel}}: time for an answer", is_right=True, limit=5),
         ),
         width=8,
     )
@@ -136,9 +142,9 @@ ROWS = (
         (
             Panel(
                 "Replicas that answer",
-                "How many replicas of each process answer. At 0, the process is missing.",
+                "How many replicas answer, for the ten processes that had the fewest. At 0, the process is missing.",
                 "short",
-                (Query('sum by (process) (up{job="onehall"})', "{{process}}"),),
+                (Query('sum by (process) (up{job="onehall"})', "{{process}}", limit=10, is_low_bad=True),),
             ),
             Panel(
                 "Failed calls, events and timers of services",
@@ -162,6 +168,7 @@ ROWS = (
                     Query(
                         f"histogram_quantile(0.95, sum by (service, le) (rate(onehall_rpc_seconds_bucket[{WINDOW}])))",
                         "{{service}}",
+                        limit=10,
                     ),
                 ),
             ),
@@ -169,7 +176,7 @@ ROWS = (
                 "Databases that accept changes",
                 "1 if the service's database accepts changes. At 0, it is read-only, full or does not answer.",
                 "short",
-                (Query("max by (service) (onehall_database_writable)", "{{service}}"),),
+                (Query("max by (service) (onehall_database_writable)", "{{service}}", limit=10, is_low_bad=True),),
             ),
             Panel(
                 "Memory of each replica",
@@ -191,6 +198,7 @@ ROWS = (
                         "histogram_quantile(0.99, sum by (service, source, le)"
                         f" (rate(onehall_consumer_lag_seconds_bucket[{WINDOW}])))",
                         "{{service}}: events of {{source}}",
+                        limit=10,
                     ),
                 ),
             ),

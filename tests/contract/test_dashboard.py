@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from deploy.grafana.dashboard_json import FILE
+from deploy.grafana.panels import ROWS, Panel
 from gateway.styles.node import node
 from onehall.local.state import ROOT
 from tests.node import MODULES
@@ -22,3 +23,9 @@ def test_the_dashboard_is_what_grafana_reads(tmp_path: Path) -> None:
     command = [*node(), str(MODULES / "typescript" / "bin" / "tsc"), *options, "dashboard.mts"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
+
+
+@pytest.mark.parametrize("panel", [panel for row in ROWS for panel in row.panels], ids=lambda panel: panel.title)
+def test_a_panel_draws_at_most_ten_lines(panel: Panel) -> None:
+    assert [query.legend for query in panel.queries if "{{" in query.legend and query.limit is None] == []
+    assert sum(query.limit or 1 for query in panel.queries) <= 10

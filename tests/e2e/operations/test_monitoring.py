@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from cli.demo.stories import play_story
-from deploy.grafana.panels import RANGE, WINDOW, queries
+from deploy.grafana.panels import RANGE, STEP, WINDOW, queries
 from onehall.local import monitoring
 from onehall.local.platform import Platform
 from tests.support.factories.demo_users import People
@@ -81,12 +81,11 @@ def test_the_dashboard_has_something_to_show_after_the_demo(prometheus_api: Prom
         )
         play_story(platform.environment["ONEHALL_BASE_URL"])
     for query in queries():
-        promql = query.promql.replace(WINDOW, "2m").replace(RANGE, "2m")
+        promql = query.promql.replace(WINDOW, "2m").replace(RANGE, "2m").replace(STEP, "1s")
         if not query.may_be_empty:
             wait_until(promql, lambda promql=promql: prometheus_api("query", query=promql)["result"])
         lines = prometheus_api("query", query=promql)["result"]
-        # only the panel of replicas has more: one line for each process
-        assert len(lines) <= (query.limit or 10) or query.legend == "{{process}}", promql
+        assert len(lines) <= (query.limit or 1), promql
         assert "{{" not in query.legend or all(line["metric"] for line in lines), promql
 
 
