@@ -23,8 +23,8 @@ DEBIAN_12: Final = {"libheif1": ("1.15.1-1", 3), "libde265-0": ("1.0.11-1", 4)}
 
 DPKG_STATUS: Final = Path("/var/lib/dpkg/status")
 ADVICE: Final = (
-    f"install libheif {'.'.join(map(str, MIN_VERSION))} or later, or on Debian, with its security updates: "
-    "apt-get install libheif1 libde265-0"
+    f"install libheif {'.'.join(map(str, MIN_VERSION))} or later with its libde265 plugin, "
+    "or on Debian, with its security updates: apt-get install libheif1 libde265-0"
 )
 
 _NAMES: Final = ("libheif.so.1", "libheif.1.dylib", "/opt/homebrew/lib/libheif.1.dylib")

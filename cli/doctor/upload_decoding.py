@@ -12,12 +12,18 @@ from chassis.util import libheif
 from cli.common.findings import Finding
 from cli.common.output import State
 
+_HEVC = 1
+"""libheif's `heif_compression_HEVC`, the codec of HEIC photos. Ubuntu packages its decoder as an optional plugin."""
+
 
 def find() -> list[Finding]:
     """These are notes, because uploads work without each of them."""
     found = []
-    if libheif.load() is None:
+    library = libheif.load()
+    if library is None:
         found.append(Finding(State.NOTE, "no-libheif", {"version": ".".join(map(str, libheif.MIN_VERSION))}))
+    elif not library.heif_have_decoder_for_format(_HEVC):
+        found.append(Finding(State.NOTE, "no-heic-codec"))
     if not _has_landlock():
         found.append(Finding(State.NOTE, "no-landlock"))
     if not _has_libseccomp():

@@ -441,3 +441,9 @@ def test_a_missing_decoder_or_sandbox_is_named_with_what_to_install(monkeypatch)
     assert "libheif1" in lines["HEIC photos"].next
     assert "Linux 5.13" in lines["Landlock"].next
     assert "libseccomp2" in lines["seccomp"].next
+
+
+def test_a_libheif_without_its_codec_is_named_with_the_plugin_to_install(monkeypatch):
+    library = SimpleNamespace(heif_have_decoder_for_format=lambda _format: 0)
+    monkeypatch.setattr("chassis.util.libheif.load", lambda: library)
+    assert "libheif-plugin-libde265" in by_name(upload_decoding.find())["HEIC photos"].next
