@@ -18,13 +18,20 @@ _ENTITY: Final = re.compile(r"&(?:amp;){0,3}(#?\w{1,10};)")
 _CODE_BLOCK: Final = re.compile(r"<(script|style)\b.*?(?:</\1>|$)|<!--.*?(?:-->|$)", re.IGNORECASE | re.DOTALL)
 _BREAK: Final = re.compile(r"<(?:br|/p|/div|/li|/tr)\s*/?>", re.IGNORECASE)
 _ELEMENT: Final = (
-    "a|abbr|article|b|big|blockquote|body|br|button|caption|center|code|col|colgroup|dd|del|div|dl|dt|em|embed|figure|font"
-    "|form|h[1-6]|head|hr|html|i|iframe|img|input|ins|label|li|link|mark|meta|nobr|object|ol|p|pre|s|section|small|span"
-    "|strike|strong|sub|sup|svg|table|tbody|td|tfoot|th|thead|title|tr|u|ul|video|wbr|xml|[a-z][a-z0-9]*:[a-z]+"
+    "a|abbr|acronym|address|area|article|aside|audio|b|base|basefont|bdi|bdo|big|blockquote|body|br|button|canvas"
+    "|caption|center|cite|code|col|colgroup|data|datalist|dd|del|details|dfn|dialog|dir|div|dl|dt|em|embed|fieldset"
+    "|figcaption|figure|font|footer|form|frame|frameset|h[1-6]|head|header|hgroup|hr|html|i|iframe|img|input|ins|kbd"
+    "|label|legend|li|link|main|map|mark|marquee|menu|meta|meter|nav|nobr|noscript|object|ol|optgroup|option|output|p"
+    "|param|picture|pre|progress|q|rp|rt|ruby|s|samp|section|select|small|source|span|strike|strong|sub|summary|sup"
+    "|svg|table|tbody|td|template|textarea|tfoot|th|thead|time|title|tr|track|tt|u|ul|var|video|wbr|xml"
+    "|[a-z][a-z0-9]*:[a-z]+"
 )
 """The last pattern is for the elements of Word, such as `o:p`."""
+_ATTRIBUTES: Final = r"""\s+[a-z_][a-z0-9_:-]+(?:[\s=][^<>]*)?|\s[^<>"']*["'][^<>]*"""
+"""They begin with a name, or have a quote: web editors break them at the quotes of a font's name."""
+_DECLARATION: Final = r"<(?:!doctype|\?xml|!\[(?:if|endif))\b[^<>]*>"
 # <GB 50016> is no element, and in 0.1<P ≤1.6且DN>50 no attribute follows
-_TAG: Final = re.compile(rf"</?(?:{_ELEMENT})(?:\s+[a-z_][a-z0-9_:-]+(?:[\s=][^<>]*)?|\s+)?/?>", re.IGNORECASE)
+_TAG: Final = re.compile(rf"</?(?:{_ELEMENT})(?:{_ATTRIBUTES}|\s+)?/?>|{_DECLARATION}", re.IGNORECASE)
 _NONE: Final = re.compile(
     r"[^\w√×]*(?:|暂?无|没有|空|暂缺|不详|未知|待定|不涉及|不适用|null|none|nan|n/?a|\\n|默认情形|通用(?:情形|材料)|不分情形"
     r"|#(?:div/0|ref|value|name|num)"

@@ -578,3 +578,15 @@ def test_only_html_tags_are_removed(text):
         )
         == text
     )
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        "<header><tt>材</tt></header><figcaption><q>料</q></figcaption>",
+        '<p ;="" style="a"><span 微软雅黑","sans-serif";="">材料</span></p>',
+        "<!DOCTYPE html><?xml:namespace prefix = o /><![if !supportLists]>材料<![endif]>",
+    ],
+)
+def test_rare_and_broken_tags_are_removed(cell):
+    assert plain_text(cell) == "材料"
