@@ -16,10 +16,14 @@ _SHAPES = str.maketrans("户説閲羣税脱衞", "戶說閱群稅脫衛")
 """Characters for which our pages use a more common shape than OpenCC's Hong Kong table."""
 _PLACES = {
     "儀徵": "儀征", "鬱南": "郁南", "湖裏區": "湖里區", "新幹縣": "新干縣", "嶽西縣": "岳西縣", "嶽池": "岳池",
-    "嶽塘": "岳塘", "嶽普湖": "岳普湖", "鐘山縣": "鍾山縣", "鐘山區": "鍾山區",
+    "嶽塘": "岳塘", "嶽普湖": "岳普湖", "鐘山縣": "鍾山縣", "鐘山區": "鍾山區", "江乾區": "江干區",
+    "灣裏區": "灣里區", "淩河區": "凌河區", "崑玉市": "昆玉市", "澂江": "澄江",
 }  # fmt: skip
 # OpenCC takes an unknown 签 for a label or a lot (籤), but offices nearly always mean a signature
-_WRONG = re.compile("|".join(["(?<![標抽中書牙竹棉頁便封求])籤", *_PLACES]))
+_UNKNOWN_SIGNATURE = "(?<![標抽中書牙竹棉頁便封求])籤"
+# OpenCC also finds these words across the border of two others, such as a bookmark (書籤) in 申请书签字
+_SPLIT_SIGNATURE = "(?:(?<=[中書頁便封求])|(?<=[招投中目商]標))籤(?=[字訂署發約收到章注註批]|名(?!單))"
+_WRONG = re.compile("|".join([_UNKNOWN_SIGNATURE, _SPLIT_SIGNATURE, *_PLACES]))
 
 
 def to_traditional(text: str) -> str:
