@@ -63,4 +63,5 @@ async def confirm_company(services: Services, actor: ActorOfKnownClient, licence
     """Confirm that the person at the counter is a company's legal representative. Only for a clerk who has read their
     card, acts for them, and has seen the business licence. A new representative of a known company needs two clerks."""
     arguments = (licence.credit_code, licence.name, licence.address)
-    return JSONResponse(await services.by(actor).call(identity.confirm_company, *arguments), status_code=201)
+    confirmed = await services.by(actor).call(identity.confirm_company, *arguments)
+    return JSONResponse({"membership": confirmed["membership"], "name": confirmed["name"]}, status_code=201)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from fastapi import APIRouter
@@ -15,6 +16,7 @@ from gateway.pages.counter.visit import START, match_offers
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.responses.companies import LicenceChange
 
 router = APIRouter(prefix="/companies")
 
@@ -39,6 +41,9 @@ async def confirm_company(page: ThisPage) -> Response:
     except NotPermitted:
         return await _show(page, filled, {"seen": page.translate("companies.not-this-clerk")})
     page.request.app.state.visits.forget(page.signed_in.secret)
+    if changes := confirmed.get("changes"):
+        # after a redirect, the previous values would be gone
+        return await _show(page, filled, {}, changes)
     return RedirectResponse(f"{START}companies?done={'confirmed' if confirmed['membership'] else 'second-clerk'}", 303)
 
 
@@ -55,13 +60,16 @@ async def serve_company(page: ThisPage, membership: str) -> Response:
     return response
 
 
-async def _show(page: Page, filled: dict[str, str], errors: dict[str, str]) -> Response:
-    done = page.request.query_params.get("done")
+async def _show(
+    page: Page, filled: dict[str, str], errors: dict[str, str], changes: Sequence[LicenceChange] = ()
+) -> Response:
+    done = "confirmed" if changes else page.request.query_params.get("done")
     return page.render(
         "counter/companies.html",
         422 if errors else 200,
         found=await page.call(identity.list_companies),
         filled=filled,
         faults=errors,
+        changes=changes,
         done=done if done in ("confirmed", "second-clerk") else "",
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 REPRESENTATIVE: Final = "representative"
 MANAGER: Final = "manager"
@@ -71,8 +71,16 @@ class CompanyView(CompanyFacts):
     can_invite: list[str]
 
 
+class LicenceChange(TypedDict):
+    field: Literal["name", "address"]
+    before: str
+    after: str
+
+
 class Confirmation(TypedDict):
     """The result of a clerk's confirmation. `membership` is None while a second clerk has yet to confirm."""
 
     membership: str | None
     name: str
+    # Version skew with 0.5: its `identity` does not send this.
+    changes: NotRequired[list[LicenceChange]]

@@ -9,7 +9,7 @@ from dataclasses import replace
 from chassis.db import feature_gates
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted
-from onehall.contracts.responses.companies import REPRESENTATIVE, Confirmation
+from onehall.contracts.responses.companies import REPRESENTATIVE, CompanyFacts, Confirmation, LicenceChange
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER
 from services.identity.core.assurance import COUNTER
 from services.identity.core.audit_log.commands import record_action
@@ -37,7 +37,8 @@ def require_enabled(tx: Transaction) -> None:
 
 def confirm(tx: Transaction, credit_code: object, name: object, address: object) -> Confirmation:
     """Confirm that the person at the counter represents a company, as the clerk who has read their card and seen the
-    licence. A company that exists has cases and files, so its new representative needs two clerks."""
+    licence. A company that exists has cases and files, so its new representative needs two clerks. One clerk
+    may enter a new name or address for the current representative, because that gives nobody access."""
     actor, person, clerk = tx.actor, tx.actor.subject, tx.actor.act
     if clerk is None or actor.role != CLERK or ID_NUMBER not in actor.checks or actor.is_company:
         raise NotPermitted("confirm_company")
@@ -56,9 +57,19 @@ def confirm(tx: Transaction, credit_code: object, name: object, address: object)
     if is_new or (current and current.person == person) or (is_waiting and company.candidate_clerk != clerk):
         # a printed licence does not show that the company was deregistered later
         licence = replace(licence, is_deregistered=company.is_deregistered)
-        return Confirmation(membership=appoint(tx, company.subject, person, licence, COUNTER), name=licence.name)
+        changes = _list_changes(store.get_facts(tx.session, company.subject), licence)
+        membership = appoint(tx, company.subject, person, licence, COUNTER)
+        return Confirmation(membership=membership, name=licence.name, changes=changes)
     store.update_company(tx.session, company.subject, candidate=person, candidate_clerk=clerk, candidate_at=tx.now)
-    return Confirmation(membership=None, name=licence.name)
+    return Confirmation(membership=None, name=licence.name, changes=[])
+
+
+def _list_changes(stored: CompanyFacts, licence: Licence) -> list[LicenceChange]:
+    compared = (
+        LicenceChange(field="name", before=stored["name"], after=licence.name),
+        LicenceChange(field="address", before=stored["address"], after=licence.address),
+    )
+    return [change for change in compared if change["before"] != change["after"]]
 
 
 def appoint(tx: Transaction, company: str, person: str, licence: Licence, proof: str) -> str:

@@ -9,7 +9,7 @@ from sqlalchemy import text
 from chassis.db import feature_gates
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, end_of
-from onehall.contracts.actors import SYSTEM
+from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import (
     ActionNotAllowed,
     InvalidInput,
@@ -21,13 +21,13 @@ from onehall.contracts.errors import (
 from onehall.contracts.release import VERSION
 from onehall.local.fakes import population_registry as fake
 from onehall.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
-from services.identity.delegation.companies import announcement, members
+from services.identity.delegation.companies import announcement, members, representatives
 from services.identity.notices.population_registry_lookup import check_person
 from services.identity.people.persons import company_registry_checks
 from services.identity.people.persons.company_registry_client import company_registry
 from services.identity.people.persons.encrypted_registry_requests import RegistryAccess
 from tests.support.factories.companies import new_credit_code
-from tests.support.identity.companies import ADDRESS, NAME, changes_of, confirm, new_owner, new_person
+from tests.support.identity.companies import ADDRESS, NAME, changes_of, confirm, new_owner, new_person, run
 from tests.support.identity.oauth_driver import race
 
 pytestmark = pytest.mark.no_retry
@@ -93,6 +93,24 @@ def test_a_clerk_needs_the_card_and_a_valid_code_and_must_not_belong_to_the_comp
         confirm(person, owner.company()["credit_code"], clerk=owner.add().account.subject)
 
 
+@pytest.mark.attack("a clerk renames or moves a company for somebody who does not represent it")
+def test_one_clerk_renames_and_moves_a_company_only_with_its_representative(driver):
+    owner = new_owner(driver)
+    code = owner.company()["credit_code"]
+
+    def rename(person, address):
+        actor = Actor(person.account.subject, "hall", "hall", act="clerk", acr=3, checks=("id-number",))
+        return run(driver, actor, representatives.confirm, code, "翠竹餐饮有限公司", address)
+
+    for other in (new_person(driver), owner.add("manager")):
+        assert rename(other, "翠竹路2号")["membership"] is None
+    assert (owner.company()["name"], owner.company()["address"]) == (NAME, ADDRESS)
+    assert rename(owner, ADDRESS)["changes"] == [{"field": "name", "before": NAME, "after": "翠竹餐饮有限公司"}]
+    assert rename(owner, "翠竹路2号")["changes"] == [{"field": "address", "before": ADDRESS, "after": "翠竹路2号"}]
+    assert rename(owner, "翠竹路2号")["changes"] == []
+
+
+@pytest.mark.attack("a clerk gives a known company to a stranger")
 @pytest.mark.parametrize("keep", [True, False])
 def test_two_clerks_replace_the_representative_who_then_reviews_the_members(driver, keep):
     owner, buyer = new_owner(driver), new_person(driver)
