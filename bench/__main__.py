@@ -48,6 +48,7 @@ from bench import (
 )
 from bench.released.compare import ROUNDS, report_released
 from bench.released.measurements import MEASURES
+from bench.released.versions import RELEASED
 from bench.support import cpu_contention
 from bench.support.results_table import Result, Table
 from onehall.local.platform import Platform
@@ -68,7 +69,10 @@ def main() -> None:
     parser.add_argument(
         "--cases", type=int, default=large_database.MANY, help="how many cases `scale` has (%(default)s)"
     )
-    parser.add_argument("--only", choices=MEASURES, help="measure only this in `released`")
+    parser.add_argument(
+        "--only", choices=MEASURES, action="append", help="measure only this in `released`; may be repeated"
+    )
+    parser.add_argument("--against", choices=RELEASED, help="compare only with this release in `released`")
     parser.add_argument("--guides", type=Path, help="the list that `guides` imports, instead of a generated one")
     arguments = parser.parse_args()
     parts = arguments.parts or [name for name in PARTS if name not in ON_REQUEST]
@@ -83,7 +87,9 @@ def main() -> None:
     reports = PARTS | {
         "guides": partial(report_guides, guides=arguments.guides),
         "scale": partial(report_scale, cases=arguments.cases),
-        "released": partial(report_released, port=PORT, rounds=arguments.rounds, only=arguments.only),
+        "released": partial(
+            report_released, port=PORT, rounds=arguments.rounds, only=arguments.only, against=arguments.against
+        ),
     }
     state = Path(os.environ.get("ONEHALL_STATE", "var"))
     state.mkdir(parents=True, exist_ok=True)

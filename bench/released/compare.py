@@ -19,16 +19,24 @@ PROGRESS_INTERVAL = 30
 """While a part runs, its name is printed after every period of this many seconds."""
 
 
-def report_released(table: Table, state: Path, port: int, rounds: int = ROUNDS, only: str | None = None) -> None:
+def report_released(
+    table: Table,
+    state: Path,
+    port: int,
+    rounds: int = ROUNDS,
+    only: Sequence[str] | None = None,
+    against: str | None = None,
+) -> None:
     """Measure all versions in several rounds, and print the comparison.
 
     `port` is the port of today's gateway. The gateways of the other versions have higher ports. `only` limits the run
-    to one of `MEASURES`.
+    to some of `MEASURES`, and `against` to the release with this commit.
     """
-    measures = {only: MEASURES[only]} if only else MEASURES
+    measures = {name: measure for name, measure in MEASURES.items() if not only or name in only}
+    chosen = [version for version in all_versions(state, port) if against is None or version.name in (TODAY, against)]
     measured: dict[Quantity, Rounds] = {}
     with ExitStack() as stack:
-        versions = [version for version in all_versions(state, port) if _prepare(table, version, stack)]
+        versions = [version for version in chosen if _prepare(table, version, stack)]
         if not _can_compare(versions):
             return
         for number in range(rounds):
