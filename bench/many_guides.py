@@ -14,7 +14,7 @@ import statistics
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from functools import partial
@@ -29,7 +29,7 @@ from sqlalchemy import text
 from bench import catalogue_search, citizen_pages, item_saves
 from bench.filing_cost import cpu_by_process
 from bench.support import guide_list
-from bench.support.filings import filing, prepare
+from bench.support.filings import filing, own_filing, prepare, token_at_counter
 from bench.support.http_load import Request, send
 from bench.support.results_table import Result
 from chassis.db.database import Database
@@ -48,6 +48,15 @@ _GUIDES = "published_items JOIN item_versions USING (code, version) WHERE publis
 _LIST = text(
     f"SELECT code, content #>> '{{name,zh-Hans}}' AS name, content -> 'documents' -> 0 IS NOT NULL AS has_documents"  # noqa: S608
     f" FROM {_GUIDES} ORDER BY code"
+)
+# a guide that needs no upload, like the demo's filing
+_LINKED = text(
+    f"""
+    SELECT code FROM {_GUIDES} AND content ->> 'audience' <> 'company'
+        AND jsonb_path_exists(content, '$.documents[*] ? (@.is_own_id == true).proofs[0]')
+        AND NOT jsonb_path_exists(content, '$.documents[*] ? (@.required == true && !exists(@.is_own_id))')
+    ORDER BY code LIMIT 1
+    """  # noqa: S608
 )
 _NEWEST = text("SELECT code, version FROM item_versions ORDER BY published_at DESC, version DESC, code LIMIT 1")
 # five more imports would take five times as long, and end in the same rows
@@ -88,6 +97,7 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
     yield from _beside_filings("confirming all sure links", confirm, demo, city, database)
 
     yield from _requests(demo, city, list(catalogue_search.queries([row.name for row in rows])))
+    yield _linked_filing(city, database, since)
     yield Result("memory of cases, more than the demo's", f"{_memory(city) - _memory(demo):.0f} MB", "80 MB")
     yield from item_saves.measure(city)
     yield _ratio("start up to the first search", _start(city), _start(demo), "s", "1.30")
@@ -158,14 +168,34 @@ def _beside_filings(
 def _requests(demo: Platform, city: Platform, queries: Sequence[str]) -> Iterator[Result]:
     makers = {platform: _makers(platform, queries) for platform in (demo, city)}
     for name, aim in makers[demo]:
-        spent: dict[Platform, list[float]] = {demo: [], city: []}
-        for _ in range(1 + ROUNDS):
-            for platform, rounds in spent.items():
-                before = _serving_cpu(platform)
-                _send(platform, makers[platform][name, aim], REQUESTS)
-                rounds.append((_serving_cpu(platform) - before) * 1000 / REQUESTS)
-        # the first round warms up
-        yield _ratio(name, statistics.mean(spent[city][1:]), statistics.mean(spent[demo][1:]), "ms", aim)
+        of_demo, of_city = _cpu_in_turns((demo, makers[demo][name, aim]), (city, makers[city][name, aim]))
+        yield _ratio(name, of_city, of_demo, "ms", aim)
+
+
+def _linked_filing(city: Platform, database: Database, since: Mapping[str, datetime]) -> Result:
+    """Compare the filing of an imported service that has linked documents with that of the demo's service."""
+    with database.transaction() as session:
+        code = session.execute(_LINKED, since).scalar_one()
+    # at a counter the clerk has read the ID card, so it is waived
+    token = token_at_counter(city)
+    _, form = prepare(city)
+    url = f"{city.environment['ONEHALL_BASE_URL']}/api/v1/items/{code}/known-answers"
+    known = _CLIENT.get(url, headers={"Authorization": f"Bearer {token}"}).raise_for_status().json()
+    linked = partial(own_filing, token, code, known["answers"])
+    of_demo, of_linked = _cpu_in_turns((city, partial(filing, token, form)), (city, linked))
+    return _ratio("filing a linked guide", of_linked, of_demo, "ms", "1.00")
+
+
+def _cpu_in_turns(*loads: tuple[Platform, Callable[[], Request]]) -> list[float]:
+    """Return the milliseconds of CPU time that a request of each load takes."""
+    spent: list[list[float]] = [[] for _ in loads]
+    for _ in range(1 + ROUNDS):
+        for (platform, make), rounds in zip(loads, spent, strict=True):
+            before = _serving_cpu(platform)
+            _send(platform, make, REQUESTS)
+            rounds.append((_serving_cpu(platform) - before) * 1000 / REQUESTS)
+    # the first round warms up
+    return [statistics.mean(rounds[1:]) for rounds in spent]
 
 
 def _makers(platform: Platform, queries: Sequence[str]) -> dict[tuple[str, str], Callable[[], Request]]:

@@ -10,16 +10,18 @@ import json
 import secrets
 import time
 import uuid
+from contextlib import closing
 
 import psycopg2
 
 from bench.support.http_load import Request, send
 from bench.support.subprocesses import logged
-from cli.demo.oidc_client import Client, sign_in
-from cli.demo.stories import ITEM, PASSWORD
+from cli.demo.oidc_client import Client, exchange, sign_in
+from cli.demo.stories import ITEM, PASSWORD, SECRET
 from onehall.contracts.id_numbers import with_check_digit
 from onehall.contracts.topology import port
 from onehall.local.platform import Platform
+from services.identity.demo import PARTICULARS
 from tests.support.servers.processes import SLOW, wait_until
 
 CONNECTIONS = 16
@@ -34,6 +36,17 @@ def prepare(platform: Platform, name: str = "citizen") -> tuple[str, dict[str, o
     return citizen.token["access_token"], form
 
 
+def token_at_counter(platform: Platform) -> str:
+    """Return the access token with which a clerk files for the citizen whose ID card they have read."""
+    base = platform.environment["ONEHALL_BASE_URL"]
+    hall = Client("hall", f"{base}/hall/callback", SECRET)
+    with closing(sign_in(base, hall, "clerk", PASSWORD)) as clerk:
+        card = {"id_number": PARTICULARS["citizen"].id_number}
+        proof = clerk.post("/api/v1/presence", json=card).raise_for_status().json()
+        with closing(exchange(base, hall, clerk, proof["presence_token"])) as for_citizen:
+            return str(for_citizen.token["access_token"])
+
+
 def filing(token: str, form: dict[str, object], key: str | None = None) -> Request:
     """Return the request that files a case.
 
@@ -41,11 +54,16 @@ def filing(token: str, form: dict[str, object], key: str | None = None) -> Reque
     because nobody applies for the same permit a thousand times.
     """
     person = with_check_digit(f"11{secrets.randbelow(10_000):04}19491231{secrets.randbelow(1_000):03}")
+    return own_filing(token, ITEM, form | {"id_number": person}, key)
+
+
+def own_filing(token: str, item: str, form: dict[str, object], key: str | None = None) -> Request:
+    """Return the request that files this form as it is."""
     return Request(
         "/api/v1/cases",
         "POST",
         (f"Authorization: Bearer {token}", f"Idempotency-Key: {key or uuid.uuid4()}"),
-        json.dumps({"item": ITEM, "form": form | {"id_number": person}}).encode(),
+        json.dumps({"item": item, "form": form}).encode(),
     )
 
 
