@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Hashable, Mapping, MutableMapping
+from collections.abc import Callable, Hashable, Mapping, MutableMapping
 from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, cast
@@ -12,6 +12,7 @@ from typing import Any, Final, cast
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, nodes
 from jinja2.ext import Extension
 from jinja2.lexer import Token, TokenStream
+from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
 from chassis.domain.case_responses import HistoryEntry
@@ -172,9 +173,20 @@ class InlineTranslations(Extension):
         return tokens
 
 
+class _Context(Context):
+    def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:  # type: ignore[override]
+        """Call a function or a macro directly. Jinja would first inspect it for `pass_context` and its relatives, which
+        takes longer than most macros. No function of our templates has one, and all templates are escaped alike."""
+        kwargs.pop("_block_vars", None)
+        kwargs.pop("_loop_vars", None)
+        return function(*args, **kwargs)
+
+
 class _Environment(Environment):
-    """Jinja's environment with cheaper globals and output. docs/develop/pages.md#rendering-speed has the
+    """Jinja's environment with cheaper globals, calls and output. docs/develop/pages.md#rendering-speed has the
     measurements."""
+
+    context_class = _Context
 
     def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
         tree: nodes.Template = ConditionalOutput().visit(super()._parse(source, name, filename))

@@ -196,7 +196,11 @@ def _warnings(form: FilledForm | None) -> list[tuple[str, str]]:
 
 def _find_unknown(file: CaseFile, form: FilledForm | None) -> set[str]:
     """Return the keys of the computed values that the answers do not give."""
-    answers = Form.of(file["item"]).walk(form.content) if form and form.content else ()
+    if form is None or not form.content:
+        return set()
+    if not any("x-computed" in field.schema for section in form.sections for field in section.fields):
+        return set()
+    answers = Form.of(file["item"]).walk(form.content)
     return {answer.key for answer in answers if answer.is_asked and answer.gap is Gap.UNKNOWN}
 
 

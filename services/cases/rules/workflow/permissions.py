@@ -42,6 +42,9 @@ Versions = Sequence[int] | str | None
 
 
 def is_allowed(actor: Actor, case: Case, name: str, procedure: Procedure, named: Sequence[Missing]) -> bool:
+    # a page asks this for every action, and the status alone rules out most of them
+    if (case.status, name) not in TRANSITIONS:
+        return False
     actor_roles = roles_for(actor, case, ACTIONS[name])
     return bool(actor_roles) and error_by_state(actor, case, name, actor_roles, procedure, named) is None
 

@@ -51,3 +51,21 @@ def test_conditional_output_is_that_of_plain_jinja(source: str, shown: bool) -> 
 
 def test_a_conditional_literal_is_escaped_when_the_template_is_compiled() -> None:
     assert "escape(" not in TEMPLATES["en"].compile('{{ "<b>" if shown }}', raw=True)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "{% macro tag(text) %}<b>{{ text }}</b>{% endmacro %}{% for row in rows %}{{ tag(row) }}{% endfor %}",
+        "{% macro box() %}<p>{{ caller() }}</p>{% endmacro %}{% call box() %}{{ rows[0] }}{% endcall %}",
+        "{% block main %}{% set first = rows[0] %}{{ dict(function=first, self=1) }}{% endblock %}{{ self.main() }}",
+        "{% for row in [rows] recursive %}{{ row if row is string else loop(row) }}{% endfor %}",
+    ],
+)
+def test_a_call_renders_as_in_plain_jinja(source: str) -> None:
+    expected = Environment(autoescape=True).from_string(source).render(rows=["<", "&"])
+    assert TEMPLATES["en"].from_string(source).render(rows=["<", "&"]) == expected
+
+
+def test_no_global_needs_the_context_that_calls_leave_out() -> None:
+    assert [name for name, value in TEMPLATES["en"].globals.items() if hasattr(value, "jinja_pass_arg")] == []
