@@ -22,7 +22,7 @@ _PROVINCES: Final = (
 _COPY: Final = "原件|复印件|扫描件|电子[版件]|正[、和及]?副本|正本|副本|正反两?面|加盖(?:单位)?公章|各?[一二两123]份"
 _NOISE: Final = re.compile(
     rf"(?:及其)?(?:{_COPY})(?:[及和或与、,/]?(?:{_COPY}))*|中华人民共和国|{_PROVINCES}|有效期内的?|(?:合法)?有效的?|第?二代"
-    r"|^(?:扫描)?(?:提[供交]|出示|上传|交验)|加载统一社会信用代码的|^[获取]得的"
+    r"|^(?:扫描)?(?:提[供交]|出示|上传|交验)|加载统一社会信用代码的|^[获取]得的|(?<=[证照书])旧证(?!明)"
 )
 _HOLDERS: Final[dict[Holder, str]] = {
     "applicant": "(?:申[请领办报]|参保|纳税|缴[存费]|借款)(?:人员?|单位|企业)(?:本人)?"
@@ -38,6 +38,8 @@ _OTHER_DOCUMENT: Final = re.compile(
 )
 """Words before a type's name that make it another document, a newer one, or several."""
 _PREVIOUS: Final = re.compile("^(?:原|旧的?|所?持有?的?|交回)")
+_OF_HELD_LICENCE: Final = re.compile(r"^(?:损[毁坏]|[污破]损|[过到]期)的?|\(\w{1,6}证\)")
+"""Matches the state of a licence, or a second name for it."""
 _OR: Final = re.compile("或者?|/")
 _AND: Final = re.compile("[及和与、,;+]")
 _CONDITION: Final = re.compile(
@@ -85,6 +87,16 @@ class Proposer:
         if proposal and (remarks or commas):
             return replace(proposal, is_sure=False)
         return proposal
+
+    def is_held_licence(self, name: str, code: str) -> bool:
+        """Return whether a material is the applicant's licence of this type, in a service of its family. There a second
+        name leaves no doubt, as in 律师执业证（工作证）."""
+        own = Link((code,), "applicant")
+        proposal = self.propose(name)
+        if proposal is None or proposal.link != own:
+            return False
+        first_name = _OR.split(_OF_HELD_LICENCE.sub("", normalize(name)))[0]
+        return proposal.is_sure or self.propose(first_name) == Proposal(own, is_sure=True)
 
     def _read_alternatives(self, text: str) -> Proposal | None:
         alternatives = [self._read(part) for part in _OR.split(text)]

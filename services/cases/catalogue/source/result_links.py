@@ -97,8 +97,12 @@ def _compile_licence(
 
 
 def _with_company_questions(source: dict[str, Any], link: ResultLink, links: Links) -> dict[str, Any]:
-    """A change must be able to state a company's new address, although its guide names no business licence."""
+    """A change must be able to state a company's new address, although its guide names no business licence.
+
+    Nobody has said who holds a city's own type, and guides offer even a guard's card to companies.
+    """
+    is_of_businesses = link.type not in links.own_types and links.types[link.type].held_by in ("company", "either")
     is_generic = source.get("audience") == "any" and not source.keys() & {"asks", "form", "applicant"}
-    if is_generic and "replaces" in dict(link.effects).values() and links.types[link.type].held_by != "person":
+    if is_generic and "replaces" in dict(link.effects).values() and is_of_businesses:
         return source | {"applicant": list(COMPANY_ANSWERS)}
     return source

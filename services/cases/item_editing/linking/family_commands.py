@@ -14,7 +14,7 @@ from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ResultLink, Target, normalize
-from services.cases.catalogue.links.proposals import Proposal, Proposer
+from services.cases.catalogue.links.proposals import Proposer
 from services.cases.item_editing.linking.commands import Decision, can_link, find_or_make_type, is_type_name, save_links
 from services.cases.item_editing.linking.family_rows import FamilyRow, Service, name_type
 from services.cases.item_editing.linking.materials import load_materials
@@ -91,7 +91,7 @@ def _link_own_materials(session: Session, changes: Mapping[str, ResultLink | Non
         link = wanted.get(service.item)
         if link is None or links.find(material.name, service) or service.is_about_others:
             continue
-        if proposer.propose(material.name) == Proposal(link, is_sure=True):
+        if proposer.is_held_licence(material.name, link.types[0]):
             decisions.append(Decision([Target(normalize(material.name), service.item)], link))
     save_links(session, decisions, author)
 

@@ -15,8 +15,8 @@ from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 URL = "/department/document-links/families"
 GUIDES = [
     guide("new", "养蜂证核发", "养蜂证"),
-    guide("change", "养蜂证变更", "原养蜂证"),
-    guide("end", "养蜂证注销", "申请表"),
+    guide("change", "养蜂证变更", "原养蜂证（工作证）"),
+    guide("end", "养蜂证注销", "《养蜂证》旧证"),
     guide("stall", "摊位登记", "申请表", department="commerce")
     | {"situations": [{"code": "open", "name": "开业"}, {"code": "close", "name": "停业"}]},
 ]
@@ -56,6 +56,7 @@ def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
     results = [get_result(city, code) for code in ("new", "change", "end")]
     assert [result["effect"] for result in results] == ["issues", "replaces", "ends"]
     assert {result["code"] for result in results} == set(city.document("change")["proofs"])
+    assert city.document("end")["proofs"] == city.document("change")["proofs"]
     assert results[0]["granted"]["required"] == ["licence_number", "valid_until"]
     assert not city.document("new")["required"]
     assert city.call(OPERATOR, "list_families", "confirmed")["outdated"] == 0

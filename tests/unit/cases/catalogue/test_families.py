@@ -7,6 +7,7 @@ import pytest
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
 from services.cases.catalogue.links.family_proposals import FamilyProposer
 from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
+from services.cases.catalogue.links.proposals import Proposer
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.catalogue.validation import rules
@@ -104,3 +105,40 @@ def test_a_hand_made_change_may_ask_for_the_paper_licence():
         GUIDE | change | {"result": result | {"effect": "replaces"}},
     ]
     assert rules.errors_of([compile_item(source, source["code"], online=True) for source in sources]) == []
+
+
+@pytest.mark.parametrize(
+    ("code", "documents", "is_asked"),
+    [
+        ("city-guard", {}, False),
+        ("city-guard", {"own": "营业执照"}, True),
+        ("cn-lawyer-licence", {}, False),
+        ("cn-food-business-licence", {}, True),
+    ],
+)
+def test_a_change_asks_about_a_company_only_if_businesses_are_known_to_hold_the_licence(code, documents, is_asked):
+    own_types = {"city-guard": DocumentType("city-guard", in_all_languages("保安员证"))}
+    links = Links(own_types=own_types, results={"first": ResultLink((("", "replaces"),), code)})
+    item = compile_item(GUIDE | {"audience": "any", "documents": documents}, "first", online=True, links=links)
+    assert ("company_name" in item["form"]["properties"]) == is_asked
+    assert ("company_name" in item["result"]["fields"]) == is_asked
+
+
+@pytest.mark.parametrize(
+    ("material", "is_held"),
+    [
+        ("原律师执业证（工作证）", True),
+        ("律师执业证或者律师工作证原件", True),
+        ("《律师执业证》旧证", True),
+        ("损毁的律师执业证", True),
+        ("律师执业证（指导律师）", False),
+        ("指导律师的律师执业证", False),
+        ("负责人律师执业证", False),
+        ("变更后的律师执业证", False),
+        ("律师执业证和身份证", False),
+        ("《律师执业证》申请表", False),
+        ("身份证", False),
+    ],
+)
+def test_a_material_is_the_licence_that_its_service_acts_on(material, is_held):
+    assert Proposer(shipped_types().values()).is_held_licence(material, "cn-lawyer-licence") == is_held
