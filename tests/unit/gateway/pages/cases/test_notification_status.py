@@ -151,3 +151,9 @@ def test_only_a_valid_version_number_is_published(version: str, published: list[
     )
     assert response.status_code == (303 if published else 404)
     assert [call[-1] for call in rpc.of("notify.publish_text")] == published
+
+
+@pytest.mark.parametrize(("channel", "missing"), [("mail", "email address"), ("sms", "phone number")])
+def test_only_the_address_of_the_failed_channel_is_said_to_be_missing(channel: str, missing: str) -> None:
+    shown = page(sent(channel=channel, status="failed", reason="no-address", sent_at=None))
+    assert f"There is no confirmed {missing}." in shown
