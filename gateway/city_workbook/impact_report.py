@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from chassis.domain import national_regions
 from gateway.i18n import Catalogue
-from onehall.contracts.city import ChangeResult, Directory, Usage
+from onehall.contracts.city import ChangeResult, Directory, Text, Usage
 
 _COUNTED: Final = ("services", "cases", "staff", "clients", "bookings")
 _MAX_TIMES: Final = 12
@@ -32,7 +32,8 @@ def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Di
         return f"{names.get(department, department)} · {region_name}"
 
     found = []
-    for usage in result.get("usage", ()):
+    for reported in result.get("usage", ()):
+        usage = _in_one_language(reported)
         name = (
             name_office(*usage["code"].rsplit(".", 1)) if usage["kind"] == "offices" else translate.pick(usage["name"])
         )
@@ -42,6 +43,18 @@ def describe_impact(result: ChangeResult, translate: Catalogue, *directories: Di
         text = translate("usage.unstaffed", services=f"{len(office['items']):,}", cases=f"{office['cases']:,}")
         found.append((name_office(office["department"], office["region"]), text))
     return found + describe_bookings(result, translate)
+
+
+def _in_one_language(usage: Usage) -> Usage:
+    """Drop the English name of a department or of its successor, if the other one has none."""
+    name, successor = usage["name"], usage["successor_name"]
+    if not successor or all(text.get("en") not in (None, "", text.get("zh-Hans")) for text in (name, successor)):
+        return usage
+    return {**usage, "name": _without_english(name), "successor_name": _without_english(successor)}
+
+
+def _without_english(text: Text) -> Text:
+    return {language: words for language, words in text.items() if language != "en"} or text
 
 
 def describe_bookings(result: ChangeResult, translate: Catalogue) -> list[tuple[str, str]]:
