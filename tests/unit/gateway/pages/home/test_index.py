@@ -75,7 +75,8 @@ def test_anonymous_home_page_lists_life_events_and_themes_with_one_rpc() -> None
     assert [name for name, _, _ in rpc.calls] == ["cases.get_guide"]
     assert "Moving here" in page
     assert 'href="/?theme=registration"' in page
-    assert page.count("In person only") == 1, "services that are available online need no tag"
+    assert page.count(translate("home.not-online")) == 1, "services that are available online need no tag"
+    assert "In person only" not in page, "nobody has said this of a guide that is merely not open"
     assert "/login/start" in page
 
 
@@ -336,3 +337,17 @@ def test_a_search_for_businesses_is_shown_in_english_and_finds_chinese_guides() 
     assert "注销" in str(rpc.calls[0])
     assert translate("home.found", words=words) in page
     assert "注销" not in page
+
+
+@pytest.mark.parametrize(
+    ("facts", "tags"),
+    [
+        ({"online": False}, ["No online application here"]),
+        ({"online": True, "handling": "counter"}, ["In person only"]),
+        ({"online": True}, []),
+    ],
+)
+def test_only_a_service_that_needs_a_counter_is_tagged_in_person_only(facts: dict[str, Any], tags: list[str]) -> None:
+    found = {"items": [SERVICE | {"department": "police"} | facts], "total": 1, "next": None}
+    page = make_gateway_client(FakeRpc({"cases.list_items": found})).get("/?q=permit&lang=en").text
+    assert re.findall("No online application here|In person only", page) == tags
