@@ -140,3 +140,8 @@ def test_a_platform_without_services_is_not_open_yet(role, path, leads_on):
     rpc.answers["cases.list_items"] = {"items": [], "next": None, "is_empty": True}
     html = gateway.get(path, headers=PAGE).text
     assert ("not open yet" in html, "Open the checklist" in html) == (True, leads_on)
+
+
+def test_the_checklist_numbers_every_step_that_it_counts():
+    html = operator()[1].get("/operator/checklist", headers=PAGE).text
+    assert re.findall(r">\s*(\d)\. \w", html) == list("1234567")
