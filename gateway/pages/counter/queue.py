@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import uuid
 from typing import Final
+from urllib.parse import urlencode
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
@@ -13,8 +14,8 @@ from starlette.responses import RedirectResponse, Response
 from chassis.util import clock
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import TICKET, TICKET_NUMBER
-from gateway.pages.counter.visit import end_previous_visit, without_visit
-from gateway.rpc.calls import InternalError
+from gateway.pages.counter.visit import BOOKED, START, end_previous_visit, without_visit
+from gateway.rpc.calls import InternalError, UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.layout.navigation import find_queue_hall
@@ -22,6 +23,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.redirects import local_path
 from onehall.contracts import typed
+from onehall.contracts.actors import Actor
 from onehall.contracts.city import Hall
 from onehall.contracts.errors import (
     ActionNotAllowed,
@@ -31,6 +33,7 @@ from onehall.contracts.errors import (
     ServiceError,
     ServiceUnavailable,
 )
+from onehall.contracts.responses.queue_tickets import VisitStart
 
 log = logging.getLogger(__name__)
 URL: Final = "/hall/queue"
@@ -47,17 +50,29 @@ def hall_of(page: Page) -> Hall | None:
 
 
 async def begin_serving(page: Page, secret: str) -> str | None:
-    """Tell the queue that a visit has begun. Return the URL of the draft with which this person has booked."""
+    """Tell the queue that a visit has begun. Return the URL of what this person has booked: a draft or a service."""
     hall = hall_of(page)
     if page.cookies.read(page.request, TICKET) is None and not (hall and hall.get("machine_calls")):
         return None
     try:
         citizen = await page.request.app.state.visits.visitor(secret)
-        draft = await page.rpc.by(citizen.actor).call(cases.begin_serving) if citizen else None
+        start = await _begin_visit(page, citizen.actor) if citizen else None
     except (ServiceError, ServiceUnavailable, InternalError):
         log.warning("`cases` could not record that a ticket is being served; the visit opens anyway")
         return None
-    return f"{VISIT_CHANNEL.base}/drafts/{draft}/form" if draft else None
+    if start and start["draft"]:
+        return f"{START}drafts/{start['draft']}/form"
+    if start and start["item"]:
+        return f"{START}?{urlencode({BOOKED: start['item']})}"
+    return None
+
+
+async def _begin_visit(page: Page, visitor: Actor) -> VisitStart:
+    try:
+        return await page.rpc.by(visitor).call(cases.begin_visit)
+    except UnknownMethod:
+        # Version skew with 0.5: its `cases` does not know the method.
+        return VisitStart(item=None, draft=await page.rpc.by(visitor).call(cases.begin_serving))
 
 
 @router.get("")

@@ -23,13 +23,23 @@ from gateway.rpc.calls import InternalError, UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page, ThisPage, text_in
-from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
+from onehall.contracts.errors import (
+    ActionNotAllowed,
+    CaseChanged,
+    InvalidInput,
+    NotFound,
+    NotPermitted,
+    ServiceUnavailable,
+)
+from onehall.contracts.filters import is_part
 
 log = logging.getLogger(__name__)
 
 router = APIRouter()
 
 START: Final = f"{VISIT_CHANNEL.base}/"
+BOOKED: Final = "booked"
+"""The query parameter with the code of the service that the visitor has booked."""
 
 BEGUN: Final = "draft"
 DELIVER: Final = "deliver"
@@ -74,6 +84,17 @@ def without_visit(response: Response, page: Page) -> Response:
     return response
 
 
+async def _booked_services(page: Page) -> list[dict[str, Any]]:
+    code = page.request.query_params.get(BOOKED, "")
+    if not is_part(code):
+        return []
+    try:
+        item = await page.items.get(code)
+    except NotFound:
+        return []
+    return [{"code": item["code"], "name": item["name"], "online": item.get("online", True)}]
+
+
 async def _suggested_services(page: Page) -> list[dict[str, Any]]:
     district, channel = page.district.code, HALL_CHANNEL.name
     if page.actor.is_company:
@@ -96,7 +117,9 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
     todos = await page.call(cases.get_counter)
     district = page.district.code
     found = await page.items.search(filters.search(Cards(district))) if filters and filters.is_search else None
-    services = found["items"] if found else await _suggested_services(page)
+    # the booked service replaces the suggestions, which would take a further call
+    booked = [] if found else await _booked_services(page)
+    services = found["items"] if found else booked or await _suggested_services(page)
     memberships = page.signed_in.memberships
     waiting: dict[str, int] = {}
     # a search has used the page's other call
@@ -111,6 +134,7 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
         companies=sorted(memberships, key=lambda member: member["company"] not in waiting),
         waiting=waiting,
         services=services,
+        is_booked=bool(booked),
         # a draft is continued, no matter who has begun it
         begun={each["item"]: each["draft"] for each in todos if each["next"] == BEGUN},
         filters=filters if found else None,

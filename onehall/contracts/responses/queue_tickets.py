@@ -47,6 +47,13 @@ class CalledBooking(TypedDict):
     has_agent: bool
 
 
+class VisitStart(TypedDict):
+    """The service that the visitor has booked in order to apply for it, and their draft of it."""
+
+    item: str | None
+    draft: str | None
+
+
 class QueueView(TypedDict):
     """What a clerk sees. `waiting` counts by line, `upcoming` are the first in calling order, and `missed` may still
     return."""

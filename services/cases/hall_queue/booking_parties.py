@@ -57,6 +57,13 @@ def select_own(tx: Transaction, found: Collection[Ticket], principals: Sequence[
     ]
 
 
+def find_item(tx: Transaction, ticket: Ticket) -> str | None:
+    """Return the booked service, if the actor has come to apply for it. A caller's booking has no account."""
+    if ticket.account not in (None, tx.actor.subject) or ticket.case_number:
+        return None
+    return ticket.item if may_file(tx.actor, ticket.item or "") else None
+
+
 def find_draft(tx: Transaction, ticket: Ticket) -> str | None:
     """Return the booking's draft, if the actor may open it: the one that it was made for, or else the newest, which
     may have been begun since."""

@@ -18,6 +18,7 @@ from onehall.contracts.responses.queue_tickets import (
     CalledBooking,
     QueuedTicket,
     QueueView,
+    VisitStart,
 )
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue import booking_notifications, booking_parties, counter_states, forecast, store
@@ -119,6 +120,11 @@ def finish_ticket(tx: Transaction, ticket: str, line: str | None = None) -> None
 
 
 def begin_serving(tx: Transaction) -> str | None:
+    # Version skew with 0.5: its gateways call this instead of `begin_visit`.
+    return begin_visit(tx)["draft"]
+
+
+def begin_visit(tx: Transaction) -> VisitStart:
     """Record that the called person is at the counter. The caller is the actor of their visit.
 
     Return the ticket's draft only if the visit is its holder's: a ticket proves no identity.
@@ -135,10 +141,10 @@ def begin_serving(tx: Transaction) -> str | None:
         ticket = _ticket_at(tx, counter)
         counter_states.save(tx, counter, counter.ticket, counter.state)
     if ticket is None:
-        return None
+        return VisitStart(item=None, draft=None)
     if ticket.state == "called":
         store.change(tx.session, ticket, state="serving", serving_at=tx.now)
-    return booking_parties.find_draft(tx, ticket)
+    return VisitStart(item=booking_parties.find_item(tx, ticket), draft=booking_parties.find_draft(tx, ticket))
 
 
 def _receive_holder(tx: Transaction, hall: str) -> Ticket | None:
