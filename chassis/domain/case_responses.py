@@ -91,6 +91,7 @@ class FindingDetails(TypedDict):
 
     step_name: dict[str, str] | None
     days: int
+    day_unit: str
     officer: str
     officer_name: str | None
 

@@ -14,6 +14,12 @@ from typing import Final, Protocol
 WORKING: Final = "working"
 """The value of `unit` for a period that is counted in working days."""
 
+ACCEPTANCE_DAYS: Final = 5
+"""The number of working days until a case must be accepted or staff must name what is missing.
+
+The source is the Administrative Licensing Law, article 32.
+"""
+
 LOCAL: Final = timezone(timedelta(hours=8), "Asia/Shanghai")
 """The time zone in which days begin and end. China has one time zone, and no summer time since 1991. So no time zone
 database is needed."""

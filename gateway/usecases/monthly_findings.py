@@ -16,6 +16,7 @@ from urllib.parse import urlencode
 
 from gateway import city
 from gateway.i18n import Catalogue
+from gateway.web.dates import days_in_words
 from onehall.contracts.responses.hall_board import LongWaits
 
 MAX_SHOWN: Final = 3
@@ -102,7 +103,9 @@ def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalog
     listed, of = ("/cases", {}) if is_own else ("/cases/export", owner_filters)
     kind = {"slow": f"slow-{found.get('awaited')}", "document": found.get("why")}.get(found["kind"], found["kind"])
     facts = {name: translate.pick(found.get(f"{name}_name")) for name in ("item", "step", "document")}
-    facts |= {"days": str(found.get("days")), "allowed": str(found.get("allowed_days"))}
+    if found["kind"] == "slow":
+        facts["days"] = days_in_words(found["days"], found["day_unit"], translate)
+        facts["allowed"] = days_in_words(found["allowed_days"], found["day_unit"], translate)
     return Finding(
         kind=str(kind),
         people=found["count"],

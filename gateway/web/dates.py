@@ -6,7 +6,9 @@ import re
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from chassis.domain.case_responses import DueView
+from chassis.domain.case_responses import CaseView, DueView
+from chassis.domain.working_days import WORKING
+from gateway.i18n import Catalogue
 
 
 def last_day(until: str, zone: ZoneInfo) -> str:
@@ -20,6 +22,17 @@ def expected_on(due: DueView) -> str | None:
     the limit may be a day off, on which nobody answers."""
     # only the views for applicants have `answer_on`
     return due.get("answer_on") or due["on"]
+
+
+def days_in_words(days: int, unit: str, translate: Catalogue) -> str:
+    return translate(f"days.{unit}-one") if days == 1 else translate(f"days.{unit}", days=days)
+
+
+def days_left_in_words(case: CaseView, day_unit: str | None, translate: Catalogue) -> str:
+    """Return what is left of a paused time limit. `day_unit` is that of the case's item, if it states one."""
+    # the limit for the acceptance is always in working days
+    unit = WORKING if case["status"] == "submitted" else day_unit
+    return days_in_words(case["due"]["days_left"] or 0, unit or WORKING, translate)
 
 
 def is_day(text: str) -> bool:

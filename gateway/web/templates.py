@@ -28,7 +28,7 @@ from gateway.masking import mask, mask_within_family
 from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.components import Components, describe_control, html_attributes
-from gateway.web.dates import expected_on
+from gateway.web.dates import days_in_words, days_left_in_words, expected_on
 from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
 from gateway.web.lang_attributes import with_lang
@@ -244,6 +244,8 @@ def _environment(translate: Catalogue) -> Environment:
         "has_lines": lambda: city.current().has_lines,
         "listed_hall": lambda code: city.current().hall(code),
         "expected_on": expected_on,
+        "days_in_words": days_in_words,
+        "days_left_in_words": days_left_in_words,
         "kiosk_answer_seconds": ANSWER_SECONDS,
         "kiosk_form_seconds": FORM_SECONDS,
         "secret_names": SECRET_NAMES.pattern,

@@ -359,8 +359,8 @@ class Case(BaseModel):
     )
     finding: dict[str, Any] | None = Field(
         default=None,
-        description="for staff, in the list of a monthly finding: `step_name`, `days`, `officer` (as `assigned`) and"
-        " `officer_name`",
+        description="for staff, in the list of a monthly finding: `step_name`, `days`, `day_unit`, `officer` (as"
+        " `assigned`) and `officer_name`",
     )
     named: str | None = Field(
         default=None,

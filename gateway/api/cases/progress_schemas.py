@@ -29,6 +29,9 @@ class Progress(BaseModel):
     submitted_at: datetime
     updated_at: datetime
     due: Due
+    day_unit: Literal["working", "calendar"] | None = Field(
+        default=None, description="what `due.days_left` counts. Until the acceptance, it always counts working days"
+    )
     answer_by: date | None = Field(description="the last day on which the applicant can answer")
     awaited: Literal["applicant", "department", "nobody"] = Field(description="who has to act next")
     tasks: list[Task] | None = Field(default=None, description=TASKS)

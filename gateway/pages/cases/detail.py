@@ -114,6 +114,7 @@ async def show_page(
             template, status=status, headers=headers, just_submitted=just_submitted, wish=wish, **shown, **own
         )
     shown["just_granted"] = await approval_fields.just_granted(page)
+    shown["day_unit"] = file["item"].get("day_unit")
     return page.render(
         "cases/case_staff.html", status=status, **shown, **staff_view.described(page, file, shown, posted)
     )

@@ -12,7 +12,7 @@ from typing import Any, Final, cast
 from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
-from gateway.web.dates import expected_on
+from gateway.web.dates import days_left_in_words, expected_on
 from gateway.web.tasks import read_tasks
 from onehall.contracts.collection import NONE, NOTHING_TO_COLLECT, PAYMENT, UNANNOUNCED
 from onehall.contracts.responses.tasks import QUESTION, STEP
@@ -107,7 +107,7 @@ def for_applicant(file: CaseFile, translate: Catalogue) -> str:
     )
     return (
         translate("stands.sentences", first=status_sentence, second=then)
-        if (then := _then(case, translate))
+        if (then := _then(case, file["item"].get("day_unit"), translate))
         else status_sentence
     )
 
@@ -130,14 +130,15 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     # the response has no type yet. It has the fields of a case that `_then` reads
     case = cast(CaseView, progress)
     # leave out the applicant's last day: the page names it below, with what the applicant has to do
-    then = "" if progress["answer_by"] else _then(case, translate)
+    then = "" if progress["answer_by"] else _then(case, progress.get("day_unit"), translate)
     return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
 
 
 def for_callers(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
-    status_sentence = for_anybody(file["case"] | {"department_name": _own_name(file)}, translate)
+    of_item = {"department_name": _own_name(file), "day_unit": file["item"].get("day_unit")}
+    status_sentence = for_anybody({**file["case"], **of_item}, translate)
     if any(task["kind"] == QUESTION for task in read_tasks(file["case"])):
         status_sentence = translate(
             "stands.sentences", first=translate("progress.question-open"), second=status_sentence
@@ -181,14 +182,14 @@ def _reason(history: list[HistoryEntry]) -> str:
     return str((pauses[-1].get("details") or {}).get("reason", "-")) if pauses else "-"
 
 
-def _then(case: CaseView, translate: Catalogue) -> str:
+def _then(case: CaseView, day_unit: str | None, translate: Catalogue) -> str:
     """Return a sentence that says by when somebody acts. This is the applicant if staff have asked them for something,
     and otherwise the department. Return an empty string if there is no such day."""
     due = case["due"]
     if case["answer_by"]:
         return translate("stands.answer-by", day=translate.last_day(case["answer_by"]))
-    if (case["status"] == "suspended" or case.get("awaits_applicant")) and (days := due["days_left"] or 0) > 0:
-        return translate("stands.after-pause" if days > 1 else "stands.after-pause-one", days=days)
+    if (case["status"] == "suspended" or case.get("awaits_applicant")) and (due["days_left"] or 0) > 0:
+        return translate("stands.after-pause", limit=days_left_in_words(case, day_unit, translate))
     expected = expected_on(due)
     if not expected or case["decision"]:
         return ""

@@ -12,7 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from chassis.domain.working_days import ACCEPTANCE_DAYS, WORKING
 from gateway.i18n import Catalogue
+from gateway.web.dates import days_in_words
 from onehall.contracts.questions import Condition
 
 WIDTH: Final = 340
@@ -99,7 +101,18 @@ class Picture:
 def limit_in_words(days: int, unit: str, translate: Catalogue) -> str:
     if days == 0:
         return translate("procedure.same-day")
-    return translate(f"days.{unit}-one") if days == 1 else translate(f"days.{unit}", days=days)
+    return days_in_words(days, unit, translate)
+
+
+def acceptance_days(item: Mapping[str, Any]) -> int:
+    """Return the working days that staff have to check an application. The item's time limits begin after that."""
+    days = _acceptance(item).get("days")
+    # staff always have one whole working day
+    return ACCEPTANCE_DAYS if days is None else max(min(int(days), ACCEPTANCE_DAYS), 1)
+
+
+def _acceptance(item: Mapping[str, Any]) -> Mapping[str, Any]:
+    return next((step for step in item.get("steps") or () if step["role"] in ("clerk", "officer")), {})
 
 
 def _limit(days: int | None, unit: str, translate: Catalogue) -> str:
@@ -134,7 +147,8 @@ def _step(described: Mapping[str, Any], item: Mapping[str, Any], translate: Cata
     days, role = described.get("days"), described["role"]
     department = described.get("department")
     who = translate.word("department", department) if department else translate.word("step-role", role)
-    limit = _limit(days, item.get("day_unit", "working"), translate)
+    unit = WORKING if described is _acceptance(item) else item.get("day_unit", WORKING)
+    limit = _limit(days, unit, translate)
     known = {each["code"] for each in item["steps"]}
     following = [code for code in described["next"] if code in known and code != described["code"]]
     name = translate.pick(described["name"])

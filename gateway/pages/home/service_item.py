@@ -7,10 +7,11 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import Response
 
+from chassis.domain.working_days import WORKING
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.pages.home.guide_paragraphs import paragraphs
-from gateway.pages.home.procedure_diagram import draw, limit_in_words
+from gateway.pages.home.procedure_diagram import acceptance_days, draw, limit_in_words
 from gateway.web.page import Page, ThisPage
 from gateway.web.qr_codes import inline_svg
 
@@ -25,7 +26,7 @@ async def show_item(page: ThisPage, code: str) -> Response:
 async def render_item(page: Page, item: dict[str, Any]) -> Response:
     if item.get("withdrawn"):
         return page.render("shared/errors/item_withdrawn.html", item=item, draft=None, is_error=False)
-    unit = item.get("day_unit", "working")
+    unit = item.get("day_unit", WORKING)
     promised, statutory = (
         limit_in_words(item[limit], unit, page.translate) if item.get(limit) is not None else ""
         for limit in ("promised_days", "statutory_days")
@@ -45,6 +46,7 @@ async def render_item(page: Page, item: dict[str, Any]) -> Response:
         procedure=procedure,
         promised=promised,
         statutory=statutory,
+        checking=limit_in_words(acceptance_days(item), WORKING, page.translate),
         guide=item.get("guide", {}),
         paragraphs=paragraphs,
         qr=inline_svg(url) if page.channel is KIOSK_CHANNEL else "",

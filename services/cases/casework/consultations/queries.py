@@ -39,6 +39,7 @@ def get_request_form(tx: Transaction, number: str) -> dict[str, Any]:
     known, latest = list_advisers(tx, case), latest_day(tx, case)
     return {
         "case": case_view(case, tx.catalogue),
+        "day_unit": tx.item(case.item, case.item_version).procedure.unit,
         "colleagues": known.colleagues,
         "departments": known.departments,
         "until": _default_day(case, tx.calendars.of(case.region), tx.now).isoformat(),

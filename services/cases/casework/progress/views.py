@@ -49,6 +49,7 @@ def progress_view(
         "submitted_at": time_view(case.submitted_at),
         "updated_at": time_view(updated_at),
         "due": promised,
+        **({"day_unit": item.procedure.unit} if promised["days_left"] else {}),
         "answer_by": case.answer_by.isoformat() if case.answer_by else None,
         "awaited": _awaited(case, item),
         "tasks": list_tasks(case),

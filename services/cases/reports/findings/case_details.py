@@ -37,6 +37,7 @@ _STEP_ENDS: Final = (
 class _Details(NamedTuple):
     step: str | None
     days: int
+    day_unit: str
     officer: str | None
 
 
@@ -53,10 +54,11 @@ def list_details(tx: Transaction, key: Key, cases: Sequence[Case]) -> dict[str, 
         case.number: {
             "step_name": name_in(tx.item(case.item, case.item_version), "steps", step) if step else None,
             "days": days,
+            "day_unit": day_unit,
             "officer": "nobody" if officer is None else "me" if officer == tx.actor.subject else "colleague",
             "officer_name": names.get(officer or ""),
         }
-        for case, (step, days, officer) in found
+        for case, (step, days, day_unit, officer) in found
     }
 
 
@@ -68,7 +70,7 @@ def _details(tx: Transaction, key: Key, case: Case, history: Sequence[Any]) -> _
         for each in sorted(slow, key=lambda each: -each.days):
             if each.what == key.what and each.ended_on.replace(day=1) == key.month:
                 ends = [entry for entry in history if entry.event in _STEP_ENDS and day_of(entry.at) == each.ended_on]
-                return _Details(each.step, each.days, _officer(case, ends))
+                return _Details(each.step, each.days, procedure.unit_of(each.step), _officer(case, ends))
     is_open = case.status in states.OPEN
     until = tx.now if is_open else max((entry.at for entry in history if entry.event in ENDS), default=case.updated_at)
     requests = [
@@ -77,7 +79,7 @@ def _details(tx: Transaction, key: Key, case: Case, history: Sequence[Any]) -> _
         if key.kind == DOCUMENT and entry.event in REQUEST_EVENTS and day_of(entry.at) >= key.month
     ]
     days = (day_of(until) - day_of(case.submitted_at)).days
-    return _Details(case.step if is_open else None, days, _officer(case, requests))
+    return _Details(case.step if is_open else None, days, "calendar", _officer(case, requests))
 
 
 def _officer(case: Case, entries: Sequence[Any]) -> str | None:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, Final, NamedTuple
 
-from chassis.domain.working_days import WORKING, Calendar, count_days, day_of
+from chassis.domain.working_days import Calendar, count_days, day_of
 from onehall.contracts.events import (
     CaseAccepted,
     CaseApproved,
@@ -104,8 +104,7 @@ class _Replay:
 
     def pass_to(self, day: date) -> None:
         if self.step is not None and day > self.day:
-            is_acceptance = self.step.code == self.procedure.acceptance.code
-            unit = WORKING if is_acceptance else self.procedure.unit
+            unit = self.procedure.unit_of(self.step.code)
             self.spent[self.awaited] += count_days(self.calendar, self.day, day, unit)
         self.day = day
 

@@ -15,7 +15,16 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.domain.working_days import WORKING, Calendar, add_days, count_days, day_of, end_of, start_of
+from chassis.domain.working_days import (
+    ACCEPTANCE_DAYS,
+    WORKING,
+    Calendar,
+    add_days,
+    count_days,
+    day_of,
+    end_of,
+    start_of,
+)
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure, Step
 from services.cases.rules.workflow.states import (
@@ -29,12 +38,6 @@ from services.cases.rules.workflow.states import (
     SUBMITTED,
     SUSPENDED,
 )
-
-ACCEPTANCE_DAYS: Final = 5
-"""The number of working days until a case must be accepted or staff must name what is missing.
-
-The source is the Administrative Licensing Law, article 32.
-"""
 
 DUE_SOON, OVERDUE = 1, 2
 """The first values of `due_stage`, which says how far the deadline of a case has come.

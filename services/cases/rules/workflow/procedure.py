@@ -143,6 +143,10 @@ class Procedure:
         """The step of a case that was just filed: the acceptance, or a step of the applicant before it."""
         return self._first_of(self._opening)
 
+    def unit_of(self, step: str) -> str:
+        """Return what the `days` of the step with this code count. Those of the acceptance are always working days."""
+        return WORKING if step == self.acceptance.code else self.unit
+
     def precedes_acceptance(self, step: Step) -> bool:
         return step in self._opening[:-1]
 

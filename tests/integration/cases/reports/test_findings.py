@@ -151,6 +151,7 @@ def test_a_step_that_takes_longer_than_its_days_is_named_with_its_median(office)
         "whom": None,
         "days": 9,
         "allowed_days": 7,
+        "day_unit": "calendar",
         "count": 10,
         "filed": 12,
         "outcomes": {"approved": 10},
@@ -222,7 +223,13 @@ def test_the_list_of_a_finding_has_step_days_and_officer(office):
 
     steps = {step["code"]: step["name"] for step in SHIPPED.get(ITEM).description["steps"]}
     slow = details(f"slow.{ITEM}.decide.staff", "sue", "苏敏")
-    assert slow == {"step_name": steps["decide"], "days": 9, "officer": "me", "officer_name": None}
+    assert slow == {
+        "step_name": steps["decide"],
+        "days": 9,
+        "day_unit": "calendar",
+        "officer": "me",
+        "officer_name": None,
+    }
     missing = details(f"document.{ITEM}.photo.missing", "tom", "童强")
     assert (missing["days"], missing["officer"], missing["officer_name"]) == (20, "colleague", "苏敏")
 

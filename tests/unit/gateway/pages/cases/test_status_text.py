@@ -128,3 +128,20 @@ def test_every_state_has_a_text_for_callers(language: str) -> None:
 def test_superseded_certificate_is_not_offered_for_collection() -> None:
     file = FILE | {"case": CASE | {"status": "closed", "decision": "approved"}, "result": {"status": "superseded"}}
     assert for_applicant(file, translate) == translate("stands.replaced")
+
+
+@pytest.mark.parametrize(
+    ("status", "unit", "days", "limit"),
+    [
+        ("suspended", "working", 17, "17 working days"),
+        ("accepted", "working", 1, "1 working day"),
+        ("suspended", "calendar", 17, "17 days"),
+        ("submitted", "calendar", 5, "5 working days"),
+    ],
+)
+def test_the_days_after_a_pause_have_their_unit(status: str, unit: str, days: int, limit: str) -> None:
+    due = DUE | {"state": "stopped", "on": None, "days_left": days}
+    case = CASE | {"status": status, "awaits_applicant": status != "suspended", "due": due}
+    file = FILE | {"item": ITEM | {"day_unit": unit}, "case": case}
+    assert for_applicant(file, translate).endswith(f"within {limit}.")
+    assert for_callers(file, translate).endswith(f"within {limit}.")

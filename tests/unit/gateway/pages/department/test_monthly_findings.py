@@ -24,6 +24,7 @@ SLOW = ITEM | {
     "whom": None,
     "days": 9,
     "allowed_days": 7,
+    "day_unit": "working",
     "count": 31,
     "month_before": 12,
     "year_before": None,
@@ -120,7 +121,7 @@ def test_a_slow_step_leads_to_whoever_can_speed_it_up(awaited: str, whom: str | 
 def test_slow_step_shows_the_days_of_the_late_cases(awaited: str) -> None:
     """Cases in time are not in the median, and it has the days of everybody for whom a step waited."""
     page = opened(FOUND | {"findings": [SLOW | {"awaited": awaited, "whom": "police"}]})[1].get("/work/mend").text
-    assert "应在 7 天内办完，这些办件一般用了 9 天，主要是在等" in page
+    assert "应在 7 个工作日内办完，这些办件一般用了 9 个工作日，主要是在等" in page
 
 
 def test_unscanned_document_suggests_scanning_instead_of_changing_the_guide() -> None:

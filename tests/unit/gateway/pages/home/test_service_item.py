@@ -213,3 +213,29 @@ def test_a_draft_of_a_closed_service_says_what_happened() -> None:
     page = gateway.get(f"/drafts/{uuid.uuid4()}?lang=zh-Hans", headers={"Accept": "text/html"}).text
     assert "部门已关闭这项服务的网上申请" in page
     assert "/items/dog#where" in page
+
+
+def english_text_of(item: dict[str, Any]) -> str:
+    return text_of(make_gateway_client(FakeRpc({"cases.get_item": item})).get(f"/items/{item['code']}?lang=en").text)
+
+
+@pytest.mark.parametrize(("days", "limit"), [(None, "5 working days"), (2, "2 working days"), (9, "5 working days")])
+def test_the_promised_time_names_the_working_days_for_checking(days: int | None, limit: str) -> None:
+    item = offered("elderly-card") | {"day_unit": "calendar"}
+    item["steps"] = [step | {"days": days} for step in item["steps"]]
+    assert f"Checking your documents first takes up to {limit} more." in english_text_of(item)
+    assert "Checking your documents" not in english_text_of(item | {"online": False})
+
+
+def test_the_procedure_counts_the_acceptance_in_working_days() -> None:
+    item = offered("elderly-card") | {"day_unit": "calendar"}
+    item["steps"] = [step | {"days": 3} for step in item["steps"]]
+    procedure = english_text_of(item).partition(CATALOGUES["en"]("item.how-it-goes"))[2]
+    assert ("3 working days" in procedure, "3 days" in procedure) == (True, True)
+
+
+@pytest.mark.parametrize("may_be_absent", [True, False])
+def test_the_page_says_that_people_can_apply_without_a_document_that_they_lack(may_be_absent: bool) -> None:
+    item = offered("elderly-card")
+    item["documents"] = [document | {"may_be_absent": may_be_absent} for document in item["documents"]]
+    assert ("I don't have this" in english_text_of(item)) is may_be_absent
