@@ -147,6 +147,9 @@ def _translation(printed: dict[str, Any], translate: Catalogue) -> list[str]:
 def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     is_refused = printed["decision"] == "refused"
     parts = []
+    if licence := printed.get("ended_licence"):
+        line = translate("licence.ended-from", name=translate.pick(licence), day=translate.day(printed["issued_on"]))
+        parts.append({"title": translate("licence.ended"), "lines": [line]})
     if printed["reason"]:
         parts.append(
             {

@@ -43,6 +43,7 @@ class _Result(BaseModel):
         " register do so only with a first or a last day",
     )
     status: Literal["valid", "expired", "superseded", "revoked"]
+    was_revoked: bool = Field(default=False, description="it is `superseded`, and had been `revoked` since `ended_at`")
     ended_at: datetime | None
     file_sha256: str | None = Field(
         default=None, description="the SHA-256 of the file that the office has issued with it, if any"

@@ -16,6 +16,7 @@ from starlette.datastructures import FormData
 from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import second_officer_panel
+from gateway.pages.cases.held_licence import describe_restored
 from gateway.web.confirm_page import fields_of
 from gateway.web.page import text_in
 
@@ -114,7 +115,9 @@ class Refusal:
 def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
     worded_as = _WORDED_AS.get(action, action)
     ends = [translate(f"refusal.ends-{worded_as}")]
-    if action != "reopen":
+    if action == "reopen":
+        ends += describe_restored(file, translate)
+    else:
         ends.append(translate("refusal.objecting"))
     note = note_of_page(posted)
     is_shared = action in second_officer_panel.needed_for(file)

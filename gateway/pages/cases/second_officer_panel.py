@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
+from gateway.pages.cases.held_licence import describe_restored
 from onehall.contracts.errors import SECOND_OFFICER, NotPermitted
 
 ANCHOR: Final = "second-officer"
@@ -42,4 +43,7 @@ def request_in(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
         return None
     act, reason = request["act"], request["reason"]
     readers = translate(_RECIPIENT_TEXTS[act], **({"reason": translate.word("revocation", reason)} if reason else {}))
-    return request | {"readers": readers, "ends": [translate(each) for each in _ENDS[act]]}
+    ends = [translate(each) for each in _ENDS[act]]
+    if act == "reopen":
+        ends += describe_restored(file, translate)
+    return request | {"readers": readers, "ends": ends}

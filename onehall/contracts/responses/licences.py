@@ -42,8 +42,11 @@ class CaseLicence(TypedDict):
     number: str | None
     fields: list[dict[str, Any]]
     changes: list[dict[str, Any]]
-    """Those of `fields` that an approval would change, with their new values."""
+    """The fields that an approval would change or add, with their new values."""
+    changed_tables: list[dict[str, str]]
+    """The titles of the annex's tables that it would change or add."""
     valid_until: str | None
     is_handed_back: bool
+    is_restored_by_reopening: bool
     obstacle: Fault | None
     """Why an open case cannot be approved."""

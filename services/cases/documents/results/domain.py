@@ -72,6 +72,8 @@ class Content:
     situation: Mapping[str, str] = field(default_factory=dict)
     """The name of the situation, in a decision of a service whose situations differ in their effects."""
     is_automatic: bool = False
+    ended_licence: Mapping[str, str] = field(default_factory=dict)
+    """The name of the type of licence that a decision cancels."""
 
     @property
     def named(self) -> str | None:
@@ -140,6 +142,11 @@ class Result:
     def is_revocable(self) -> bool:
         """Whether the result is valid, or can become valid again when its successor is revoked."""
         return self.status == VALID or (self.status, self.end_reason) == (SUPERSEDED, RENEWED)
+
+    @property
+    def was_revoked(self) -> bool:
+        """Whether the approval was revoked by a review before the next one superseded it."""
+        return (self.decision, self.status, self.end_reason) == ("approved", SUPERSEDED, REOPENED)
 
     def is_not_yet_valid(self, day: date) -> bool:
         return self.status_on(day) == VALID and self.valid_from is not None and day < self.valid_from

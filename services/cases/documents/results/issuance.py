@@ -141,6 +141,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         is_automatic=case.is_automatic and case.reopened_at is None,
         person=holder.find_person(tx, item, case, answers) if is_granted else None,
         situation=stated_details.name_situation(item, answers) if result.form == domain.DECISION else {},
+        ended_licence=declared["name"] if approval.effect == "ends" else {},
     )
     if approval.licence:
         result = licences.insert_follower(tx, approval, result, content, {**answers, **decision_input.granted})

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date, datetime
 from typing import Any, Final
 
@@ -12,13 +12,21 @@ from onehall.contracts.questions import Question, decimals
 from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import PUBLIC, find_granted_days, granted_in, known_in, label_of
+from services.cases.catalogue.result_fields import (
+    LICENCE_NUMBER,
+    PUBLIC,
+    find_granted_days,
+    granted_in,
+    known_in,
+    label_of,
+)
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import Issuer
 from services.cases.core.views import time_view
 from services.cases.documents.results import domain, holder, identity_document_labels, money_format, stated_details
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.workflow.case import Case
 
 _REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
@@ -69,6 +77,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "fields": _with_holder(result, content, item),
         "annex": annex_view(content),
         "person": content.person,
+        "ended_licence": content.ended_licence,
         "is_automatic": content.is_automatic,
         "collection": PAYMENT if declared.get("form") == "payment" else content.collection,
         # staff may always post a paper, but only the item can promise it
@@ -108,13 +117,13 @@ def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[di
     fields = _fields(content, item)
     if result.company is None:
         return fields
+    known = {**known_in(item.description), **content.schemas}
     first = []
     for fact, name, title, value in (
         (applicant_facts.COMPANY_NAME, "holder_name", _COMPANY_NAME, result.company["name"]),
         (applicant_facts.CREDIT_CODE, "holder_code", _CREDIT_CODE, result.company["credit_code"]),
     ):
-        questions = holder.list_marked(item, [fact])
-        stated = [field for field in fields if field["name"] in questions]
+        stated = [field for field in fields if known[field["name"]].get(applicant_facts.MARK) == fact]
         first += stated or [{"name": name, "title": title, "value": value, "format": None, "labels": {}}]
     # what was issued during the upgrade from 0.5 has the company's name in place of the member's, too
     personal = holder.list_agent_fields(item, result.company)
@@ -211,11 +220,22 @@ def verified_view(
     certificate.
     """
     return _public(result, content, item, day, issuer) | {
-        "fields": _fields(content, item, is_public=True),
+        "fields": _fields(_with_public_number(result, content, item), item, is_public=True),
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # the API has had this member since release 0.1
         "end_reason": None,
     }
+
+
+def _with_public_number(result: Result, content: Content, item: ServiceItem) -> Content:
+    """An inspector compares the number of a company's licence. That of a person's may contain their ID number, or lead
+    to their full name in a public register."""
+    is_licence = result.form == domain.CERTIFICATE and item.result is not None and item.result.effect is not None
+    is_of_company = result.company is not None and not holder.has_beneficiary(result.company)
+    if not (is_licence and is_of_company and LICENCE_NUMBER in content.fields):
+        return content
+    number = Stated.of(content, item).schemas[LICENCE_NUMBER]
+    return replace(content, schemas={**content.schemas, LICENCE_NUMBER: {PUBLIC: True} | number})
 
 
 def to_fetch_view(case: Case, item: ServiceItem, places: Places) -> dict[str, Any]:
@@ -250,6 +270,7 @@ def _public(result: Result, content: Content, item: ServiceItem, day: date, issu
         "is_not_yet_valid": result.is_not_yet_valid(day),
         "has_validity": _has_validity(result, item),
         "status": result.status_on(day),
+        "was_revoked": result.was_revoked,
         "ended_at": _time(result.ended_at),
         "file_sha256": result.file_sha256,
     }

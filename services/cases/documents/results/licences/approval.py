@@ -14,16 +14,17 @@ from typing import Any, Final
 from onehall.contracts.actors import is_company
 from onehall.contracts.approval_warnings import HOLDS_LICENCE
 from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, PUBLIC, VALID_UNTIL, granted_in
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, holder, store
-from services.cases.documents.results.domain import Content, Licence, Result
+from services.cases.documents.results import domain, holder, store, validity
+from services.cases.documents.results.domain import Content, HoldingCompany, Licence, Result
 from services.cases.documents.results.licences import choices, values
 from services.cases.documents.results.licences.values import Stated
-from services.cases.documents.results.stated_details import update_annex
+from services.cases.documents.results.stated_details import add_other_texts, update_annex
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case
 
@@ -116,9 +117,12 @@ def _ask_last_day(item: ServiceItem, answers: Mapping[str, Any]) -> ServiceItem:
 
 
 def _keeps_last_day(effect: Effect | None, licence: Licence) -> bool:
+    return effect == "replaces" and _is_validity_known(licence)
+
+
+def _is_validity_known(licence: Licence) -> bool:
     """A decision without a last day says nothing about the paper that it has granted, so that is not unlimited."""
-    is_known = licence.result.form == domain.CERTIFICATE or licence.result.valid_until is not None
-    return effect == "replaces" and is_known
+    return licence.result.form == domain.CERTIFICATE or licence.result.valid_until is not None
 
 
 def load_stated(tx: Transaction, licence: Licence) -> Stated:
@@ -147,6 +151,42 @@ def list_warnings(tx: Transaction, approval: Approval, item: ServiceItem, case: 
             yield f"{HOLDS_LICENCE}:{licence.result.document_number}"
 
 
+def list_period_warnings(tx: Transaction, approval: Approval, case: Case, granted: Mapping[str, Any]) -> Iterator[str]:
+    """The chosen licence ends at once, so an earlier last day takes days from its holder."""
+    licence = approval.licence
+    if licence is None or not _is_validity_known(licence):
+        return
+    last = validity.find_period(approval.item, cases.load_form(tx.session, case.number), granted).last
+    if last and last < (licence.result.valid_until or date.max):
+        yield f"shortens-licence:{last.isoformat()}"
+
+
+def preview_successor(
+    tx: Transaction, item: ServiceItem, case: Case, licence: Licence, answers: Mapping[str, Any]
+) -> Stated:
+    """Return what the successor would state before the officer has entered anything."""
+    company = holder.load_at_decision(tx, item, case)
+    if company:
+        answers = holder.restate(tx, item, answers, company)
+    own = add_other_texts(item.form.questions, domain.stated(item.description["result"], answers), answers)
+    return _restate_company(_state_successor(load_stated(tx, licence), item, answers, own), company)
+
+
+def _state_successor(before: Stated, item: ServiceItem, given: Mapping[str, Any], own: Mapping[str, Any]) -> Stated:
+    """`own` is what the item's result would state without a predecessor."""
+    stated = values.update(before, values.list_fields(item), {**given, **own}, own)
+    # what the office grants wins over what was applied for
+    return values.update(stated, values.list_fields(item, item.form.questions), own)
+
+
+def _restate_company(stated: Stated, company: HoldingCompany | None) -> Stated:
+    """A result names the company as it is at the decision, also if its own form does not ask for the name."""
+    if company is None:
+        return stated
+    names = [name for name, schema in stated.schemas.items() if schema.get(facts.MARK) == facts.COMPANY_NAME]
+    return replace(stated, values=stated.values | dict.fromkeys(names, company["name"]))
+
+
 def insert_follower(
     tx: Transaction, approval: Approval, result: Result, content: Content, given: Mapping[str, Any]
 ) -> Result:
@@ -155,8 +195,8 @@ def insert_follower(
     licence = approval.licence
     assert licence is not None  # noqa: S101
     before = load_stated(tx, licence)
-    asked = values.list_fields(approval.item)
     if approval.effect == "ends":
+        asked = values.list_fields(approval.item)
         # the decision says what was cancelled, whatever the form says
         own = {name: value for name, value in content.fields.items() if name not in values.match(before.schemas, asked)}
         stated = values.update(before, asked, own, own)
@@ -164,9 +204,7 @@ def insert_follower(
         stated = replace(stated, schemas={name: schema | {PUBLIC: False} for name, schema in stated.schemas.items()})
         store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
     else:
-        stated = values.update(before, asked, {**given, **content.fields}, content.fields)
-        # what the office grants wins over what was applied for
-        stated = values.update(stated, values.list_fields(approval.item, approval.item.form.questions), content.fields)
+        stated = _state_successor(before, approval.item, given, content.fields)
         content = replace(content, annex=update_annex(licence.content.annex, content.annex))
         result = replace(result, valid_from=_find_first_day(approval, licence.result, result))
         if VALID_UNTIL not in given:
@@ -174,6 +212,7 @@ def insert_follower(
         store.end_licence(tx.session, licence.result.id, domain.SUPERSEDED, domain.RENEWED, result)
     if result.company and holder.has_beneficiary(licence.result.company):
         result = replace(result, company=result.company | {"has_beneficiary": True})
+    stated = _restate_company(stated, result.company)
     content = replace(content, fields=stated.values, schemas=stated.schemas, line=approval.line)
     store.insert(tx.session, tx.ciphers.results, result, content)
     return result

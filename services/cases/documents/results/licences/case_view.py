@@ -13,9 +13,10 @@ from onehall.contracts.responses.licences import CaseLicence
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.domain import Licence
+from services.cases.documents.results.domain import AT_REQUEST, RENEWED, VALID, Licence
 from services.cases.documents.results.licences import approval, choices
-from services.cases.documents.results.views import stated_fields
+from services.cases.documents.results.stated_details import select_annex
+from services.cases.documents.results.views import annex_view, stated_fields
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
 
@@ -42,8 +43,10 @@ def add_licence(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, 
         number=choices.find_number(item, answers),
         fields=[],
         changes=[],
+        changed_tables=[],
         valid_until=None,
         is_handed_back=declared.is_handed_back and (is_open or case.decision == "approved"),
+        is_restored_by_reopening=licence is not None and _is_restored_by_reopening(file, case, licence),
         obstacle=choices.find_obstacle(tx, item, answers, licence, case) if is_open else None,
     )
     if licence and is_open and tx.actor.subject != case.applicant:
@@ -51,15 +54,39 @@ def add_licence(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, 
         view["fields"] = stated_fields(licence.content, tx.item(result.item, result.item_version))
         view["valid_until"] = result.valid_until.isoformat() if result.valid_until else None
         if planned.effect != "ends":
-            view["changes"] = _list_changes(tx, item, licence, answers)
+            successor = approval.preview_successor(tx, planned.item, case, licence, answers)
+            after = stated_fields(replace(licence.content, fields=successor.values, schemas=successor.schemas), item)
+            view["changes"] = _list_changes(view["fields"], after)
+            view["changed_tables"] = _list_changed_tables(item, licence, answers)
         file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
     file["licence"] = view
 
 
-def _list_changes(
-    tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]
-) -> list[dict[str, Any]]:
-    before = approval.load_stated(tx, licence)
-    after = approval.apply_answers(tx, item, licence, answers)
-    changed = {name: value for name, value in after.values.items() if value != before.values[name]}
-    return stated_fields(replace(licence.content, fields=changed, schemas=after.schemas), item)
+def _is_restored_by_reopening(file: CaseFile, case: Case, licence: Licence) -> bool:
+    """Nothing comes back if the licence or the case's own result was revoked for another reason since."""
+    own = file["result"]
+    if own is None or (own["decision"], own["status"]) != ("approved", VALID):
+        return False
+    return licence.followed_by == case.number and licence.result.end_reason in (RENEWED, AT_REQUEST)
+
+
+def _list_changes(before: list[dict[str, Any]], after: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    unchanged = {(field["name"], _read(field)) for field in before}
+    return [field for field in after if (field["name"], _read(field)) not in unchanged]
+
+
+def _list_changed_tables(item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> list[dict[str, str]]:
+    before = {table["title"]["zh-Hans"]: _read_rows(table) for table in annex_view(licence.content)}
+    after = annex_view(replace(licence.content, annex=select_annex(item, answers)))
+    return [table["title"] for table in after if _read_rows(table) != before.get(table["title"]["zh-Hans"])]
+
+
+def _read_rows(table: Mapping[str, Any]) -> list[list[str]]:
+    return [list(map(_read, row)) for row in table["rows"]]
+
+
+def _read(field: Mapping[str, Any]) -> str:
+    """Each service has its own codes for choices, so their labels are compared."""
+    value = str(field["value"])
+    label = field["labels"].get(value, {}).get("zh-Hans", value)
+    return f"{label}{field.get('unit', {}).get('zh-Hans', '')}"

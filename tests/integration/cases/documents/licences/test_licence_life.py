@@ -8,16 +8,21 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
+from gateway.certificates.template_context import template_data
+from gateway.i18n import CATALOGUES
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.casework.case_actions import act_on_case
 from services.cases.casework.case_file import get_case_file, get_version
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.city.cross_region.issuing_authority import Issuer
 from services.cases.core.store import has_open
+from services.cases.documents.results import store
 from services.cases.documents.results.commands import revoke
 from services.cases.documents.results.licences.choices import get_licence_choices
 from services.cases.documents.results.queries import get_certificate, get_result
+from services.cases.documents.results.views import printed_view, verified_view
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts.commands import begin_draft, save_draft
@@ -26,6 +31,7 @@ from services.cases.filing.drafts.queries import get_draft
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.filing.submission import find_filed, submit_case, submit_draft
 from tests.support.cases.transactions import ID_NUMBER, opened
+from tests.support.factories.companies import new_credit_code
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 LAST_DAY = "2027-03-01"
@@ -37,6 +43,7 @@ GRANTED = {
 }
 LICENCE = {"code": "pond-licence", "name": "养殖证", "form": "certificate", "electronic": True}
 PONDS = {"鱼塘": {"q1": "位置", "q2": "品种"}}
+SEEN = ["unverified"]
 STATED = ["full_name", "id_number", "q1", "q2"]
 
 
@@ -66,9 +73,12 @@ class Office:
         self.catalogue = Catalogue(items)
         self.holder = Actor(str(uuid.uuid4()), "web", "web", acr=3)
         self.now = NOW
+        self.context = {}
 
     def do(self, command, *arguments, actor=None, **options):
-        with opened(self.database, actor=actor or self.holder, now=self.now, catalogue=self.catalogue) as tx:
+        with opened(
+            self.database, actor=actor or self.holder, now=self.now, catalogue=self.catalogue, **self.context
+        ) as tx:
             return command(tx, *arguments, **options)
 
     def act(self, number, action, **details):
@@ -98,6 +108,17 @@ class Office:
 
     def states(self, number):
         return {field["title"]["zh-Hans"]: field["value"] for field in self.do(get_result, number)["fields"]}
+
+    def documents(self, number):
+        """Return each result of a case as it is printed, and as whoever has its code sees it."""
+
+        def load(tx):
+            issuer = Issuer("market-regulation", None)
+            for result, content in store.list_of_case(tx.session, tx.ciphers.results, number):
+                found = (result, content, tx.item(result.item, result.item_version))
+                yield printed_view(*found, issuer), verified_view(*found, tx.now.date(), issuer, [])
+
+        return self.do(lambda tx: list(load(tx)))
 
     def choices(self, item):
         return {choice["number"] for choice in self.do(get_licence_choices, item)["items"]}
@@ -207,7 +228,8 @@ def test_the_choice_fills_the_form_and_replaces_the_upload(office):
     assert choose("paper") == (None, None, ["old"])
     assert choose(f"{fathers}-1", q1="鲈鱼") == ("李大山", "鲈鱼", [])
     shown = office.do(get_case_file, office.do(submit_draft, draft)["number"], actor=OFFICER)
-    assert [field["value"] for field in shown["licence"]["changes"]] == ["鲈鱼"]
+    # this service also states the type of the ID document
+    assert [field["value"] for field in shown["licence"]["changes"]] == ["鲈鱼", "id_number"]
     assert shown["granted_before"] == {"licence_number": f"养{fathers}", "valid_until": LAST_DAY}
     assert shown["licence"]["is_handed_back"]
 
@@ -361,3 +383,80 @@ def test_a_changed_paper_licence_gets_neither_a_new_period_nor_an_unlimited_one(
     assert refusal(office.act, change, "approve", granted={}, confirmed=["unverified"]) == [("required", True)]
     office.act(change, "approve", granted={"valid_until": LAST_DAY})
     assert office.do(get_result, change)["valid_until"] == LAST_DAY
+
+
+@pytest.mark.parametrize("effect", ["renews", "replaces"])
+def test_an_earlier_last_day_is_confirmed(cases_database, effect):
+    office = Office(cases_database, [FAMILY[0], service("pond-next", LICENCE | {"effect": effect, "asks": GRANTED})])
+    as_long = office.file("pond-next", office.issue())
+    office.act(as_long, "approve", granted={"valid_until": LAST_DAY}, confirmed=SEEN)
+    number = office.file("pond-next", office.issue())
+    slip = {"valid_until": "2026-03-03"}
+    warning = "shortens-licence:2026-03-03"
+    assert refusal(office.act, number, "approve", granted=slip, confirmed=SEEN) == [("confirm", warning)]
+    office.act(number, "approve", granted=slip, confirmed=[*SEEN, warning])
+    assert office.do(get_result, number)["valid_until"] == "2026-03-03"
+
+
+def test_a_last_day_from_the_form_shortens_an_unlimited_licence(cases_database):
+    renews = LICENCE | {"effect": "renews", "validity": {"until": "until"}}
+    asks = {"鱼塘": {"until": {"title": "使用到", "kind": "date"}}}
+    office = Office(
+        cases_database, [service("pond", LICENCE | {"effect": "issues"}), service("pond-renew", renews, asks=asks)]
+    )
+    held = office.approve("pond", None)
+    assert refusal(office.approve, "pond-renew", held, until=LAST_DAY) == [("confirm", f"shortens-licence:{LAST_DAY}")]
+
+
+def test_the_officer_sees_all_that_the_successor_adds_or_changes(cases_database):
+    asks = {"变更": {"q1": "变更后的品种", "q2": "水源", "fish": {"title": "鱼", "rows": {"sort": "鱼种"}}}}
+    result = LICENCE | {"effect": "replaces", "fields": STATED, "annex": ["fish.sort"]}
+    office = Office(cases_database, [FAMILY[0], service("pond-change", result, asks=asks)])
+    licence = office.issue()
+    number = office.file("pond-change", licence, q1="鲈鱼", q2="井水", fish=[{"sort": "鲈鱼"}])
+    shown = office.do(get_case_file, number, actor=OFFICER)["licence"]
+    announced = {field["title"]["zh-Hans"]: field["value"] for field in shown["changes"]}
+    assert announced == {"品种": "鲈鱼", "水源": "井水"}
+    assert [title["zh-Hans"] for title in shown["changed_tables"]] == ["鱼"]
+    office.act(number, "approve")
+    assert office.states(number) == office.states(licence) | announced
+
+
+def test_an_approval_that_was_reopened_is_known_as_revoked_after_the_next_one(office):
+    licence = office.issue()
+    changed = office.approve("pond-change", licence)
+    assert office.do(get_case_file, changed, actor=OFFICER)["licence"]["is_restored_by_reopening"]
+    office.act(changed, "reopen")
+    office.act(changed, "approve")
+    verified = [view for number in (licence, changed) for _, view in office.documents(number)]
+    assert [view.get("was_revoked", False) for view in verified] == [False, True, False]
+    office.do(revoke, changed, "misused", "理由", actor=OFFICER)
+    assert not office.do(get_case_file, changed, actor=OFFICER)["licence"]["is_restored_by_reopening"]
+
+
+def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_database):
+    issues = ISSUES | {"fields": ["company_name", "credit_code"]}
+    first = service("pond", issues, asks=PONDS, audience="any", applicant=["company_name", "credit_code"])
+    others = [service(f"pond-{effect}", LICENCE | {"effect": effect}, audience="any") for effect in ("renews", "ends")]
+    office = Office(cases_database, [first, *others])
+    assert office.documents(office.issue())[0][1]["fields"] == []
+
+    company = {"name": "东塘公司", "credit_code": new_credit_code(), "is_deregistered": False}
+    company |= {"address": "幸福路5号", "representative": "王建国"}
+    office.holder = replace(office.holder, subject=f"company:{uuid.uuid4()}", act="bob")
+    office.context = {"account": ACCOUNT | {"company": company, "agent": ACCOUNT}}
+    licence = office.issue(company_name=company["name"], credit_code=company["credit_code"])
+    office.context["account"]["company"] = company | {"name": "西塘公司"}
+    renewed = office.approve("pond-renews", licence)
+    ended = office.approve("pond-ends", renewed)
+    for number, public in ((renewed, [f"养{licence}"]), (ended, [])):
+        ((printed, verified),) = office.documents(number)
+        assert [field["value"] for field in printed["fields"]] == ["西塘公司", company["credit_code"], f"养{licence}"]
+        assert [field["value"] for field in verified["fields"]] == public
+
+
+def test_a_cancellation_names_the_type_of_the_licence(office):
+    for number in (office.approve("pond-end", None), office.approve("pond-end", office.issue())):
+        ((printed, _),) = office.documents(number)
+        parts = template_data(printed, CATALOGUES["zh-Hans"], "https://hall.example")["parts"]
+        assert parts[0]["lines"] == ["《养殖证》自2026年3月2日起失效。"]

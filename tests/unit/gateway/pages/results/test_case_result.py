@@ -264,6 +264,14 @@ def test_verification_page_shows_the_status_in_every_language(status, language):
     assert CATALOGUES[language](f"verify.is-{status}") in page.text
 
 
+def test_a_revoked_result_stays_revoked_when_its_case_is_approved_again():
+    ended = {"status": "superseded", "was_revoked": True, "ended_at": "2026-11-25T02:03:04Z"}
+    _, gateway = client_with(get_verification=VERIFIED | ended)
+    page = gateway.get(f"/verify/{CODE}?lang=en").text
+    assert CATALOGUES["en"]("verify.is-revoked") in page
+    assert CATALOGUES["en"]("result-status.superseded") not in page
+
+
 def test_the_page_of_a_result_offers_it_in_three_languages_and_its_code():
     _, gateway = signed_in({"cases.get_result": RESULT})
     page = gateway.get("/cases/OH-1/result?lang=en")

@@ -1,0 +1,68 @@
+"""Staff read what an approval or a reopening does to the licence that a case acts on."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from gateway.i18n import CATALOGUES, LANGUAGES
+from onehall.contracts.errors import InvalidInput
+from tests.support.gateway.fakes import FILE, FakeRpc, GatewayClient, make_gateway_client, web_session
+
+PAGE = "/cases/OH-1?lang=en"
+ACTIONS = "/cases/OH-1/actions?lang=en"
+translate = CATALOGUES["en"]
+
+
+def named(text: str) -> dict[str, str]:
+    return dict.fromkeys(LANGUAGES, text)
+
+
+def stated(name: str, value: str) -> dict[str, Any]:
+    return {"name": name, "title": named(name), "value": value, "format": None, "labels": {}}
+
+
+LICENCE = {
+    "effect": "replaces",
+    "name": named("Pond licence"),
+    "number": "OH-0-1",
+    "fields": [stated("Fish", "carp")],
+    "changes": [stated("Fish", "bass"), stated("Water", "well")],
+    "changed_tables": [named("Ponds")],
+    "valid_until": None,
+    "is_handed_back": False,
+    "is_restored_by_reopening": False,
+    "obstacle": None,
+}
+
+
+def officer(licence: dict[str, Any], refusal: InvalidInput | None = None) -> GatewayClient:
+    file = FILE | {"actions": ["approve", "reopen"], "assigned": "me", "licence": licence}
+    session = web_session(roles=["officer"], department="civil-affairs")
+    gateway = make_gateway_client(
+        FakeRpc({"cases.get_case_file": file, "cases.act_on_case": refusal, "identity.get_web_session": session})
+    )
+    gateway.cookies.set("onehall_web", "w-1")
+    return gateway
+
+
+def test_the_page_shows_what_changes_and_what_is_added() -> None:
+    page = officer(LICENCE).get(PAGE).text
+    assert translate("licence.becomes", value="bass") in page
+    assert translate("licence.added", value="well") in page
+    assert translate("licence.table-changes") in page
+
+
+def test_the_question_about_a_shorter_licence_names_the_day() -> None:
+    refusal = InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": "shortens-licence:2026-12-31"}])
+    question = officer(LICENCE, refusal).post(ACTIONS, data={"action": "approve", "_version": "1"}).text
+    assert translate("licence.shorter", day=translate.day("2026-12-31")) in question
+
+
+@pytest.mark.parametrize("is_restored", [True, False])
+def test_the_question_before_reopening_names_the_licence_that_comes_back(is_restored: bool) -> None:
+    gateway = officer(LICENCE | {"is_restored_by_reopening": is_restored})
+    question = gateway.post(ACTIONS, data={"action": "reopen", "note": "A mistake.", "_version": "1"}).text
+    assert translate("refusal.ends-reopen") in question
+    assert (translate("licence.restored", name="Pond licence", number="OH-0-1") in question) == is_restored
