@@ -149,6 +149,16 @@ def test_a_visit_shows_cases_with_their_next_act_and_services_with_two_calls() -
     assert 'formaction="/hall/visit/items/residence-permit/form"' in page
 
 
+def test_a_visit_offers_the_booked_service_with_two_calls() -> None:
+    rpc, gateway = serving(**{"cases.get_offered_at": {"popular": [], "themes": [], "total": 0}})
+    page = gateway.get("/hall/visit/?booked=residence-permit", headers=EN).text
+    assert 'formaction="/hall/visit/items/residence-permit/form"' in page
+    assert "Back to the most used services" in page
+    assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == ["cases.get_counter", "cases.get_item"]
+    rpc.answers["cases.get_item"] = NotFound("item", "gone")
+    assert gateway.get("/hall/visit/?booked=gone").status_code == 200
+
+
 @pytest.mark.parametrize(
     ("action", "name", "details"),
     [
