@@ -49,7 +49,7 @@ class FiledBy(Filer):
 
 class Party(TypedDict):
     """A person has their name at the filing, and a company its current one. `is_member` says whether the applicant
-    belongs to a stated company now. None is unknown."""
+    belongs to a stated company now, or the account of a company's agent to that company. None is unknown."""
 
     role: PartyRole
     kind: Literal["person", "company"]

@@ -554,7 +554,7 @@ class Party(TypedDict):
     state: NotRequired[Literal["registered", "deregistered", "unknown"] | None]
     """of a company. `unknown`: it is not confirmed here"""
     is_member: NotRequired[bool | None]
-    """whether the applicant belongs to the stated company now. Null if that is unknown"""
+    """whether the applicant belongs to the stated company now, or the agent to theirs. Null if unknown"""
 
 
 class IdentityVerification(TypedDict):
@@ -702,8 +702,8 @@ class Case(TypedDict):
     assigned_name: NotRequired[str | None]
     """the name of the colleague or the system, for staff of the same department, if it is known"""
     finding: NotRequired[dict[str, Any] | None]
-    """for staff, in the list of a monthly finding: `step_name`, `days`, `officer` (as `assigned`) and
-    `officer_name`"""
+    """for staff, in the list of a monthly finding: `step_name`, `days`, `day_unit`, `officer` (as `assigned`)
+    and `officer_name`"""
     named: NotRequired[str | None]
     """whom or what the application is about, such as the name of the child: parents apply for each of their
     children. Lists of staff and their API clients name nobody"""
@@ -1094,6 +1094,8 @@ class ResultDetails(TypedDict):
     """whether it states how long it is valid. A decision, a statement of a payment and an entry in a register do
     so only with a first or a last day"""
     status: Literal["valid", "expired", "superseded", "revoked"]
+    was_revoked: NotRequired[bool]
+    """it is `superseded`, and had been `revoked` since `ended_at`"""
     ended_at: str | None
     file_sha256: NotRequired[str | None]
     """the SHA-256 of the file that the office has issued with it, if any"""

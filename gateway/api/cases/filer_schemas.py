@@ -42,5 +42,6 @@ class Party(BaseModel):
     former_names: list[str] | None = None
     state: CompanyState | None = Field(default=None, description="of a company. `unknown`: it is not confirmed here")
     is_member: bool | None = Field(
-        default=None, description="whether the applicant belongs to the stated company now. Null if that is unknown"
+        default=None,
+        description="whether the applicant belongs to the stated company now, or the agent to theirs. Null if unknown",
     )

@@ -14,6 +14,7 @@ from onehall.contracts.correction_reasons import WORDS
 
 _FLAGS: Final = {
     "unverified": "filed-by.confirmed",
+    "other_person": "filed-by.confirmed-other-person",
     "company": "approval-warning.company-confirmed",
     "unknown_limit": "approval-warning.limit-confirmed",
     "on_paper": "step.on-paper",

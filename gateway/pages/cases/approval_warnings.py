@@ -7,11 +7,13 @@ from typing import Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
+from gateway.i18n import Catalogue
 from gateway.problems import describe_error
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
 from gateway.web.page import Page, text_in
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
+    EMPLOYEE,
     HOLDS_LICENCE,
     NEED_REASON,
     NEGATIVE,
@@ -23,6 +25,7 @@ from onehall.contracts.approval_warnings import (
     POINTER,
     REASON,
     REPEAT,
+    SHORTENS_LICENCE,
     STATED_COMPANY,
     UNKNOWN_LIMIT,
     UNKNOWN_VALUE,
@@ -35,6 +38,7 @@ _TEXTS: Final = {
     UNVERIFIED: "filed-by.confirm-risk",
     NOT_RECORDED: "filed-by.confirm-not-recorded",
     OTHER_PERSON: "filed-by.confirm-other-person",
+    EMPLOYEE: "filed-by.confirm-employee",
     UNKNOWN_VALUE: "approval-warning.unknown-value",
     UNKNOWN_LIMIT: "approval-warning.unknown-limit",
     HOLDS_LICENCE: "licence.stays-valid",
@@ -46,6 +50,14 @@ _TEXTS: Final = {
     STATED_COMPANY: "approval-warning.stated-company",
     REPEAT: "approval-warning.repeat",
 }
+_IDENTITY_TITLES: Final = {
+    UNVERIFIED: "filed-by.confirm-title",
+    NOT_RECORDED: "filed-by.confirm-title",
+    OTHER_PERSON: "filed-by.confirm-other-person-title",
+    EMPLOYEE: "filed-by.confirm-employee-title",
+}
+_ABOUT_THE_CASE: Final = frozenset((*_IDENTITY_TITLES, *NEED_REASON, UNKNOWN_VALUE, HOLDS_LICENCE, NOT_LISTED, REPEAT))
+"""The warnings that do not depend on what the officer enters."""
 
 
 def read_confirmed(posted: FormData) -> dict[str, object]:
@@ -57,6 +69,14 @@ def read_confirmed(posted: FormData) -> dict[str, object]:
 
 def _list_confirmed(posted: FormData) -> list[str]:
     return [str(warning) for warning in posted.getlist(_FIELD)]
+
+
+def list_kept_fields(posted: FormData) -> list[tuple[str, str]]:
+    """Return the hidden fields with which an officer who corrects a refused value is not asked again."""
+    fields = [(_FIELD, warning) for warning in _list_confirmed(posted) if warning.partition(":")[0] in _ABOUT_THE_CASE]
+    if reason := text_in(posted, REASON):
+        fields.append((REASON, reason))
+    return fields
 
 
 def list_warnings(error: InvalidInput, posted: FormData) -> list[str]:
@@ -72,12 +92,10 @@ def is_unsupported(error: InvalidInput) -> bool:
 
 def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str], error: InvalidInput) -> Response:
     translate = page.translate
-    sentences = []
-    for warning in warnings:
-        kind, _, about = warning.partition(":")
-        sentences.append(translate(_TEXTS[kind], number=about))
-    is_about_identity = warnings in ([UNVERIFIED], [NOT_RECORDED], [OTHER_PERSON])
-    if is_about_identity:
+    sentences = [_describe(warning, translate) for warning in warnings]
+    title = "approval-warning.title"
+    if len(warnings) == 1 and warnings[0] in _IDENTITY_TITLES:
+        title = _IDENTITY_TITLES[warnings[0]]
         sentences.append(translate("filed-by.confirm-kept"))
     fields = fields_of(posted)
     fields += [(_FIELD, warning) for warning in warnings if warning not in _list_confirmed(posted)]
@@ -87,7 +105,7 @@ def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str
         fields = [(name, value) for name, value in fields if name != REASON]
     question = Confirmation(
         about=number,
-        title=translate("filed-by.confirm-title" if is_about_identity else "approval-warning.title"),
+        title=translate(title),
         ends=list(dict.fromkeys(sentences)),
         button=translate("filed-by.confirm-button"),
         keep=translate("filed-by.confirm-back"),
@@ -96,6 +114,13 @@ def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str
         reason_field=reason,
     )
     return render_confirmation(page, question, 422 if reason and reason.error else 200)
+
+
+def _describe(warning: str, translate: Catalogue) -> str:
+    kind, _, about = warning.partition(":")
+    if kind == SHORTENS_LICENCE:
+        return translate("licence.shorter", day=translate.day(about))
+    return translate(_TEXTS[kind], number=about)
 
 
 def _reason_field(page: Page, posted: FormData, error: InvalidInput) -> ReasonField:

@@ -14,6 +14,10 @@ def find_company(file: CaseFile) -> Party | None:
     return next((party for party in file.get("parties", ()) if party["kind"] == "company"), None)
 
 
+def has_member_left(file: CaseFile) -> bool:
+    return any(party["role"] == "agent" and party.get("is_member") is False for party in file.get("parties", ()))
+
+
 def list_company_warnings(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
     """Return a tag and a sentence for each warning that an approval will have to confirm."""
     company = find_company(file)

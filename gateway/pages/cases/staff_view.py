@@ -16,6 +16,7 @@ from gateway.pages.cases import (
     action_forms,
     answer_changes,
     approval_fields,
+    approval_warnings,
     certificate_conflict,
     filed_by,
     just_decided,
@@ -109,6 +110,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "list_offer": file.get("list_offer"),
         "filed_by": file.get("filed_by"),
         "company": filed_by.find_company(file),
+        "has_member_left": filed_by.has_member_left(file),
         "company_warnings": filed_by.list_company_warnings(file, page.translate),
         "applicant_label": file.get("applicant_label"),
         "applicant_field": just_decided.APPLICANT_FIELD,
@@ -147,6 +149,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "granted": approval_fields.form_of(file, posted, page.translate, common["faults"]) if may_approve else None,
         "result_file": result_file.field_of(file) if may_approve else None,
         "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
+        "confirmed_fields": approval_warnings.list_kept_fields(posted) if common["faults"] else (),
         "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
         "reasoned": [
             each

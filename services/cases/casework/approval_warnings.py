@@ -6,8 +6,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from onehall.contracts.actors import is_company
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
+    EMPLOYEE,
     NEGATIVE,
     NOT_LISTED,
     NOT_PASSED,
@@ -34,6 +36,7 @@ from services.cases.core.duplicate_claims.queries import list_repeats
 from services.cases.core.handling import notes
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.beneficiary import has_beneficiary
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
@@ -70,6 +73,7 @@ def require_confirmed(
     warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
     warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(tx, change.case, item)]
     warnings += licences.list_warnings(tx, approval, item, change.case)
+    warnings += licences.list_period_warnings(tx, approval, change.case, granted)
     if not_passed:
         warnings.insert(0, NOT_PASSED)
     if is_over_at_approval(tx, item, change.case.number, granted):
@@ -81,8 +85,8 @@ def require_confirmed(
     claim_contested(tx, change.case, item)
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
     details = dict(change.details)
-    if identity:
-        details["unverified"] = "confirmed"
+    for warning in identity:
+        details["other_person" if warning in (OTHER_PERSON, EMPLOYEE) else "unverified"] = "confirmed"
     if company or not_passed:
         if sent.confirmed_reason is None:
             raise InvalidInput([Fault(pointer=f"/{REASON}", rule="required", value=True)])
@@ -104,7 +108,12 @@ def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterat
     if status == "not-recorded" and is_demanded:
         yield NOT_RECORDED
     if status == "verified" and is_demanded and _names_other_person(tx, item, case):
-        yield OTHER_PERSON
+        yield EMPLOYEE if _names_employee(tx, item, case) else OTHER_PERSON
+
+
+def _names_employee(tx: Transaction, item: ServiceItem, case: Case) -> bool:
+    found = store.load_to_show(tx.session, case.number) if is_company(case.applicant) else None
+    return found is not None and has_beneficiary(tx, item, found)
 
 
 def _names_other_person(tx: Transaction, item: ServiceItem, case: Case) -> bool:

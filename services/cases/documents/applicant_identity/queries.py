@@ -43,7 +43,9 @@ def list_parties(tx: Transaction, found: LoadedCase, filer: Filer) -> list[Party
     company that they have stated has an account."""
     case = found.case
     if is_company(case.applicant):
-        return [_describe_company(tx, found, "applicant"), _describe_person(filer["agent"], "agent")]
+        member = _describe_person(filer["agent"], "agent")
+        member["is_member"] = _is_filer_member(tx, found)
+        return [_describe_company(tx, found, "applicant"), member]
     parties = [_describe_person(filer["person"], "applicant")]
     if filer["route"] == "agent":
         parties.append(_describe_person(filer["agent"], "agent"))
@@ -54,6 +56,18 @@ def list_parties(tx: Transaction, found: LoadedCase, filer: Filer) -> list[Party
             stated["is_member"] = case.applicant in found.company.members
         parties.append(stated)
     return parties
+
+
+def _is_filer_member(tx: Transaction, found: LoadedCase) -> bool | None:
+    """Return whether the account that has filed for the company belongs to it now, or None if that is unknown."""
+    record = store.decrypt(tx, found.case.joint or found.case.number, found.filer)
+    if record is None or found.company is None or not found.company.is_announced:
+        return None
+    if record["filer"]["route"] == "agent":
+        return record["subject"] in found.company.members
+    # at a counter, the subject is the clerk
+    contact = record.get("counter_contact")
+    return contact["member"] in found.company.members if contact else None
 
 
 def _describe_person(person: Person | None, role: PartyRole) -> Party:

@@ -192,6 +192,35 @@ def test_a_typing_error_or_another_handler_is_no_beneficiary(hall, item, typed):
     assert printed(hall.approve(number)) == [NAME, hall.code]
 
 
+@pytest.mark.parametrize(
+    ("typed", "warning"), [(WORKER, "employee"), ({"id_number": WORKER["id_number"]}, "other-person")]
+)
+def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_member(hall, typed, warning):
+    number = hall.file(hall.member, "silent", hall.verified(HANDLER), **HANDLER | typed)
+
+    def approve(*confirmed):
+        with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE, verified_identity="required") as tx:
+            act_or_decide(tx, number, "accept_and_approve", details={"confirmed": list(confirmed)})
+
+    with pytest.raises(InvalidInput) as asked:
+        approve()
+    assert [fault["value"] for fault in asked.value.faults] == [warning]
+    approve(warning)
+    history = hall.do(OFFICER, case_file.get_history, number)["items"]
+    (approval,) = [entry for entry in history if entry["event"] == "case.approved"]
+    assert approval["details"] == {"other_person": "confirmed"}
+
+
+@pytest.mark.parametrize("how", [{}, {"channel": "hall", "act": "clerk", "visitor": "member"}], ids=["web", "counter"])
+def test_staff_learn_that_the_member_who_filed_has_left(hall, how):
+    number = hall.file(replace(hall.member, **how), "silent", hall.verified(HANDLER), **HANDLER)
+    assert hall.parties(number)["agent"]["is_member"] is None
+    hall.announce(members="owner member")
+    assert hall.parties(number)["agent"]["is_member"] is True
+    hall.announce(2, members="owner")
+    assert hall.parties(number)["agent"]["is_member"] is False
+
+
 def test_a_colleagues_correction_keeps_the_handlers_answers_confirmed(hall):
     number = hall.file(hall.member, "silent", hall.verified(HANDLER), **HANDLER)
     hall.do(OFFICER, act_or_decide, number, "request_correction", note="sign it")

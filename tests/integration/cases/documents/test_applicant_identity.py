@@ -69,9 +69,9 @@ class Office:
     def approve(self, number, **details):
         return self.run(OFFICER, decide_at_once, number, "accept_and_approve", details=details, versions=ANY_VERSION)
 
-    def confirmations(self, number):
+    def confirmations(self, number, kind="unverified"):
         entries = self.run(OFFICER, get_history, number)["items"]
-        return [entry["event"] for entry in entries if "unverified" in entry.get("details", {})]
+        return [entry["event"] for entry in entries if kind in entry.get("details", {})]
 
     def correct(self, number, actor, account, **answers):
         self.run(OFFICER, act_on_case, number, "request_correction", note="Check it", versions=ANY_VERSION)
@@ -187,10 +187,11 @@ def test_a_verified_account_does_not_vouch_for_another_person_in_the_form(office
     with pytest.raises(InvalidInput, match="other-person"):
         office.approve(number, confirmed=[])
     office.approve(number, confirmed=["other-person"])
-    assert office.confirmations(number) == ["case.approved"]
+    assert office.confirmations(number, "other_person") == ["case.approved"]
+    assert office.confirmations(number) == []
     renamed = office.file(VERIFIED | {"name": "王大海"})
     office.approve(renamed, confirmed=[])
-    assert office.confirmations(renamed) == []
+    assert office.confirmations(renamed) == office.confirmations(renamed, "other_person") == []
 
 
 def test_a_correction_records_a_later_verification(office):

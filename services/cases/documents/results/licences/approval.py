@@ -12,7 +12,7 @@ from datetime import date
 from typing import Any, Final
 
 from onehall.contracts.actors import is_company
-from onehall.contracts.approval_warnings import HOLDS_LICENCE
+from onehall.contracts.approval_warnings import HOLDS_LICENCE, SHORTENS_LICENCE
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -158,7 +158,7 @@ def list_period_warnings(tx: Transaction, approval: Approval, case: Case, grante
         return
     last = validity.find_period(approval.item, cases.load_form(tx.session, case.number), granted).last
     if last and last < (licence.result.valid_until or date.max):
-        yield f"shortens-licence:{last.isoformat()}"
+        yield f"{SHORTENS_LICENCE}:{last.isoformat()}"
 
 
 def preview_successor(

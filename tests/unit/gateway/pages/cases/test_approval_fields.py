@@ -59,6 +59,17 @@ def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
     assert "All paid</textarea>" in page
 
 
+def test_a_refused_field_keeps_the_confirmations_that_do_not_depend_on_it() -> None:
+    error = Fault(pointer="/granted/amount", rule="x-unique", value="202603020000017")
+    _, gateway = staff(file=DECIDED, act_on_case=InvalidInput([error]))
+    confirmed = {"_confirmed": ["employee", "deregistered", "negative:amount"], "confirmed_reason": "It is wound up"}
+    posted = TYPED | confirmed | {"action": "approve"}
+    page = gateway.post(SENT_TO, data=posted | {"sure": "yes"}).text
+    assert re.findall(r'name="_confirmed" value="([^"]+)"', page) == ["employee", "deregistered"]
+    assert 'name="confirmed_reason" value="It is wound up"' in page
+    assert 'name="_confirmed"' not in gateway.post(SENT_TO, data=posted | {"sure": "no"}).text
+
+
 def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_it() -> None:
     file = DECIDED | {"granted_before": {"amount": "6123.40", "is_final": False, "notice": "N7"}}
     error = Fault(pointer="/granted/amount", rule="required", value=True)

@@ -104,6 +104,16 @@ def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
     assert gateway.post(SENT_TO, data=typed(action="approve") | {"_confirmed": shown}).status_code == 303
 
 
+@pytest.mark.parametrize(
+    ("warning", "title"), [("employee", "Approve for this employee?"), ("other-person", "Approve for another person?")]
+)
+def test_a_question_about_the_person_in_the_form_does_not_call_the_account_unverified(warning: str, title: str) -> None:
+    _, gateway = officer(act_on_case=InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": warning}]))
+    question = gateway.post(SENT_TO, data=typed(action="approve"), headers=ENGLISH).text
+    assert title in question
+    assert translate("filed-by.confirm-title") not in question
+
+
 def test_a_warning_about_a_company_is_asked_again_until_it_has_a_reason() -> None:
     def act(_number, _action, _note, _form, details, _version):
         if not details["confirmed"]:

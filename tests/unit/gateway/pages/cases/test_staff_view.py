@@ -292,6 +292,21 @@ def test_staff_read_what_is_unknown_and_can_ask_for_what_was_left_out() -> None:
     assert sorted(boxes) == ["cost", "has_refund", "rate"]
 
 
+@pytest.mark.parametrize("is_member", [True, False, None])
+def test_a_member_who_has_left_since_the_filing_is_marked(is_member: bool | None) -> None:
+    agent = {"name": "黄经办", "verification": None}
+    filer = {"identity": "unverified", "route": "agent", "person": None, "company": "青竹", "agent": agent}
+    company = {"name": "青竹", "credit_code": None, "former_names": [], "state": "registered"}
+    parties = [
+        {"role": "applicant", "kind": "company", **company},
+        {"role": "agent", "kind": "person", "name": "黄经办", "is_member": is_member},
+    ]
+    _, gateway = staff(file={"filed_by": filer | {"comparisons": {}}, "parties": parties})
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    assert "黄经办" in page
+    assert ("Account is no longer a member" in page) is (is_member is False)
+
+
 @pytest.mark.parametrize(("account", "is_warned"), [("陈未核", True), ("王 别人", False)])
 def test_a_name_other_than_that_of_an_unverified_account_stands_out(account: str, is_warned: bool) -> None:
     item = subsidy_item(full_name={"title": "姓名", "known": "name"}) | {"documents": []}
