@@ -174,7 +174,7 @@ class InlineTranslations(Extension):
 
 
 class _Context(Context):
-    def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:  # type: ignore[override]
+    def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """Call a function or a macro directly. Jinja would first inspect it for `pass_context` and its relatives, which
         takes longer than most macros. No function of our templates has one, and all templates are escaped alike."""
         kwargs.pop("_block_vars", None)
