@@ -26,7 +26,6 @@ from services.cases.city.cross_region.issuing_authority import Issuer
 from services.cases.core.views import time_view
 from services.cases.documents.results import domain, holder, identity_document_labels, money_format, stated_details
 from services.cases.documents.results.domain import Content, Result
-from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.workflow.case import Case
 
 _REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
@@ -234,7 +233,9 @@ def _with_public_number(result: Result, content: Content, item: ServiceItem) -> 
     is_of_company = result.company is not None and not holder.has_beneficiary(result.company)
     if not (is_licence and is_of_company and LICENCE_NUMBER in content.fields):
         return content
-    number = Stated.of(content, item).schemas[LICENCE_NUMBER]
+    number = content.schemas.get(LICENCE_NUMBER)
+    if number is None:
+        number = known_in(item.description)[LICENCE_NUMBER] | {"x-title": label_of(item.description, LICENCE_NUMBER)}
     return replace(content, schemas={**content.schemas, LICENCE_NUMBER: {PUBLIC: True} | number})
 
 
