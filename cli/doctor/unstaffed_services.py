@@ -16,6 +16,8 @@ _MAX_NAMED: Final = 5
 
 
 def find() -> list[Finding]:
+    # first, because a lock in `cases` can hold the rest up until the command has ended
+    posts = city_context.in_use()["posts"]
     directory, _ = city_context.read_directory(None)
     with cases_database().transaction() as session:
         handed_over = handovers.load(session)
@@ -27,7 +29,7 @@ def find() -> list[Finding]:
     places = Places.of(directory, handed_over.successors)
     names = {item.code: f"{item.code} ({item.name['zh-Hans']})" for item in items}
     findings = []
-    for office in workload.list_unstaffed(work, places, city_context.in_use()["posts"], systems):
+    for office in workload.list_unstaffed(work, places, posts, systems):
         named = ", ".join(names.get(code, code) for code in office["items"][:_MAX_NAMED])
         values = {
             "department": office["department"],
