@@ -107,8 +107,9 @@ def test_a_killed_import_resumes_and_notifies_nobody_of_the_past(tmp_path: Path)
 
         wait_until("all events are handled", lambda: not ledger.lost("notify", listed.values()), TIMEOUT)
         types = ledger.query("cases", r"SELECT DISTINCT substring(routing_key FROM '^[^.]+\.[^.]+') FROM outbox")
-        # `cases` announces the city whenever it starts
-        assert sorted(types) == [("city.announced",), ("work.taken-over",)]
+        # `cases` announces the city whenever it starts, and the demo begins with one offer
+        assert sorted(types) == [("city.announced",), ("offer.made",), ("work.taken-over",)]
+        assert ledger.query("cases", "SELECT count(*) FROM outbox WHERE routing_key ^@ 'offer.'") == [(1,)]
         notified = ledger.query("notify", "SELECT recipient FROM messages UNION SELECT recipient FROM deliveries")
         assert not set(notified) & set(ledger.query("cases", "SELECT applicant FROM cases"))
         assert ledger.query("notify", "SELECT DISTINCT event FROM messages WHERE number IS NOT NULL") == []

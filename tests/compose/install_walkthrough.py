@@ -106,6 +106,11 @@ class FirstHour:
         self._onehall("catalogue", "copy", "residence-permit", "--department", "civil-affairs", "--region", "330102")
         wait_until("the item is published", lambda: self.citizen.get(f"/items/{ITEM}").is_success)
 
+    def appoint_an_officer(self) -> None:
+        """Without one, `onehall doctor` reports that nobody works on the service."""
+        post = ("--role", "officer", "--department", "civil-affairs", "--email", "li@hall.example")
+        self._onehall("user", "add", "li", *post, typed=[PASSWORD, PASSWORD])
+
     def register_a_citizen(self) -> None:
         page = self.citizen.get("/register").text
         assert 'name="email"' in page
@@ -213,6 +218,7 @@ def main(folder: Path) -> None:
         hour.make_clients_and_a_link,
         hour.sign_the_operator_in,
         hour.copy_a_template,
+        hour.appoint_an_officer,
         hour.register_a_citizen,
         hour.rotate_a_key,
         hour.let_a_department_in,
