@@ -158,6 +158,8 @@ ACTS = st.one_of(
 
 
 def do(life: Life, act: str, *about: Any) -> None:
+    # a source names a request by its time, and nobody corrects a form and asks again within a millisecond
+    life.now += timedelta(seconds=1)
     if act == "answer":
         result, sends_asked_at, is_first = about
         life.answer(result, sends_asked_at=sends_asked_at, is_first=is_first)
@@ -177,6 +179,14 @@ def family(cases_database):
 @settings(max_examples=EXAMPLES, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(acts=st.lists(ACTS, min_size=6, max_size=16))
 @example(acts=[("request_correction", "the number"), ("correct", None), ("request_correction", "the number", REGISTER)])
+@example(
+    acts=[
+        ("request_correction", "the number"),
+        ("correct", YOUNGER),
+        ("consent", CERTIFICATE),
+        ("answer", domain.PROVIDED, True, False),
+    ]
+)
 def test_each_document_fits_the_form_and_the_applicant_can_always_go_on(family, acts):
     life = Life(family)
     for act in (("consent", CERTIFICATE), ("read_request", CERTIFICATE), *acts):
