@@ -93,7 +93,8 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
     app = FastAPI(
         title="OneHall",
         version="1",
-        description="One login, one case history. Errors are RFC 9457 problems in the language of `Accept-Language`.",
+        description="One login, one case history. Errors are RFC 9457 problems in the language of `Accept-Language`."
+        " Times follow RFC 3339. The fraction of a second is left out when it is 0, so do not parse them by a pattern.",
         openapi_url=None,
         docs_url=None,
         redoc_url=None,

@@ -59,6 +59,10 @@ def test_openapi_document_is_valid_and_has_only_api_routes() -> None:
     assert schemes["oauth2"]["flows"]["authorizationCode"]["tokenUrl"] == "/oauth/token"
 
 
+def test_openapi_document_says_that_a_time_may_lack_its_fraction() -> None:
+    assert "The fraction of a second is left out when it is 0" in describe()["info"]["description"]
+
+
 def test_openapi_schemas_use_only_keywords_that_generators_know() -> None:
     vocabularies = (REGISTRY[f"{DIALECT}{part['$ref']}"].contents for part in Draft202012Validator.META_SCHEMA["allOf"])
     known = {word for vocabulary in vocabularies for word in vocabulary["properties"]}
