@@ -129,8 +129,10 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)
     # the response has no type yet. It has the fields of a case that `_then` reads
     case = cast(CaseView, progress)
+    # Version skew with 0.5: its progress has no `day_unit`. Plain "days" claims no unit.
+    day_unit = progress.get("day_unit", "calendar")
     # leave out the applicant's last day: the page names it below, with what the applicant has to do
-    then = "" if progress["answer_by"] else _then(case, progress.get("day_unit"), translate)
+    then = "" if progress["answer_by"] else _then(case, day_unit, translate)
     return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
 
 
