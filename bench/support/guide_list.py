@@ -49,5 +49,5 @@ def _guides(chance: random.Random) -> Iterator[list[dict[str, str]]]:
                 "办理地点": f"思源大道{office + 1}号政务服务大厅{chance.randint(1, 30)}号窗口",
                 "咨询方式": f"0826-555{office:04}",
             }
-            own = (subject + each for each in chance.sample(_MATERIALS, chance.randint(0, len(_MATERIALS))))
+            own = (subject + material for material in chance.sample(_MATERIALS, chance.randint(0, len(_MATERIALS))))
             yield [guide | {"材料名称": name} for name in (("居民身份证", *own) if chance.random() < 0.36 else ("无",))]

@@ -43,7 +43,7 @@ def request_in(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
         return None
     act, reason = request["act"], request["reason"]
     readers = translate(_RECIPIENT_TEXTS[act], **({"reason": translate.word("revocation", reason)} if reason else {}))
-    ends = [translate(each) for each in _ENDS[act]]
+    ends = [translate(key) for key in _ENDS[act]]
     if act == "reopen":
         ends += describe_restored(file, translate)
     return request | {"readers": readers, "ends": ends}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass, fields
 from typing import Any, ClassVar, Final
 
 ROUTED_BY: Final = ("department", "region", "kind", "item")
@@ -46,7 +46,8 @@ class Event:
         return f"{self.type}.-.-.-.-"
 
     def to_data(self) -> dict[str, Any]:
-        return asdict(self)
+        # the fields are strings and integers, so the slow deep copy of `asdict` is not needed
+        return {field.name: getattr(self, field.name) for field in fields(self)}
 
 
 @dataclass(frozen=True, slots=True)

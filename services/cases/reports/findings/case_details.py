@@ -70,7 +70,7 @@ def _details(tx: Transaction, key: Key, case: Case, history: Sequence[Any]) -> _
         for each in sorted(slow, key=lambda each: -each.days):
             if each.what == key.what and each.ended_on.replace(day=1) == key.month:
                 ends = [entry for entry in history if entry.event in _STEP_ENDS and day_of(entry.at) == each.ended_on]
-                return _Details(each.step, each.days, procedure.unit_of(each.step), _officer(case, ends))
+                return _Details(each.step, each.days, procedure.get_day_unit(each.step), _officer(case, ends))
     is_open = case.status in states.OPEN
     until = tx.now if is_open else max((entry.at for entry in history if entry.event in ENDS), default=case.updated_at)
     requests = [

@@ -90,7 +90,7 @@ def _slow(item: ServiceItem, row: Any) -> dict[str, Any]:
         "whom": whom[0] if whom else None,
         "days": percentile({int(days): count for days, count in row.days.items()}, 50),
         "allowed_days": item.procedure.steps[step].days,
-        "day_unit": item.procedure.unit_of(step),
+        "day_unit": item.procedure.get_day_unit(step),
     }
 
 

@@ -104,7 +104,7 @@ class _Replay:
 
     def pass_to(self, day: date) -> None:
         if self.step is not None and day > self.day:
-            unit = self.procedure.unit_of(self.step.code)
+            unit = self.procedure.get_day_unit(self.step.code)
             self.spent[self.awaited] += count_days(self.calendar, self.day, day, unit)
         self.day = day
 

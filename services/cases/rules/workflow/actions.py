@@ -24,8 +24,8 @@ from services.cases.rules.workflow.effects import change_of, handler_of
 from services.cases.rules.workflow.permissions import (
     Versions,
     error_by_state,
-    is_allowed,
     is_applicants,
+    list_allowed,
     require_nothing_new,
     require_person,
     require_version,
@@ -44,7 +44,7 @@ def allowed_actions(
     `named` are the documents and answers that staff may request again.
     """
     declared = (procedure or standard(case.department)).at(case.department)
-    return [name for name in ACTIONS if is_allowed(actor, case, name, declared, named)]
+    return list_allowed(actor, case, ACTIONS, declared, named)
 
 
 def act(

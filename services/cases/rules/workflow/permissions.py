@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
 from onehall.contracts.actors import Actor
@@ -42,11 +42,23 @@ Versions = Sequence[int] | str | None
 
 
 def is_allowed(actor: Actor, case: Case, name: str, procedure: Procedure, named: Sequence[Missing]) -> bool:
-    # a page asks this for every action, and the status alone rules out most of them
-    if (case.status, name) not in TRANSITIONS:
-        return False
-    actor_roles = roles_for(actor, case, ACTIONS[name])
-    return bool(actor_roles) and error_by_state(actor, case, name, actor_roles, procedure, named) is None
+    return bool(list_allowed(actor, case, [name], procedure, named))
+
+
+def list_allowed(
+    actor: Actor, case: Case, names: Iterable[str], procedure: Procedure, named: Sequence[Missing]
+) -> list[str]:
+    """Return those of the actions that the actor may do now."""
+    case_roles = roles_for_actions(actor, case)
+    allowed = []
+    for name in names:
+        # a page asks for every action, and the status alone rules out most of them
+        if (case.status, name) not in TRANSITIONS:
+            continue
+        actor_roles = _filter_roles(actor, case, ACTIONS[name], case_roles)
+        if actor_roles and error_by_state(actor, case, name, actor_roles, procedure, named) is None:
+            allowed.append(name)
+    return allowed
 
 
 def require_person(actor: Actor, case: Case, name: str) -> list[str]:
@@ -66,8 +78,11 @@ def require_person(actor: Actor, case: Case, name: str) -> list[str]:
 
 def roles_for(actor: Actor, case: Case, action: Action) -> list[str]:
     """Return those of the actor's roles in the case in which they may do the action."""
-    actor_roles = roles_for_actions(actor, case)
-    return [role for role in actor_roles if role in action.by and _is_in_right_department(actor, case, role, action)]
+    return _filter_roles(actor, case, action, roles_for_actions(actor, case))
+
+
+def _filter_roles(actor: Actor, case: Case, action: Action, case_roles: Sequence[str]) -> list[str]:
+    return [role for role in case_roles if role in action.by and _is_in_right_department(actor, case, role, action)]
 
 
 def require_version(case: Case, name: str, versions: Versions) -> None:

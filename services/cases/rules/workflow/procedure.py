@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Any, Final
 
 from chassis.domain.working_days import WORKING
@@ -59,7 +60,7 @@ class Step:
         return self.role in states.STAFF
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Procedure:
     """The procedure of an item. The first step is its start. Time limits are in `unit`; limits that the item lacks
     are None."""
@@ -120,7 +121,7 @@ class Procedure:
             steps += following
         return steps[1:]
 
-    @property
+    @cached_property
     def _opening(self) -> list[Step]:
         """The shortest path from the start to the first step of staff. Without such a step, it is only the start."""
         start = next(iter(self.steps.values()))
@@ -143,7 +144,7 @@ class Procedure:
         """The step of a case that was just filed: the acceptance, or a step of the applicant before it."""
         return self._first_of(self._opening)
 
-    def unit_of(self, step: str) -> str:
+    def get_day_unit(self, step: str) -> str:
         """Return what the `days` of the step with this code count. Those of the acceptance are always working days."""
         return WORKING if step == self.acceptance.code else self.unit
 
