@@ -240,7 +240,7 @@ events:
   case.approved:
     subject: "Your application has been approved: {{ item }}"
     body: |
-      Good news: your application for "{{ item }}" ({{ number }}) has been approved.
+      Your application for "{{ item }}" ({{ number }}) has been approved.
 
       {% if collection == "payment" %}
       The office will pay the money. You do not need to collect a document. You can download the decision from your application.

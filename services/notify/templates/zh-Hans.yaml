@@ -140,7 +140,7 @@ events:
   case.approved:
     subject: "您的申请批准了：{{ item }}"
     body: |
-      好消息：您“{{ item }}”的申请（申请编号 {{ number }}）已经批准。
+      您“{{ item }}”的申请（申请编号 {{ number }}）已经批准。
 
       {% if collection == "payment" %}
       款项由办理部门发放，您不用到窗口领取证件。决定书可以在申请页面下载。

@@ -140,7 +140,7 @@ events:
   case.approved:
     subject: "您的申請批准了：{{ item }}"
     body: |
-      好消息：您「{{ item }}」的申請（申請編號 {{ number }}）已經批准。
+      您「{{ item }}」的申請（申請編號 {{ number }}）已經批准。
 
       {% if collection == "payment" %}
       款項由辦理部門發放，您不用到窗口領取證件。決定書可以在申請頁面下載。

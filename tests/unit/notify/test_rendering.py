@@ -334,6 +334,15 @@ def test_approval_explains_how_the_result_is_delivered(delivery, locale):
     assert "\n\n\n" not in body(delivery)
 
 
+@pytest.mark.parametrize("locale", LOCALES)
+def test_an_approval_is_not_called_good_news(locale):
+    # the message does not know the occasion: it may be a funeral grant, or the cancellation of a licence
+    body = render(Topic("case.approved", "N-1", "i", case_state=CaseState("closed")), locale, {}, "").body
+    assert "N-1" in body
+    assert "Good news" not in body
+    assert "好消息" not in body
+
+
 @pytest.mark.parametrize(
     ("locale", "day"), [("en", "by 4 January 2027"), ("zh-Hans", "2027年1月4日"), ("zh-Hant", "2027年1月4日")]
 )
