@@ -119,6 +119,8 @@ GROUPS: Final = (
             _at_work("not-ours", other=_OTHER, transfer="action.transfer", delegate="action.delegate"),
             _at_work("advice", ask="opinion.ask", send="opinion.send-question"),
             _at_work("visit", make="appointment.make", tell="appointment.tell", resume="action.resume"),
+            _at_work("step-again", note="staff-case.note", other=_OTHER, back="action.return_to_step"),
+            _at_work("paper-ready", tab="work.shown-to-prepare", announce="action.announce_collection"),
             _at_work("applicants-step", refuse="action.refuse"),
             _at_work("no-time", other=_OTHER, suspend="action.suspend", assign="action.assign"),
             _at_work("relative", other=_OTHER, assign="action.assign"),
