@@ -9,7 +9,8 @@ from typing_extensions import TypedDict
 SCHEMA_VERSION: Final = 1
 
 Texts = dict[str, str]
-Retention = Literal[10, 30, "permanent"]
+# two enums, because generators of API clients refuse one whose values have different types
+Retention = Literal[10, 30] | Literal["permanent"]
 Origin = Literal["file", "original-seen", "evidence", "declaration", "waived", "stated-absent"]
 FileOrigin = Literal["uploaded", "reused", "department", "answer", "step", "sealed", "withdrawn-seal", "issued", "copy"]
 GapKind = Literal[

@@ -6,6 +6,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.case_record import Retention
 from gateway.api.schemas import LanguageText
 from onehall.contracts.actors import CHANNELS
 
@@ -356,9 +357,7 @@ class Item(BaseModel):
     automatic: dict[str, Any] | None = Field(
         default=None, description="present if a case in which everything is proved is approved at its filing"
     )
-    retention: Literal[10, 30, "permanent"] | None = Field(
-        default=None, description="for how many years the archive keeps its case files"
-    )
+    retention: Retention | None = Field(default=None, description="for how many years the archive keeps its case files")
     verified_identity: Literal["required", "optional"] | None = Field(
         default=None, description="the item's exception to the city's choice"
     )
