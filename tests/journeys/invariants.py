@@ -365,14 +365,7 @@ def pages_show_the_tasks(journey: Journey) -> None:
     pages = journey.combination.channel.pages(agent)
     _check_channel(journey, pages, record)
     if journey.company and agent.person.can_sign_in:
-        own = _own_browser(journey, agent)
-        home = own.open("/")
-        record("own-home", translate("home.nothing-waits") not in home.text, home)
-        for press in (form for form in home.forms if form.path.endswith("/act")):
-            page = own.copy().submit(press)
-            journey.record("next-step.company-task", page.status == 200 and journey.number in page.path, page)
-        companies = own.open("/account/companies")
-        record("companies", translate("companies.waiting", count=1) in companies.text, companies)
+        _check_company_pages(journey, _own_browser(journey, agent))
     if journey.pending and agent.person.can_sign_in and (agent.company or not agent.grant):
         closing = _own_browser(journey, agent).open("/account/close")
         record("closing", any(journey.number in url for url in closing.links), closing)
@@ -381,11 +374,29 @@ def pages_show_the_tasks(journey: Journey) -> None:
         record("partner", _requests_in(journey, case), case)
 
 
+def _check_company_pages(journey: Journey, own: Browser) -> None:
+    """A member's own pages count the company's tasks of every kind, so the visit, too."""
+    case = journey.city.staff_api.read(f"/cases/{journey.number}")
+    has_task = bool(journey.pending) or _is_visit_due(journey, case)
+    state = "shown" if has_task else "gone"
+    home = own.open("/")
+    journey.record(f"tasks.own-home-{state}", (translate("home.nothing-waits") not in home.text) == has_task, home)
+    for press in (form for form in home.forms if form.path.endswith("/act")):
+        page = own.copy().submit(press)
+        journey.record("next-step.company-task", page.status == 200 and journey.number in page.path, page)
+    companies = own.open("/account/companies")
+    is_counted = translate("companies.waiting", count=1) in companies.text
+    journey.record(f"tasks.companies-{state}", is_counted == has_task, companies)
+
+
+def _is_visit_due(journey: Journey, case: dict[str, Any]) -> bool:
+    return journey.combination.service.needs_visit and case["status"] == "accepted"
+
+
 def _requests_in(journey: Journey, case: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the tasks besides the visit, which is due from the acceptance on."""
     requests = [task for task in case["tasks"] if task["kind"] != "step"]
-    is_due = journey.combination.service.needs_visit and case["status"] == "accepted"
-    journey.record("tasks.visit", (requests != case["tasks"]) == is_due, case)
+    journey.record("tasks.visit", (requests != case["tasks"]) == _is_visit_due(journey, case), case)
     return requests
 
 
