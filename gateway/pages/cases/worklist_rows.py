@@ -5,12 +5,14 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from chassis.domain.case_responses import CaseRow
+from chassis.domain.working_days import WORKING
 from gateway.pages.cases.referral_reasons import describe_reasons
+from gateway.web.dates import days_in_words
 from gateway.web.page import Page
 
 
 class Progress(NamedTuple):
-    """The cells of an open case. `urgency` is `late`, `now`, `paused` or empty."""
+    """The cells of an open case. `urgency` is `late`, `now`, `running`, `paused` or empty."""
 
     time_left: str
     urgency: str
@@ -62,7 +64,7 @@ def _time_left(page: Page, case: CaseRow) -> tuple[str, str]:
         return t.office_word("due", "stopped" if state == "stopped" else "none"), "paused"
     if state in ("overdue", "escalated"):
         return t("work.days-late", days=-days) if days < 0 else t.office_word("due", state), "late"
-    return (t("work.due-today"), "now") if days <= 0 else (t("work.days-left", days=days), "")
+    return (t("work.due-today"), "now") if days <= 0 else (days_in_words(days, WORKING, t), "running")
 
 
 def _state(page: Page, case: CaseRow) -> str:

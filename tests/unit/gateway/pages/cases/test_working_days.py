@@ -7,7 +7,7 @@ from tests.support.gateway.staff_case import WAITING, staff, with_worklist
 
 
 @pytest.mark.parametrize(
-    ("state", "days", "text"), [("running", 5, "剩 5 个工作日"), ("overdue", -2, "超期 2 个工作日")]
+    ("state", "days", "text"), [("running", 5, ">5 个工作日<"), ("overdue", -2, "超期 2 个工作日")]
 )
 def test_the_worklist_counts_working_days(state: str, days: int, text: str) -> None:
     row = CASE | {"due": CASE["due"] | {"state": state}, "working_days_left": days, "lacking": 0}
