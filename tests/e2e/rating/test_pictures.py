@@ -63,7 +63,7 @@ def test_pictures_of_any_rating_reach_the_department(browser, base, people, scri
 
 
 @with_scripts
-def test_our_translated_label_opens_the_file_chooser(browser, base, people, scripts):  # noqa: F811
+def test_one_button_opens_the_file_chooser(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     people.close(number)
     with visiting(browser, base, "zh-Hans", scripts=scripts) as page:
@@ -73,8 +73,10 @@ def test_our_translated_label_opens_the_file_chooser(browser, base, people, scri
             # the browser's control says "Choose files" in the language of the device. Without scripts, only it can say
             # what was chosen
             expect(page.locator("#pictures")).to_have_css("opacity", "0" if scripts else "1")
+            label = page.get_by_text(words_of(page)("document.choose-picture"))
+            expect(label).to_be_visible(visible=scripts)
             with page.expect_file_chooser() as chooser:
-                page.get_by_text(words_of(page)("document.choose-picture")).click()
+                (label if scripts else page.locator("#pictures")).click()
             chooser.value.set_files([photo("red")])
             if scripts:
                 expect(page.locator(".oh-chosen__file")).to_have_text("red.png")
