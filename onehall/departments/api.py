@@ -377,7 +377,7 @@ class Item(TypedDict):
     """false if nobody may apply for another person"""
     automatic: NotRequired[dict[str, Any] | None]
     """present if a case in which everything is proved is approved at its filing"""
-    retention: NotRequired[Literal[10, 30, "permanent"] | None]
+    retention: NotRequired[Literal[10, 30] | Literal["permanent"] | None]
     """for how many years the archive keeps its case files"""
     verified_identity: NotRequired[Literal["required", "optional"] | None]
     """the item's exception to the city's choice"""
