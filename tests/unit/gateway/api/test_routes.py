@@ -15,6 +15,7 @@ from openapi_spec_validator import validate
 from gateway.catalogue_cache import TTL_SECONDS, Items
 from tests.support.gateway.api import EVERY_SCOPE, FILING, api_operations, describe, sample_url
 from tests.support.gateway.fakes import CASE, ITEM, FakeRpc, bearer, make_gateway_client
+from tests.support.repository import ROOT
 
 PUBLIC = {
     ("GET", "/api/v1/bulletins"),
@@ -80,6 +81,23 @@ def test_no_schema_property_is_null_only() -> None:
     for location, schema in every_schema():
         for name, member in schema.get("properties", {}).items():
             assert member.get("type") != "null", f"{location}/{name}"
+
+
+def test_the_values_of_an_enum_have_one_type() -> None:
+    """Otherwise openapi-python-client leaves out every response that contains the enum."""
+    enums = [(location, schema["enum"]) for location, schema in every_schema() if "enum" in schema]
+    assert enums
+    for location, values in enums:
+        assert len({type(value) for value in values if value is not None}) <= 1, location
+
+
+def test_the_guides_generator_settings_make_every_response_readable() -> None:
+    guide = (ROOT / "docs/integrate/events-python.md").read_text()
+    overridden = re.findall(r'^  "?([\w*/+-]+)"?: application/octet-stream$', guide, re.MULTILINE)
+    readable = {"application/json", "application/problem+json", "application/octet-stream", "text/csv", *overridden}
+    for method, path, operation in api_operations():
+        for response in operation["responses"].values():
+            assert "content" not in response or not readable.isdisjoint(response["content"]), f"{method} {path}"
 
 
 def every_schema() -> Iterator[tuple[str, dict[str, Any]]]:
