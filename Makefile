@@ -11,7 +11,7 @@ PYTHON ?= python3
 ARGS ?=
 
 BIN := .venv/bin
-LOCAL := $(BIN)/python -m onehall.local
+LOCAL := $(BIN)/python -m cli.local
 REQUIRE_SETUP := { test -e .venv/set-up-from || $(PYTHON) -m deploy.setup.require; }
 PYTEST := $(BIN)/python -m pytest --numprocesses=2 --dist=loadscope
 # all tests that run in parallel; the chaos and deployment tests need the machine for themselves

@@ -51,8 +51,8 @@ from bench.released.measurements import MEASURES
 from bench.released.versions import RELEASED
 from bench.support import cpu_contention
 from bench.support.results_table import Result, Table
-from onehall.local.platform import Platform
-from onehall.local.state import State
+from cli.local.platform import Platform
+from cli.local.state import State
 from tests.support.servers.platforms import fresh
 
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 11_000

@@ -15,8 +15,8 @@ import psycopg2
 from bench import citizen_pages
 from bench.filing_cost import cpu_by_process, file_and_wait
 from cli.demo.stories import ITEM
+from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.local.platform import Platform
 
 WARM_UP, FILINGS, PAGES, SIGN_INS = 100, 400, 150, 40
 READ = ("/", "/cases", f"/items/{ITEM}")

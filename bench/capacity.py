@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cache
 
 from bench.support.filings import file_many, prepare
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 
 CONNECTIONS = 8
 WARM_UP, FILINGS = 40, 240

@@ -15,7 +15,7 @@ import httpx2
 
 from chassis.db.database import Database
 from chassis.util.chinese_scripts import to_pinyin, to_traditional
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.cases.catalogue import document_kinds, listing, yaml_loader
 from services.cases.catalogue.data_import import importer
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem

@@ -15,7 +15,7 @@ from bench.support import seed_cases
 from bench.support.filings import measure_echo, prepare
 from bench.support.http_load import RESPONSE_TIMEOUT, Connection, Request
 from cli.demo.stories import ITEM, PASSWORD
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped
 
 USERNAME = "citizen2"

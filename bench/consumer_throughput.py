@@ -19,10 +19,10 @@ import psycopg2
 
 from bench.relay_throughput import is_live
 from bench.support.subprocesses import logged
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.envelope import CONTENT_TYPE, Envelope
 from onehall.contracts.events import CaseAccepted, CaseEvent, CaseSubmitted
-from onehall.local.platform import Platform
 from tests.support.servers.processes import SLOW, wait_until
 
 CASES, STEPS = 1_500, 2

@@ -19,8 +19,8 @@ from bench.capacity import Load
 from bench.processes.subscriber import DEPARTMENT
 from bench.support.filings import filing, prepare
 from bench.support.http_load import send_at
+from cli.local.platform import Platform
 from onehall.contracts.topology import subscription_queue
-from onehall.local.platform import Platform
 from tests.support.factories.demo_users import department
 from tests.support.servers.processes import SLOW, running, wait_until
 

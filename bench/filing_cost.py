@@ -21,9 +21,9 @@ from bench.support.filings import filing, prepare
 from bench.support.http_load import send
 from bench.support.mailbox import Mails
 from bench.support.resource_usage import cpu_seconds
-from onehall.local import database
-from onehall.local.platform import Platform
-from onehall.local.supervision import supervisor_process
+from cli.local import database
+from cli.local.platform import Platform
+from cli.local.supervision import supervisor_process
 
 CONNECTIONS = 16
 WARM_UP, FILINGS, LOGGED_FILINGS = 100, 400, 100

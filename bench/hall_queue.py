@@ -22,7 +22,7 @@ from bench.support.filings import filing, prepare
 from bench.support.results_table import Result
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.browsers.page_client import browsing
 
 ROUNDS = 20

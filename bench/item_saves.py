@@ -12,7 +12,7 @@ import yaml
 from bench import citizen_pages
 from bench.support.filings import filing, prepare
 from bench.support.results_table import Result
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.gateway.item_editing import PageForm
 
 ROUNDS = 100

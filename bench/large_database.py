@@ -24,8 +24,8 @@ from bench.support.filings import filing, prepare
 from bench.support.http_load import Connection, Request, send
 from cli.demo.oidc_client import Client, sign_in
 from cli.demo.stories import PASSWORD
-from onehall.local import database
-from onehall.local.platform import Platform
+from cli.local import database
+from cli.local.platform import Platform
 from services.cases.rules.case_number import is_case_number
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until

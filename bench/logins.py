@@ -16,7 +16,7 @@ from authlib.oauth2.rfc7636 import create_s256_code_challenge
 from bench.support.http_load import FORM, Connection, Request
 from cli.demo.oidc_client import authorize
 from cli.demo.stories import PASSWORD
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.identity.core import password_hashing
 from tests.support.factories.demo_users import APP
 

@@ -33,7 +33,7 @@ from bench.support.filings import filing, own_filing, prepare, token_at_counter
 from bench.support.http_load import Request, send
 from bench.support.results_table import Result
 from chassis.db.database import Database
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.cases.catalogue import store
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.linking import commands as linking

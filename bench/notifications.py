@@ -21,8 +21,8 @@ from psycopg2.extras import execute_values
 
 from bench.support.filings import measure_echo, prepare
 from chassis.db.database import Database
+from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
-from onehall.local.platform import Platform
 from services.identity.authentication.otp.commands import issue_code
 from services.identity.authentication.otp.domain import Recipient
 from services.identity.core.key_derivation import Keys

@@ -23,8 +23,8 @@ from bench.support.cpu_contention import require_no_contention
 from bench.support.filings import filing, prepare
 from bench.support.http_load import Connection, Request, UnexpectedResponse
 from bench.support.resource_usage import processes
+from cli.local.platform import Platform
 from cli.sizing.command import BUSY, Use, compute
-from onehall.local.platform import Platform
 
 CORES = 2
 SECONDS = 60

@@ -20,9 +20,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.migrate import migrate
+from cli.local import database
+from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
-from onehall.local import database
-from onehall.local.platform import Platform
 from services.rating.encounters import case_rating_commands
 from services.rating.statistics import counters, queries
 from tests.support.rating.transactions import rating_transaction

@@ -23,11 +23,11 @@ from psycopg2.extras import execute_values
 from bench.support.subprocesses import logged
 from chassis.messaging import event_history
 from chassis.relay.publisher import connection_parameters
+from cli.local import database
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.envelope import CONTENT_TYPE, Envelope
 from onehall.contracts.events import SignedIn
-from onehall.local import database
-from onehall.local.platform import Platform
 from tests.support.servers.processes import SLOW, wait_until
 
 EVENTS = 20_000

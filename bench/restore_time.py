@@ -21,8 +21,8 @@ import psycopg2
 from bench import citizen_pages
 from bench.support import seed_cases
 from bench.support.cpu_contention import require_no_contention
-from onehall.local.backup import FILES_COMPARED, FILES_RESTORED, back_up, restore_backup
-from onehall.local.platform import Platform
+from cli.local.backup import FILES_COMPARED, FILES_RESTORED, back_up, restore_backup
+from cli.local.platform import Platform
 from tests.support.servers.platforms import fresh
 
 SIZES = (10_000, 50_000, 200_000)

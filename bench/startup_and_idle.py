@@ -8,7 +8,7 @@ from dataclasses import dataclass
 import psutil  # type: ignore[import-untyped]
 
 from bench.support.resource_usage import memory, processes
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 
 SETTLING = 120
 """How many seconds to wait after the start of a new platform before measuring it.

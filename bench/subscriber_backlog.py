@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from bench import event_latency
 from bench.capacity import Load
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.subscriber_backlog import add_history, far_behind
 
 

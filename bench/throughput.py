@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from bench.logins import log_in_many
 from bench.support.filings import CONNECTIONS, file_many, measure_echo, prepare
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 
 ROUNDS = 3
 

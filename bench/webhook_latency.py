@@ -20,7 +20,7 @@ import trustme
 from bench.capacity import Load
 from bench.support.filings import filing, prepare
 from bench.support.http_load import send_at
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.demo_users import department
 from tests.support.fakes.webhook_endpoint import Endpoint, Received, StubResponse, listening
 from tests.support.servers.processes import wait_until

@@ -17,7 +17,7 @@ from onehall.contracts.installed import require_one_package
 from onehall.contracts.release import describe
 
 FAILED = 2
-LOCAL = "onehall.local.__main__"
+LOCAL = "cli.local.__main__"
 """The module with the commands that run a platform on this machine. They need packages that production does without."""
 MODULES = {
     **dict.fromkeys(("run", "up", "down", "status", "backup", "restore", "restart"), LOCAL),

@@ -1,8 +1,8 @@
 """The public client library: the classes that a department's system needs to receive events, call the API and give
 evidence. They come from its subpackages `contracts` and `departments`, and can all be imported from here.
 
-A module is imported lazily, when one of its names is used. The fake servers of the local platform are in this package,
-too, and need none of these modules.
+A module is imported lazily, when one of its names is used. The platform's own processes import `onehall.contracts`, and
+need none of the departments' modules.
 """
 
 from __future__ import annotations

@@ -13,8 +13,8 @@ import trustme
 from hypothesis.internal.conjecture import providers
 
 from chassis.observability import dependency_health
-from onehall.local import broker, database
-from onehall.local.platform import Platform
+from cli.local import broker, database
+from cli.local.platform import Platform
 from tests.sharding import ShardScheduling, number_of
 from tests.support.browsers.shared_browser import SHARED
 from tests.support.factories.demo_users import People

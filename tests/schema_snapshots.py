@@ -17,10 +17,10 @@ from pathlib import Path
 
 import services
 from chassis import migrate
+from cli.local import database
+from cli.local.console import wait_until
+from cli.local.state import State
 from onehall.contracts.topology import SERVICES
-from onehall.local import database
-from onehall.local.console import wait_until
-from onehall.local.state import State
 
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000
 

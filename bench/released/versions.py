@@ -13,9 +13,9 @@ from functools import cached_property
 from pathlib import Path
 
 from cli.demo.stories import PASSWORD
-from onehall.local.environment import is_ours
-from onehall.local.postgres_binaries import PROGRAMS
-from onehall.local.state import ROOT, State
+from cli.local.environment import is_ours
+from cli.local.postgres_binaries import PROGRAMS
+from cli.local.state import ROOT, State
 
 RELEASED = ("11ca28c", "f795713", "235fa0e", "761f833", "7252ef2")
 """The commits of the releases from 0.1 on, the oldest first."""

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 import psutil  # type: ignore[import-untyped]
 
 from bench.support.resource_usage import cpu_seconds, processes
-from onehall.local.state import State
+from cli.local.state import State
 
 MAX_OTHER_CORES = 0.25
 """How many processor cores others may use. The system itself needs some of that to write files."""

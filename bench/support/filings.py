@@ -18,9 +18,9 @@ from bench.support.http_load import Request, send
 from bench.support.subprocesses import logged
 from cli.demo.oidc_client import Client, exchange, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
+from cli.local.platform import Platform
 from onehall.contracts.id_numbers import with_check_digit
 from onehall.contracts.topology import port
-from onehall.local.platform import Platform
 from services.identity.demo import PARTICULARS
 from tests.support.servers.processes import SLOW, wait_until
 

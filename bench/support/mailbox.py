@@ -9,7 +9,7 @@ import re
 from pathlib import Path
 
 from cli.demo.mailbox import read
-from onehall.local.state import State
+from cli.local.state import State
 from tests.support.servers.processes import wait_until
 
 WAIT_TIMEOUT = 300

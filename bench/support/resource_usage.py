@@ -9,8 +9,8 @@ from contextlib import suppress
 
 import psutil  # type: ignore[import-untyped]
 
-from onehall.local.state import State
-from onehall.local.supervision import supervisor_process
+from cli.local.state import State
+from cli.local.supervision import supervisor_process
 
 
 def processes(state: State) -> list[psutil.Process]:

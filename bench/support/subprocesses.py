@@ -9,7 +9,7 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.servers.processes import running
 
 

@@ -1,4 +1,4 @@
-"""Reads the emails that a local platform has stored in its Maildir `var/mail` (`onehall.local.fakes.mail_sink`)."""
+"""Reads the emails that a local platform has stored in its Maildir `var/mail` (`cli.local.fakes.mail_sink`)."""
 
 from __future__ import annotations
 

@@ -17,8 +17,8 @@ PRODUCTION: Final = ("requirements.in",)
 LOCAL: Final = (*PRODUCTION, "requirements-local.in")
 DEVELOPMENT: Final = (*LOCAL, "requirements-dev.in")
 PARTS: Final = {
-    PRODUCTION: ("onehall/contracts", "onehall/departments", "chassis", "services", "gateway", "cli"),
-    LOCAL: ("onehall",),
+    PRODUCTION: ("onehall", "chassis", "services", "gateway", "cli"),
+    LOCAL: ("cli/local",),
     DEVELOPMENT: ("deploy", "bench", "tests"),
 }
 _GENERATED: Final = ("one_hall_client",)
@@ -27,11 +27,14 @@ _GENERATED: Final = ("one_hall_client",)
 
 def deptry(folders: Sequence[str], requirements: Sequence[str]) -> int:
     ours = (*(Path(folder).parts[0] for part in PARTS.values() for folder in part), *_GENERATED)
+    # a part that lies inside one of these folders is checked with its own requirements
+    nested = [folder for part in PARTS.values() for folder in part if str(Path(folder).parent) in folders]
     command = [
         *(str(Path(sys.executable).with_name("deptry")), *folders, "--no-ansi"),
         # with pyproject.toml, it would look for the requirements there
         *("--config", os.devnull, "--requirements-files", ",".join(requirements)),
         *("--exclude", ".*/node_modules/", "--exclude", "deploy/departments/packages/"),
+        *(argument for folder in nested for argument in ("--exclude", f"{folder}/")),
         *(argument for name in ours for argument in ("--known-first-party", name)),
         # requirements that nothing imports are drivers, plugins and commands
         *("--ignore", "DEP002"),

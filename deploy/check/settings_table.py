@@ -18,8 +18,8 @@ from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings
 
 from cli.common.settings_and_databases import OperatorSettings
+from cli.local.process_environment import settings_of
 from onehall.contracts.topology import SERVICES, processes
-from onehall.local.process_environment import settings_of
 from services.cases.documents.registries.settings import RegistrySettings
 
 PAGE = Path("docs/operate/install/settings.md")

@@ -4,6 +4,6 @@
 set -eu
 cd "$(dirname "$0")/../.."
 for service in cases notify rating; do
-	{ cat onehall/local/named_files.sql && echo '\gexec'; } |
+	{ cat cli/local/named_files.sql && echo '\gexec'; } |
 		docker compose exec -T postgres psql -U postgres -d "$service" -v ON_ERROR_STOP=1 -qtAX
 done

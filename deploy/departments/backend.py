@@ -15,15 +15,13 @@ from setuptools.build_meta import *  # noqa: F403 (the functions that a build ca
 HERE = Path(__file__).resolve().parent
 REPOSITORY = HERE.parent.parent
 PACKAGES = HERE / "packages"
-FILES = ("onehall/__init__.py", "onehall/import_aliases.py", "onehall/py.typed", "contracts.py", "departments.py")
+ALIASES = ("contracts.py", "departments.py")
 
 
 def copy_packages() -> None:
     shutil.rmtree(PACKAGES, ignore_errors=True)
-    # not all of `onehall`, because the local platform in it needs all services
-    for name in ("onehall/contracts", "onehall/departments"):
-        shutil.copytree(REPOSITORY / name, PACKAGES / name, ignore=shutil.ignore_patterns("__pycache__"))
-    for name in FILES:
+    shutil.copytree(REPOSITORY / "onehall", PACKAGES / "onehall", ignore=shutil.ignore_patterns("__pycache__"))
+    for name in ALIASES:
         shutil.copy(REPOSITORY / name, PACKAGES / name)
     runpy.run_path(str(REPOSITORY / "onehall/contracts/release.py"))["record_commit"](PACKAGES)
     runpy.run_path(str(HERE / "alias_stubs.py"))["write_alias_stubs"](PACKAGES)

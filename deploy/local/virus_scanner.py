@@ -1,1 +1,1 @@
-../../onehall/local/fakes/virus_scanner.py
+../../cli/local/fakes/virus_scanner.py

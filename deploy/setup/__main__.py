@@ -17,15 +17,15 @@ from importlib.util import find_spec
 from itertools import chain
 from pathlib import Path
 
+from cli.local.broker_binaries import BrokerMissing
+from cli.local.console import Failure
+from cli.local.postgres_binaries import version_of_data
 from deploy.setup import binaries, debian, environment
 from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.debian import FOR_CHAOS
 from deploy.setup.environment import PYTHON
 from deploy.setup.setup_lock import setup_lock
 from deploy.setup.steps import StepFailed, Steps
-from onehall.local.broker_binaries import BrokerMissing
-from onehall.local.console import Failure
-from onehall.local.postgres_binaries import version_of_data
 
 NO_VENV = "Python's venv is missing; install it: apt-get install python3-venv"
 

@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from chassis.util import libheif
+from cli.local.broker_binaries import BrokerMissing, find_program
+from cli.local.postgres_binaries import find_programs, version_of_data
 from deploy.setup.environment import FOLDER
 from deploy.setup.steps import Steps
 from onehall.contracts.topology import SERVICES
-from onehall.local.broker_binaries import BrokerMissing, find_program
-from onehall.local.postgres_binaries import find_programs, version_of_data
 
 BROKER = ("rabbitmq-server",)
 DATABASE = ("postgresql",)

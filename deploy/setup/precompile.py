@@ -14,7 +14,7 @@ from contextlib import suppress
 from onehall.contracts.topology import SERVICES
 
 MODULES = (
-    "onehall.local.__main__",
+    "cli.local.__main__",
     "gateway.main",
     *(f"services.{service}.service" for service in SERVICES),
     "chassis.migrate",

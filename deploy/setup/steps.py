@@ -17,7 +17,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO
 
-from onehall.local.console import Failure
+from cli.local.console import Failure
 
 PROGRESS_INTERVAL = 20
 """After every period of this many seconds, the names of the running steps are printed."""

@@ -1,5 +1,5 @@
 """The external logins (upstreams) of a local platform, as an operator would add them.
-`onehall.local.fakes.external_logins` simulates them."""
+`cli.local.fakes.external_logins` simulates them."""
 
 from __future__ import annotations
 

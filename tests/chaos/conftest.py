@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 import trustme
 
+from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.local.platform import Platform
 from services.identity.demo import DEPARTMENTS
 from tests.chaos.support.faults import await_all
 from tests.chaos.support.ports import SHARED_PORT

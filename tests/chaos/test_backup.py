@@ -15,7 +15,7 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker
 
 from cli.demo.stories import ITEM
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.chaos.support.load import under_load
 from tests.chaos.support.ports import OWN_PORT
 from tests.conftest import STATE
@@ -31,7 +31,7 @@ COMMAND_SECONDS = 300
 
 def onehall(platform: Platform, *arguments: str) -> str:
     where = ["--state", str(platform.state.folder), "--port", str(platform.ports["gateway"])]
-    command = [sys.executable, "-m", "onehall.local", *arguments, *where]
+    command = [sys.executable, "-m", "cli.local", *arguments, *where]
     done = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_SECONDS, check=False)
     assert done.returncode == 0, done.stderr
     return done.stdout

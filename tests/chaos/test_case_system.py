@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx2
 import pytest
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.chaos.support.faults import await_all, kill_one
 from tests.support.factories.demo_users import People
 from tests.support.fakes.sample_case_system import ITEM, assign, working

@@ -12,10 +12,10 @@ from typing import Any
 import psycopg2
 import pytest
 
+from cli.local.platform import Platform
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.topology import DELIVERY_LIMIT
 from onehall.departments import Subscriber, TryLater
-from onehall.local.platform import Platform
 from tests.support.messaging.department_broker import Command, Proxy, Queue, event, numbers, running
 from tests.support.servers.processes import SLOW, wait_until
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from cli.demo.stories import ITEM
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.browsers.firefox_and_webkit import BROWSERS, Window, translate
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF

@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import pytest
 
+from cli.local import health_check
 from onehall.departments import queue_machine
-from onehall.local import health_check
 from tests.chaos.support.faults import await_all, replaced_process, stopped
 from tests.support.browsers.page_client import browsing
 from tests.support.servers.processes import SLOW, Failpoint, kill, wait_until

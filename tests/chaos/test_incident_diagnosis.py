@@ -20,8 +20,8 @@ import psycopg2
 import pytest
 
 from cli.doctor import command
-from onehall.local.platform import Platform
-from onehall.local.state import ROOT
+from cli.local.platform import Platform
+from cli.local.state import ROOT
 from tests.chaos.support.faults import memory_alarm, pids, stopped
 from tests.chaos.support.ports import OWN_PORT
 from tests.support.factories.demo_users import People
@@ -77,7 +77,7 @@ def test_status_lists_a_process_that_has_crashed(platform: Platform, people: Peo
     os.kill(victim, signal.SIGKILL)
     wait_until("supervisor has started it again", lambda: victim not in platform.pids("notify"))
     platform.start("notify")
-    status = [sys.executable, "-m", "onehall.local", "status", "--state", str(platform.state.folder)]
+    status = [sys.executable, "-m", "cli.local", "status", "--state", str(platform.state.folder)]
     done = subprocess.run(status, cwd=ROOT, capture_output=True, text=True, check=False)
     assert "ended by itself: notify" in done.stderr
     assert "ended by itself" not in done.stdout, "programs read the rows alone"

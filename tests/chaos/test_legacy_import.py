@@ -14,7 +14,7 @@ import psycopg2
 import psycopg2.extras
 import pytest
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.chaos.support.ports import OWN_PORT
 from tests.conftest import STATE
 from tests.support.checks.ledger import Ledger

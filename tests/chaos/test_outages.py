@@ -15,10 +15,10 @@ import pytest
 
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
+from cli.local import health_check
 from onehall.contracts import filters, topology
 from onehall.contracts.envelope import CONTENT_TYPE, Envelope
 from onehall.contracts.events import CaseSubmitted
-from onehall.local import health_check
 from tests.chaos.support.faults import flush_queue_metadata, frozen, hold_for, memory_alarm, pids, readiness, stopped
 from tests.chaos.support.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.factories.demo_users import APP

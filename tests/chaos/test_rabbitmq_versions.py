@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from deploy.setup.binaries import CONDAS, ONLY_CONDA_FORGE
-from onehall.local.state import ROOT
 
 RELEASES = {"trixie": "4.0", "forky": "4.3"}
 COMPOSE = "4.1"
@@ -74,5 +74,5 @@ def succeeds(settings: dict[str, str], *module: str) -> bool:
 
 
 def test_the_demo_and_the_broker_tests_pass_on_other_rabbitmq_versions(settings: dict[str, str]) -> None:
-    assert succeeds(settings, "onehall.local", "demo")
+    assert succeeds(settings, "cli.local", "demo")
     assert succeeds(settings, "pytest", "--quiet", *BROKER_TESTS)

@@ -10,7 +10,7 @@ import os
 import shutil
 from pathlib import Path
 
-from onehall.local import broker, database
+from cli.local import broker, database
 from tests.compose.containers import CHECKOUT, OTHERS, PATH, USER, Container, Mount
 from tests.compose.project import Service
 
@@ -19,7 +19,7 @@ _MONITORING = {"prometheus": "prometheus", "alertmanager": "prometheus-alertmana
 
 LEFT_OUT = tuple(name for name, program in _MONITORING.items() if shutil.which(program) is None)
 
-_SCANNER = CHECKOUT / "onehall/local/fakes/virus_scanner.py"
+_SCANNER = CHECKOUT / "cli/local/fakes/virus_scanner.py"
 """The virus scanner of local runs. The real one needs signatures from the internet."""
 
 _POSTGRES = CHECKOUT / "tests/compose/docker-entrypoint.sh"

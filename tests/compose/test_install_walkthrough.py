@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local import broker
-from onehall.local.console import Failure
+from cli.local import broker
+from cli.local.console import Failure
 from tests.compose.containers import CHECKOUT, in_a_machine, skip_reason
 
 MAX_SECONDS = 900

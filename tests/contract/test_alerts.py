@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from deploy.check import prometheus
 from onehall.contracts.topology import processes, publishers
-from onehall.local.state import ROOT
 from tests.support.factories.alert_metrics import (
     BEGIN,
     MINUTES,

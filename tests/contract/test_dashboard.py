@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from deploy.grafana.dashboard_json import FILE
 from deploy.grafana.panels import ROWS, Panel
 from gateway.styles.node import node
-from onehall.local.state import ROOT
 from tests.node import MODULES
 
 

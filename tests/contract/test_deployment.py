@@ -31,6 +31,13 @@ from chassis.broker_definitions import password_name
 from chassis.config.settings import load
 from cli.commands.legacy_import import TakeOverSettings
 from cli.common.settings_and_databases import OperatorSettings
+from cli.local import broker
+from cli.local.console import Failure
+from cli.local.environment import is_ours, load_secrets
+from cli.local.platform import Platform
+from cli.local.process_environment import settings_of
+from cli.local.state import State, ports_for
+from cli.local.supervisor_config import Program, all_programs, supervisor_configuration
 from deploy.check import __main__ as deployment
 from deploy.check import compose, kubernetes, network_table, prometheus, settings_table, staff_guide
 from deploy.check.kustomize import Document, containers, pod_template, render
@@ -40,13 +47,6 @@ from gateway.main import KEEP_ALIVE_SECONDS
 from onehall.contracts.broker_accounts import accounts
 from onehall.contracts.release import VERSION
 from onehall.contracts.topology import SERVICES, Process, processes, publishers
-from onehall.local import broker
-from onehall.local.console import Failure
-from onehall.local.environment import is_ours, load_secrets
-from onehall.local.platform import Platform
-from onehall.local.process_environment import settings_of
-from onehall.local.state import State, ports_for
-from onehall.local.supervisor_config import Program, all_programs, supervisor_configuration
 from services.cases.documents.registries.settings import RegistrySettings
 from tests.support.repository import ROOT
 

@@ -14,7 +14,7 @@ import psycopg2
 import pytest
 from playwright.sync_api import expect
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.checks import accessibility
 from tests.support.factories.demo_users import People
 from tests.support.factories.fresh_accounts import CITIZENS, replace_citizens

@@ -3,7 +3,7 @@
 import pytest
 
 from cli.demo.stories import ITEM
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.demo_users import People
 from tests.support.factories.fresh_accounts import CITIZENS, replace_citizens
 

@@ -15,8 +15,8 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from chassis.util.chinese_scripts import to_traditional
+from cli.local.platform import Platform
 from gateway.i18n import LANGUAGES
-from onehall.local.platform import Platform
 from services.identity import demo
 from tests.conftest import PORT, STATE
 from tests.support.browsers.page_client import send_password

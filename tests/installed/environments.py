@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from deploy.setup.pip_settings import uv_environment
-from onehall.local.state import ROOT
 
 UV = Path(sys.executable).with_name("uv")
 ANY_OWNER = {"GIT_CONFIG_COUNT": "1", "GIT_CONFIG_KEY_0": "safe.directory", "GIT_CONFIG_VALUE_0": "*"}

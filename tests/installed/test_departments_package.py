@@ -7,8 +7,8 @@ import re
 import pytest
 
 from cli.demo.stories import SECRET
+from cli.local.state import ROOT
 from onehall.contracts.release import describe
-from onehall.local.state import ROOT
 from tests.installed.environments import Environment, build
 
 pytestmark = pytest.mark.long

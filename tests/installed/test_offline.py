@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from cli.offline import checksums
 from cli.offline.debian_packages import RELEASES
-from onehall.local.state import ROOT
 from tests.compose.containers import in_a_machine, skip_reason
 
 pytestmark = pytest.mark.long

@@ -8,8 +8,8 @@ import re
 import httpx2
 import pytest
 
+from cli.local.state import ROOT
 from onehall.contracts.release import describe
-from onehall.local.state import ROOT
 from tests.installed.environments import Environment, build
 
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 400

@@ -15,7 +15,7 @@ import trustme
 from argon2 import PasswordHasher
 
 from chassis.db.database import Database
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.identity.core import password_hashing
 from tests.support.checks import rollback_leaks
 from tests.support.factories.webhooks import Hooks

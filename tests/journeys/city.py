@@ -18,9 +18,9 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from chassis.domain.working_days import day_of, end_of
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, authorize
+from cli.local.fakes import evidence_registries
+from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
-from onehall.local.fakes import evidence_registries
-from onehall.local.platform import Platform
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Link, Target
 from services.identity.core.account_creation import register_account

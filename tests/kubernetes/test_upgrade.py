@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from onehall.local.state import ROOT
+from cli.local.state import ROOT
 from tests.chaos.support.rolling_upgrade import find_previous_commit
 from tests.conftest import STATE
 from tests.kubernetes.cluster import binaries, cluster

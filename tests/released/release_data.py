@@ -23,10 +23,10 @@ import pytest
 from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.domain import places_file
+from cli.local import database
+from cli.local.platform import Platform
 from onehall.contracts.release import GATED_SERVICES, VERSION
 from onehall.contracts.topology import SERVICES
-from onehall.local import database
-from onehall.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow.states import ENDED
 from tests.conftest import PORT, STATE

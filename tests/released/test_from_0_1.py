@@ -11,8 +11,8 @@ import psycopg2
 import pytest
 
 from chassis.migrate import migrate
+from cli.local import database
 from onehall.contracts.topology import SERVICES
-from onehall.local import database
 from tests.released.release_data import (
     require_case_files,
     require_gates_open_at_finish,

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import httpx2
 
+from cli.local import health_check
+from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.local import health_check
-from onehall.local.platform import Platform
 from tests.chaos.support.faults import programs_of, stopped
 from tests.support.servers.debian_servers import free_port, require_installed
 from tests.support.servers.processes import running, wait_until

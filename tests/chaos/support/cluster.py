@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from onehall.local.broker import find_program
+from cli.local.broker import find_program
 from tests.chaos.support import load_balancer
 from tests.support.servers.processes import wait_until
 

@@ -12,11 +12,11 @@ from subprocess import Popen, run
 
 import pika
 
+from cli.local import broker, health_check
+from cli.local.broker_binaries import find_program
+from cli.local.platform import Platform
+from cli.local.supervisor_config import Program
 from onehall.contracts import topology
-from onehall.local import broker, health_check
-from onehall.local.broker_binaries import find_program
-from onehall.local.platform import Platform
-from onehall.local.supervisor_config import Program
 from tests.support.servers.processes import Failpoint, running, wait_until
 
 OURS = [process.name for process in topology.processes()]

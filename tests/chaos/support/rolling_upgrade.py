@@ -16,13 +16,13 @@ from pathlib import Path
 import pytest
 
 from bench.released.versions import RELEASED, all_versions
+from cli.local import health_check
+from cli.local.environment import is_ours
+from cli.local.platform import Platform
+from cli.local.state import ROOT
+from cli.local.supervisor_config import RELAYS
 from onehall.contracts import topology
 from onehall.contracts.events import EVENTS
-from onehall.local import health_check
-from onehall.local.environment import is_ours
-from onehall.local.platform import Platform
-from onehall.local.state import ROOT
-from onehall.local.supervisor_config import RELAYS
 from tests.chaos.support.load_balancer import Balancer, balanced
 from tests.support.servers.processes import SLOW, kill, wait_until
 
@@ -38,7 +38,7 @@ _DESCRIBE_RELEASE = """
 import json, sys
 from pathlib import Path
 from contracts.events import EVENTS
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 platform = Platform(Path(sys.argv[1]), int(sys.argv[2]))
 programs = {each.name: [each.command, each.ready, dict(each.environment)] for each in platform.programs if each.ready}
 events = [event.type for event in EVENTS]

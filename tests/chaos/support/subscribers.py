@@ -12,8 +12,8 @@ import pika
 
 from chassis.messaging import broker_topology
 from cli.demo.stories import SECRET
+from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.local.platform import Platform
 from tests.support.factories.demo_users import department as client_of
 from tests.support.fakes.webhook_endpoint import Endpoint
 from tests.support.servers.processes import running, wait_until

@@ -6,9 +6,9 @@ import shlex
 import subprocess
 from collections.abc import Iterator, Mapping
 
+from cli.local.state import ROOT
 from deploy.check import kubernetes
 from deploy.check.kustomize import render
-from onehall.local.state import ROOT
 
 MIGRATION = "migrate"
 

@@ -11,7 +11,7 @@ import httpx2
 import pyotp
 import pytest
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.identity.demo_external_logins import ZHELIBAN, logins
 from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to

@@ -21,9 +21,9 @@ from chassis.db.database import Database
 from cli.common.identity_context import call_directly
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
+from cli.local.platform import Platform
 from gateway.styles.node import node
 from onehall.contracts.actors import SYSTEM
-from onehall.local.platform import Platform
 from services.identity.authentication.upstreams import store
 from services.identity.core.key_derivation import Keys
 from services.identity.core.transaction import Call, Configuration

@@ -21,9 +21,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from cli.demo.stories import PASSWORD
-from onehall.local import health_check
-from onehall.local.platform import Platform
-from onehall.local.supervisor_config import Program
+from cli.local import health_check
+from cli.local.platform import Platform
+from cli.local.supervisor_config import Program
 from services.identity.notices.population_registry_lookup import MAX_CONCURRENCY
 from tests.chaos.support.faults import frozen, programs_of, replaced_process
 from tests.support.factories.id_numbers import new_id_number

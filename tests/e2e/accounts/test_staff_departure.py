@@ -20,9 +20,9 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
-from onehall.local.fakes import external_logins, wecom
-from onehall.local.fakes.wecom import Colleague
-from onehall.local.platform import Platform
+from cli.local.fakes import external_logins, wecom
+from cli.local.fakes.wecom import Colleague
+from cli.local.platform import Platform
 from services.identity import demo_external_logins as demo
 from services.identity.notices.staff_sync_scheduler import SYNC_INTERVAL
 from tests.support.factories.demo_users import APP, People

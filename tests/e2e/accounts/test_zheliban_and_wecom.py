@@ -14,7 +14,7 @@ import pytest
 import yaml
 from playwright.sync_api import Browser, Page, expect
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.identity.demo_external_logins import WECOM, ZHELIBAN, logins
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import QUICK, base, browser, speak

@@ -18,7 +18,7 @@ import pytest
 import trustme
 
 from cli.demo.stories import ITEM
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.identity.demo import PARTICULARS
 from tests.access_matrix import callers
 from tests.access_matrix.booking_objects import BookingObjects

@@ -14,9 +14,9 @@ from typing import Any
 
 import pytest
 
-from onehall.local.health_check import accepts
-from onehall.local.platform import Platform
-from onehall.local.state import ROOT
+from cli.local.health_check import accepts
+from cli.local.platform import Platform
+from cli.local.state import ROOT
 from tests.support.factories.demo_users import department
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.command_line import run_command

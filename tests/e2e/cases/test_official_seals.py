@@ -13,9 +13,9 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
+from cli.local.fakes.certificate_authority import ROOT
+from cli.local.platform import Platform
 from gateway.i18n import CATALOGUES
-from onehall.local.fakes.certificate_authority import ROOT
-from onehall.local.platform import Platform
 from tests.support.browsers.kiosks import at_kiosk
 from tests.support.checks.pdf_signatures import checked
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - two are fixtures

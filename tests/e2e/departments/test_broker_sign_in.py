@@ -13,10 +13,10 @@ import pytest
 from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker, ProbableAuthenticationError
 
 from cli.demo.stories import SECRET as DEMO_SECRET
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import Event, EvidenceAnswered, RatingGiven
-from onehall.local.platform import Platform
 from tests.support.servers.processes import wait_until
 
 SECRET = "a-secret-of-the-hospital"

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.demo_users import People
 from tests.support.fakes.sample_case_system import ITEM, assign, working
 from tests.support.servers.processes import wait_until

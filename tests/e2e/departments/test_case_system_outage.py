@@ -24,7 +24,7 @@ from chassis.domain.calendars import published
 from chassis.domain.working_days import add_days, day_of, start_of
 from cli.demo.mailbox import Mailbox
 from cli.demo.stories import PASSWORD
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.cases.core.handling import deadline_timers
 from services.notify.preferences.topics import OF_NOBODY, WORK_DIGEST
 from tests.chaos.support.faults import replaced_process

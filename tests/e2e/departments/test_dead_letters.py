@@ -6,10 +6,10 @@ import pytest
 from click.testing import CliRunner
 
 from cli.demo.stories import SECRET
+from cli.local.state import ROOT
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.filters import TYPES
 from onehall.departments import Api, ClientCredentials, Subscriber, dead, triggering
-from onehall.local.state import ROOT
 from tests.installed.environments import Environment
 from tests.support.servers.processes import wait_until
 from tests.variants import long

@@ -14,10 +14,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from cli.demo.stories import SECRET
+from cli.local.fakes.evidence_registries import BIRTHS
+from cli.local.platform import Platform
 from onehall.departments import ClientCredentials, Subscriber
 from onehall.departments.answers import Answers
-from onehall.local.fakes.evidence_registries import BIRTHS
-from onehall.local.platform import Platform
 from tests.support.e2e.subscriptions import reading
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until

@@ -8,7 +8,7 @@ import secrets
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from onehall.local.fakes.evidence_registries import BIRTHS
+from cli.local.fakes.evidence_registries import BIRTHS
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting, words_of  # noqa: F401 (two are fixtures)
@@ -92,7 +92,7 @@ def test_data_from_registers_is_corrected_on_the_confirmation_page(browser: Brow
 
 def new_certificate() -> str:
     """Return the number of a birth certificate that no test has used. The local register says that the mother is
-    whoever asks (`onehall.local.fakes.evidence_registries`)."""
+    whoever asks (`cli.local.fakes.evidence_registries`)."""
     return f"M{secrets.randbelow(10**9):09}"
 
 

@@ -18,7 +18,7 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from cli.demo.oidc_client import Client, authorize, sign_in
 from cli.demo.stories import SECRET
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.demo_users import APP, People
 from tests.support.factories.dpop_proofs import make_key, make_proof
 from tests.support.servers.processes import wait_until

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 
 from chassis.config import hardening_checks
+from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.local.platform import Platform
 from tests.support.servers.command_line import call_command
 from tests.support.servers.processes import wait_until
 

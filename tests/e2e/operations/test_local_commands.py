@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local.platform import Platform
-from onehall.local.status import for_departments
+from cli.local.platform import Platform
+from cli.local.status import for_departments
 from tests.support.servers.processes import SLOW
 
 
@@ -30,7 +30,7 @@ def test_a_running_platform_names_the_settings_that_it_does_not_take(platform: P
     given = {"ONEHALL_SMS_SECRET_KEY": "not to be printed", "ONEHALL_STATE": str(platform.state.folder)}
     arguments = ["up", "--port", str(platform.ports["gateway"]), "--replicas", "3"]
     done = subprocess.run(
-        [sys.executable, "-m", "onehall.local", *arguments],
+        [sys.executable, "-m", "cli.local", *arguments],
         env=os.environ | given,
         capture_output=True,
         text=True,

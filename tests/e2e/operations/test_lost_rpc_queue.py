@@ -4,8 +4,8 @@ from contextlib import closing
 
 import pika
 
+from cli.local.platform import Platform
 from onehall.contracts.broker_accounts import rpc_queue
-from onehall.local.platform import Platform
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until
 

@@ -13,9 +13,9 @@ import pytest
 import yaml
 
 from cli.demo.stories import play_story
+from cli.local import monitoring
+from cli.local.platform import Platform
 from deploy.grafana.panels import RANGE, STEP, WINDOW, queries
-from onehall.local import monitoring
-from onehall.local.platform import Platform
 from tests.support.factories.demo_users import People
 from tests.support.servers.debian_servers import free_port, require_installed, running
 from tests.support.servers.processes import wait_until

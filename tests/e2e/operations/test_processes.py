@@ -11,9 +11,9 @@ import psycopg2
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
+from cli.local.state import ROOT
 from deploy.check import prometheus
 from onehall.contracts import topology
-from onehall.local.state import ROOT
 from tests.support.servers.processes import wait_until
 
 PROCESSES = [process.name for process in topology.processes()]

@@ -6,7 +6,7 @@ from __future__ import annotations
 import json
 import uuid
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until
 

@@ -25,6 +25,7 @@ from chassis.runtime.rpc_over_http import reply_to_caller
 from chassis.runtime.service import Service
 from chassis.util import request_context
 from cli.demo.stories import ITEM, PASSWORD
+from cli.local.platform import Platform
 from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
@@ -32,7 +33,6 @@ from gateway.rpc.client import Rpc
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 from onehall.contracts.errors import ServiceError
-from onehall.local.platform import Platform
 from services.cases.service import CasesService
 from services.identity.service import IdentityService
 from services.notify.service import NotifyService

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from bench import restore_time
 from bench.support import seed_cases
 from chassis.db.database import Database
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.reports.findings import aggregation
 from tests.support.cases.transactions import transaction

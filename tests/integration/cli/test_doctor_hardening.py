@@ -12,11 +12,11 @@ from chassis.config.hardening_checks import BROKER_RIGHTS
 from chassis.messaging import management_api
 from chassis.observability import statusz
 from cli.doctor import hardening
+from cli.local import database
+from cli.local.environment import broker_account
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.broker_accounts import NAMES
-from onehall.local import database
-from onehall.local.environment import broker_account
-from onehall.local.platform import Platform
 from services.identity.broker import permissions
 
 

@@ -13,8 +13,8 @@ import pytest
 from cli.common import process_status
 from cli.common.output import State
 from cli.doctor import command, database_locks
-from onehall.local import database
-from onehall.local.platform import Platform
+from cli.local import database
+from cli.local.platform import Platform
 from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow

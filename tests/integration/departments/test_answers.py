@@ -13,14 +13,14 @@ import pika
 import pytest
 
 from chassis.messaging import broker_topology
+from cli.local.environment import broker_account
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.envelope import Envelope
 from onehall.departments import AccessRefused, BrokerUnreachable, ClientCredentials, ProviderUnreachable
 from onehall.departments.answers import Answers
 from onehall.departments.credentials import AccessToken
 from onehall.departments.errors import AnswerNotSendable
-from onehall.local.environment import broker_account
-from onehall.local.platform import Platform
 from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys
 from tests.support.servers.processes import wait_until
 

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from onehall.local.state import ROOT
+from cli.local.state import ROOT
 from tests.installed.environments import Environment
 from tests.support.fakes.oauth_provider import Provider
 from tests.support.messaging.department_broker import Command, Queue, event

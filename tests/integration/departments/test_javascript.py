@@ -14,8 +14,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from cli.local.state import ROOT
 from gateway.styles.node import node
-from onehall.local.state import ROOT
 from tests.node import MODULES
 from tests.support.fakes.oauth_provider import Provider
 from tests.support.messaging.department_broker import Proxy, Queue, event, numbers

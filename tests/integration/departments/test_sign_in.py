@@ -13,8 +13,8 @@ from urllib.parse import quote, urlsplit
 import httpx2
 import pytest
 
+from cli.local.platform import Platform
 from onehall.departments import AccessRefused, ClientCredentials, InvalidAddress, Subscriber, credentials, feed, renewal
-from onehall.local.platform import Platform
 from tests.support.fakes.oauth_provider import Provider
 from tests.support.messaging.department_broker import Command, Department, Proxy, Queue, event, numbers, running
 from tests.support.servers.processes import wait_until

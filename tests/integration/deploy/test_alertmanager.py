@@ -23,8 +23,8 @@ import pytest
 import trustme
 from aiosmtpd.smtp import SMTP, Envelope, Session
 
+from cli.local.state import ROOT
 from deploy.check import prometheus
-from onehall.local.state import ROOT
 from tests.support.fakes.smtp import Controller
 from tests.support.servers.debian_servers import free_port, require_installed, running
 from tests.support.servers.processes import wait_until

@@ -19,8 +19,8 @@ from uuid import uuid4
 import psycopg2.extensions
 import pytest
 
-from onehall.local import database
-from onehall.local.platform import Platform
+from cli.local import database
+from cli.local.platform import Platform
 from tests.support.repository import ROOT
 
 pytestmark = pytest.mark.slow

@@ -17,11 +17,11 @@ from pydantic import SecretStr
 from sqlalchemy import select
 
 from chassis.db.database import Database
+from cli.local.fakes import sms_provider
 from onehall.contracts import security
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CodeIssued, SecurityChanged
-from onehall.local.fakes import sms_provider
 from services.notify import commands, store
 from services.notify.deliveries import NOTIFICATION
 from services.notify.gateway_api_client import ApiUnavailable

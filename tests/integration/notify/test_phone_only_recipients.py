@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from chassis.db.database import Database
-from onehall.local.fakes import sms_provider
+from cli.local.fakes import sms_provider
 from services.notify import store
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import NOTIFICATION_CHANNELS

@@ -13,9 +13,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from chassis.migrate import migrate
+from cli.local import database as local
+from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
-from onehall.local import database as local
-from onehall.local.platform import Platform
 from services.notify import queries, store, template_versions
 from services.notify.custom_templates import commands as texts
 from services.notify.domain import INBOX

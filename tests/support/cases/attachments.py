@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
+from cli.local.fakes.virus_scanner import EICAR
 from gateway.files.upload_checks import Checker
 from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.rpc.calls import Call
 from onehall.contracts.actors import Actor
-from onehall.local.fakes.virus_scanner import EICAR
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.transaction import Transaction

@@ -13,10 +13,10 @@ from functools import partial
 import pytest
 from sqlalchemy import select, text
 
+from cli.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
+from cli.local.fakes.population_registry import CLIENT_ID, Register, make_server
 from onehall.contracts.actors import Actor
 from onehall.contracts.evidence import ANSWER_SCOPE
-from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET
-from onehall.local.fakes.population_registry import CLIENT_ID, Register, make_server
 from services.cases.catalogue.registry_kinds import kind_of
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.evidence import applicant_decisions, consent, queries

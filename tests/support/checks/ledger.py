@@ -14,8 +14,8 @@ import pika
 import psycopg2
 from pika.exceptions import ChannelClosedByBroker
 
+from cli.local.platform import Platform
 from onehall.contracts import filters, topology
-from onehall.local.platform import Platform
 from services.notify.commands import JOINT_FILINGS
 from tests.support.servers.processes import wait_until
 

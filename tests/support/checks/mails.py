@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from cli.demo.mailbox import Mailbox
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 
 
 def mails_of(platform: Platform) -> Counter[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
-from onehall.local.fakes import certificate_authority
+from cli.local.fakes import certificate_authority
 from tests.support.servers.debian_servers import require_command
 
 

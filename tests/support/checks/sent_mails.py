@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from cli.demo.mailbox import Mailbox, StoredMail
-from onehall.local.state import State
+from cli.local.state import State
 
 
 def mails(state: State) -> list[StoredMail]:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import httpx2
 
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.servers.processes import wait_until
 
 

@@ -18,7 +18,7 @@ from tests.support.servers.processes import wait_until
 
 def new_number(year: int) -> str:
     """Return a new ID number of somebody who was born in this `year`. The year decides what
-    `onehall.local.fakes.population_registry` answers about the person."""
+    `cli.local.fakes.population_registry` answers about the person."""
     return new_id_number(date(year, 1, 1))
 
 

@@ -13,7 +13,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from cli.demo.oidc_client import Client, SignInFailed, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import SLOW, wait_until
 

@@ -13,10 +13,10 @@ import psycopg2
 from psycopg2.extras import execute_values
 
 from chassis.messaging.event_history import LAST_POSITION
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted
-from onehall.local.platform import Platform
 from tests.support.factories.demo_users import department
 from tests.support.servers.processes import wait_until
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import httpx2
 
-from onehall.local.fakes.external_logins import Request, Response
+from cli.local.fakes.external_logins import Request, Response
 
 
 def transport_of(answer: Callable[[Request], Response]) -> httpx2.MockTransport:

@@ -14,8 +14,8 @@ import httpx2
 import psycopg2
 
 from cli.demo.stories import SECRET
+from cli.local.platform import Platform
 from onehall.departments.sample import SUBSCRIPTION
-from onehall.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM
 from tests.support.factories.demo_users import People, client_of
 from tests.support.factories.sample_files import PDF

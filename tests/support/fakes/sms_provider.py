@@ -10,7 +10,7 @@ from typing import Any, cast
 import httpx2
 from pydantic import SecretStr
 
-from onehall.local.fakes import sms_provider
+from cli.local.fakes import sms_provider
 from services.notify.channels.tencent import Tencent, TencentSettings
 
 NEEDED = {"environment": "local", "base_url": "https://hall.example"}

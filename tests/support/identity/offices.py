@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 
+from cli.local.fakes import external_logins, wecom
+from cli.local.fakes.external_logins import Request, Response
+from cli.local.fakes.wecom import Colleague
 from onehall.contracts.actors import SYSTEM
-from onehall.local.fakes import external_logins, wecom
-from onehall.local.fakes.external_logins import Request, Response
-from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_external_logins as demo
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.upstreams import commands, login_buttons, store

@@ -11,9 +11,9 @@ from urllib.parse import parse_qsl, urlsplit
 import httpx2
 from pydantic import SecretStr
 
-from onehall.local.fakes import wecom
-from onehall.local.fakes.external_logins import Request, Response
-from onehall.local.fakes.wecom import Colleague
+from cli.local.fakes import wecom
+from cli.local.fakes.external_logins import Request, Response
+from cli.local.fakes.wecom import Colleague
 from services.identity import demo_external_logins as demo
 from services.identity.authentication.upstreams.base import SignIn
 from services.identity.authentication.upstreams.providers.wecom import Wecom, WecomOptions

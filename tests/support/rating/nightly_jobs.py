@@ -14,7 +14,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from chassis.db.job_scheduler import Due
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 from services.rating import nightly_jobs
 from services.rating.statistics.counters import FACTS, Dimensions
 from tests.support.rating.encounters import MORNING, Case

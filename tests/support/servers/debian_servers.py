@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local.database import UNPRIVILEGED
+from cli.local.database import UNPRIVILEGED
 from tests.support.servers.processes import wait_until
 
 

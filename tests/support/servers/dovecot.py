@@ -17,7 +17,7 @@ from pathlib import Path
 
 import trustme
 
-from onehall.local.database import UNPRIVILEGED
+from cli.local.database import UNPRIVILEGED
 from tests.support.servers import debian_servers
 from tests.support.servers.debian_servers import free_port
 

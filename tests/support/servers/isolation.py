@@ -8,9 +8,9 @@ from urllib.parse import quote
 from psycopg2 import sql
 
 from chassis.messaging import management_api
+from cli.local import database
+from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
-from onehall.local import database
-from onehall.local.platform import Platform
 from tests.support.servers.processes import SLOW
 
 _SAVE = ("CREATE DATABASE {template} TEMPLATE {name} ALLOW_CONNECTIONS false",)

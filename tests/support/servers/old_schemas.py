@@ -14,8 +14,8 @@ from psycopg2 import sql
 import services
 from chassis.db.database import Database
 from chassis.migrate import migrate
-from onehall.local import database
-from onehall.local.platform import Platform
+from cli.local import database
+from cli.local.platform import Platform
 
 _SERVICES = Path(services.__path__[0])
 

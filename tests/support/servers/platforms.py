@@ -11,7 +11,7 @@ from pathlib import Path
 
 from chassis.config import demo_mode
 from chassis.util import poll_intervals
-from onehall.local.platform import Platform
+from cli.local.platform import Platform
 
 # packages are installed through the proxy, but our own servers are reached directly
 for _name in ("ALL_PROXY", "all_proxy"):

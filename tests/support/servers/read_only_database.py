@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 
 import psycopg2
 
-from onehall.local import database
-from onehall.local.platform import Platform
+from cli.local import database
+from cli.local.platform import Platform
 from tests.support.servers.processes import wait_until
 
 

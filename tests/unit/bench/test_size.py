@@ -14,7 +14,7 @@ from bench import __main__ as bench
 from bench.support import cpu_contention
 from bench.support.resource_usage import cpu_seconds
 from bench.support.results_table import Table
-from onehall.local.state import State
+from cli.local.state import State
 from tests.support.servers.processes import wait_until
 
 

@@ -13,7 +13,7 @@ from threading import Thread
 import pytest
 
 from chassis import alive
-from onehall.local.state import ROOT
+from cli.local.state import ROOT
 
 
 class Process:

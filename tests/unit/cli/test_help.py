@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from onehall.local.state import ROOT
+from cli.local.state import ROOT
 
 LOCAL_PACKAGES = [line for line in (ROOT / "requirements-local.in").read_text().split("\n") if line.isalnum()]
 

@@ -15,14 +15,14 @@ from cli.common import i18n
 from cli.common.findings import Finding
 from cli.common.output import Line, State, print_and_exit
 from cli.doctor import command, hardening
-from onehall.local import monitoring, status, supervision
-from onehall.local.console import Failure
+from cli.local import monitoring, status, supervision
+from cli.local.console import Failure
 from tests.support.repository import ROOT, find_files
 from tests.support.servers.command_line import call_command
 
 CHINESE = ("zh-Hans", "zh-Hant")
 TRANSLATED_SOURCES = [
-    *find_files("onehall/local", "*.py"),
+    *find_files("cli/local", "*.py"),
     ROOT / "cli/common/output.py",
     ROOT / "cli/commands/catalogue/open_and_close.py",
     ROOT / "cli/commands/catalogue/document_links.py",

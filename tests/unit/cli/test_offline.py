@@ -13,9 +13,9 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from cli.offline import checksums, compose_images, debian_packages, wheels
 from cli.offline.fetch_helpers import Bundle, NotFetched
-from onehall.local.state import ROOT
 from tests.compose import project
 from tests.support.servers.command_line import call_command
 

@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from cli.offline import checksums
 from cli.offline.fetch_helpers import MACHINES
-from onehall.local.state import ROOT
 from tests.compose.containers import in_a_machine, skip_reason
 
 PYTHON = """#!/bin/sh

@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
+from cli.local.state import ROOT
 from onehall.contracts.proxies import proxy_for
-from onehall.local.state import ROOT
 
 URLS = (
     "https://hook.example/a?b=http://c.example",

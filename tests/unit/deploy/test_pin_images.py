@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 import yaml
 
+from cli.local.state import ROOT
 from deploy import pin_images
-from onehall.local.state import ROOT
 from tests.compose import project
 
 DIGEST = "sha256:" + "ab" * 32

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from onehall.local.state import ROOT
+from cli.local.state import ROOT
 
 
 @pytest.mark.parametrize("command", [["postgres"], []])

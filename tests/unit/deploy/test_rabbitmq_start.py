@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.state import ROOT
 from cli.offline.compose_images import BROKERS
-from onehall.local.state import ROOT
 from tests.compose import project
 from tests.support.servers.debian_servers import require_command
 

@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from onehall.local.state import ROOT
+from cli.local.state import ROOT
 from tests.retry import MAX_FLAKY, Failure, Run, refusal
 from tests.support.browsers import shared_browser
 

@@ -10,9 +10,9 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
+from cli.local.fakes.virus_scanner import EICAR
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, InvalidInput, NotFound
-from onehall.local.fakes.virus_scanner import EICAR
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress.store import list_requests
 from services.cases.casework.progress.views import missing_names

@@ -21,13 +21,13 @@ from sqlalchemy import Engine, event, text
 from starlette.requests import ClientDisconnect
 
 from chassis.crypto.encryption import DataCipher
+from cli.local.fakes.virus_scanner import EICAR
 from gateway.files.upload_streaming import part_name, receive
 from gateway.i18n import CATALOGUES
 from onehall.contracts.actors import SYSTEM, Actor, Mandate
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved
 from onehall.contracts.files import MAX_BYTES, MAX_SENT
-from onehall.local.fakes.virus_scanner import EICAR
 from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped

@@ -70,7 +70,7 @@ def submit(tx, form):
 
 
 def needed_in_backup(tx):
-    statements = tx.session.execute(text((ROOT / "onehall/local/named_files.sql").read_text())).scalars().all()
+    statements = tx.session.execute(text((ROOT / "cli/local/named_files.sql").read_text())).scalars().all()
     return [file for each in statements for file, is_needed in tx.session.execute(text(each)) if is_needed]
 
 

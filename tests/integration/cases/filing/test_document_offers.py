@@ -12,10 +12,10 @@ from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
 from chassis.util import clock
+from cli.local.fakes.evidence_registries import LIBRARY_SECRET
+from cli.local.fakes.population_registry import Register
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
-from onehall.local.fakes.evidence_registries import LIBRARY_SECRET
-from onehall.local.fakes.population_registry import Register
 from services.cases.catalogue import cache
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files

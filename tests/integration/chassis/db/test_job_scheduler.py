@@ -18,11 +18,11 @@ from chassis.db.job_scheduler import BATCH, RETRY_DELAYS, Due
 from chassis.messaging import outbox
 from chassis.observability import metrics
 from chassis.util import request_context
+from cli.local.platform import Platform
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.events import RatingReminded
-from onehall.local.platform import Platform
 from services.rating.encounters import case_rating_commands
 from tests.support.servers.processes import SLOW, running, wait_until
 

@@ -13,8 +13,8 @@ import pytest
 from chassis import migrate as migrating
 from chassis import tables
 from chassis.migrate import migrate
+from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
-from onehall.local.platform import Platform
 from tests.schema_snapshots import dump_schema
 from tests.support.servers.old_schemas import empty_database
 from tests.variants import long

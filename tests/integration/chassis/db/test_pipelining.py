@@ -15,8 +15,8 @@ from chassis.db.database import Database
 from chassis.db.pipelining import with_next
 from chassis.db.postgres import listen
 from chassis.db.prepared_statements import Prepared
+from cli.local.platform import Platform
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.local.platform import Platform
 from tests.support.checks import rollback_leaks
 from tests.support.checks.sql_counter import counting
 from tests.support.servers.processes import wait_until

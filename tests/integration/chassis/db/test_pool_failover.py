@@ -11,8 +11,8 @@ from sqlalchemy import event, text
 
 from chassis.db import pool_failover
 from chassis.db.database import Database
+from cli.local.platform import Platform
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.local.platform import Platform
 from tests.support.servers.processes import wait_until
 from tests.support.servers.read_only_database import all_sessions_read_only, new_sessions_read_only
 

@@ -14,8 +14,8 @@ from chassis.db import prepared_statements
 from chassis.db.database import Database
 from chassis.db.pipelining import PipelinedCursor
 from chassis.db.prepared_statements import CombinedQuery, Prepared
+from cli.local.platform import Platform
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.local.platform import Platform
 from tests.support.checks.sql_counter import counting
 
 WORDS = Prepared("two_words", "SELECT CAST(:first AS text) || :second || CAST(:first AS text) AS words")

@@ -19,10 +19,10 @@ from pika.exceptions import ChannelClosedByBroker
 
 from chassis.broker_definitions import password_name
 from chassis.messaging import broker_topology
+from cli.local.environment import broker_account, broker_password
+from cli.local.platform import Platform
 from onehall.contracts import topology
 from onehall.contracts.broker_accounts import NAMES, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, accounts, rpc_queue
-from onehall.local.environment import broker_account, broker_password
-from onehall.local.platform import Platform
 
 pytestmark = pytest.mark.no_retry
 

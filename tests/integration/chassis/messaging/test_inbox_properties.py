@@ -23,10 +23,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.messaging import inbox, outbox
+from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseAccepted
-from onehall.local.platform import Platform
 
 WORKERS, REPLICAS, ATTEMPTS = 10, 2, 3
 OFFICER = Actor(subject="officer", client="web", roles=("officer",))

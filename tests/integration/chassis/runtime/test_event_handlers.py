@@ -14,11 +14,11 @@ import psycopg2
 import pytest
 
 from chassis.messaging import broker_topology
+from cli.local import health_check
+from cli.local.environment import broker_account
 from onehall.contracts import topology
 from onehall.contracts.envelope import CONTENT_TYPE, Envelope
 from onehall.contracts.events import CaseClosed, EvidenceAnswered, RatingGiven
-from onehall.local import health_check
-from onehall.local.environment import broker_account
 from tests.support.rating.queues import DELAYS, QUEUE
 from tests.support.servers.processes import SLOW, running, wait_until
 from tests.support.servers.read_only_database import new_sessions_read_only

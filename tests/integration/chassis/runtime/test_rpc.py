@@ -9,11 +9,11 @@ import pika
 import pytest
 
 from chassis.messaging import broker_topology
+from cli.local import health_check
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, InternalError, UnknownMethod, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from onehall.contracts import topology
-from onehall.local import health_check
 from tests.support.servers.processes import SLOW, running, wait_until
 
 

@@ -19,8 +19,8 @@ from joserfc.jwk import ECKey
 from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker, ProbableAuthenticationError
 
 from chassis.messaging import broker_topology
+from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.local.platform import Platform
 from services.identity.broker.connections import ConnectionCloser
 from services.identity.broker.management import Management
 from services.identity.core.clients.domain import Client

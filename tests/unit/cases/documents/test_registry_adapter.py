@@ -10,9 +10,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from onehall.local.fakes import evidence_registries
-from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, HOUSEHOLDS_SECRET
-from onehall.local.fakes.population_registry import CLIENT_ID, Register, demo_names, make_server
+from cli.local.fakes import evidence_registries
+from cli.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, HOUSEHOLDS_SECRET
+from cli.local.fakes.population_registry import CLIENT_ID, Register, demo_names, make_server
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import compile_item

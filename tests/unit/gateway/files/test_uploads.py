@@ -17,6 +17,7 @@ from fastapi import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import StreamingResponse
 
+from cli.local.fakes import virus_scanner
 from gateway.files import download, zip_validation
 from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.images.thumbnails import thumbnail
@@ -31,7 +32,6 @@ from gateway.problems import Problem, problem_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 from onehall.contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
-from onehall.local.fakes import virus_scanner
 from tests.support.factories import sample_files, videos
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.gateway.fakes import FakeRpc

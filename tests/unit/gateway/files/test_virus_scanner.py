@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.fakes.virus_scanner import EICAR
 from deploy.check import compose
 from gateway.files.errors import FileRefused
 from gateway.files.virus_scanner import Clamd, ScannerUnavailable
 from gateway.files.zip_validation import MAX_UNPACKED
 from onehall.contracts.files import MAX_BYTES
-from onehall.local.fakes.virus_scanner import EICAR
 from tests.support.factories import sample_files
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.repository import ROOT

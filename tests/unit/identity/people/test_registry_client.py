@@ -10,8 +10,8 @@ from collections.abc import Iterator
 import httpx2
 import pytest
 
+from cli.local.fakes.population_registry import CLIENT_ID, TOKEN_SECONDS, Register, demo_names, make_server
 from onehall.contracts.id_numbers import with_check_digit
-from onehall.local.fakes.population_registry import CLIENT_ID, TOKEN_SECONDS, Register, demo_names, make_server
 from services.identity.people.persons.registry_client import Outcome, Registry, open_registry
 
 NUMBER, NAME = next(iter(demo_names().items()))

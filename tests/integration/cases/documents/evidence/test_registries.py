@@ -13,10 +13,10 @@ from sqlalchemy import text, update
 
 from chassis.crypto.encryption import DataCipher
 from chassis.webhooks.retry_policy import MAX_FAILURES, CircuitBreaker
+from cli.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
+from cli.local.fakes.population_registry import Register
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
 from onehall.contracts.id_numbers import with_check_digit
-from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
-from onehall.local.fakes.population_registry import Register
 from services.cases.casework import case_actions
 from services.cases.core import encryption
 from services.cases.core import store as case_store

@@ -9,8 +9,8 @@ from functools import partial
 
 import pytest
 
-from onehall.local.fakes.evidence_registries import HOSPITAL_SECRET
-from onehall.local.fakes.population_registry import Register, make_server
+from cli.local.fakes.evidence_registries import HOSPITAL_SECRET
+from cli.local.fakes.population_registry import Register, make_server
 from tests.support.servers.command_line import call_command
 from tests.support.servers.processes import SLOW
 

@@ -15,6 +15,7 @@ from sqlalchemy import text
 
 from chassis.db import feature_gates
 from chassis.observability import dependency_health
+from cli.local.fakes import certificate_authority, pdf_signing, seal_service
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_with
 from gateway.official_seals import http_service, worker
@@ -23,7 +24,6 @@ from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
 from onehall.contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
-from onehall.local.fakes import certificate_authority, pdf_signing, seal_service
 from services.cases.casework import case_actions
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.store import load_form

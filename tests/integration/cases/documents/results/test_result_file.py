@@ -8,9 +8,9 @@ from datetime import timedelta
 import pytest
 from pypdf import PdfReader
 
+from cli.local.fakes.virus_scanner import EICAR
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
-from onehall.local.fakes.virus_scanner import EICAR
 from services.cases.casework import case_actions, case_file, one_step_decision
 from services.cases.documents.attachments import domain, result_file
 from services.cases.documents.results import commands as results

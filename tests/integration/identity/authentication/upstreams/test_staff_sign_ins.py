@@ -7,8 +7,8 @@ from urllib.parse import parse_qsl, urlsplit
 
 import pytest
 
-from onehall.local.fakes.external_logins import Request
-from onehall.local.fakes.wecom import Colleague
+from cli.local.fakes.external_logins import Request
+from cli.local.fakes.wecom import Colleague
 from services.identity.authentication.upstreams import trial_sign_in
 from services.identity.authentication.upstreams.base import Person
 from services.identity.core import store as identity_store

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
+from cli.local.fakes.external_logins import Response
+from cli.local.fakes.wecom import Colleague
 from onehall.contracts.actors import SYSTEM
-from onehall.local.fakes.external_logins import Response
-from onehall.local.fakes.wecom import Colleague
 from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.base import Person
 from services.identity.core.accounts.roles import Post

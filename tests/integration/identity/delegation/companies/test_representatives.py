@@ -9,6 +9,8 @@ from sqlalchemy import text
 from chassis.db import feature_gates
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, end_of
+from cli.local.fakes import population_registry as fake
+from cli.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import (
     ActionNotAllowed,
@@ -19,8 +21,6 @@ from onehall.contracts.errors import (
     TooManyAttempts,
 )
 from onehall.contracts.release import VERSION
-from onehall.local.fakes import population_registry as fake
-from onehall.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
 from services.identity.delegation.companies import announcement, members, representatives
 from services.identity.notices.population_registry_lookup import check_person
 from services.identity.people.persons import company_registry_checks

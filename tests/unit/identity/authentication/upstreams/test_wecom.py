@@ -11,8 +11,8 @@ import httpx2
 import pytest
 from pydantic import SecretStr
 
-from onehall.local.fakes import wecom
-from onehall.local.fakes.wecom import Colleague
+from cli.local.fakes import wecom
+from cli.local.fakes.wecom import Colleague
 from services.identity import demo_external_logins as demo
 from services.identity.authentication.upstreams.base import (
     CodeRefused,

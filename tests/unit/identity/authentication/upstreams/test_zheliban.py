@@ -13,9 +13,9 @@ import httpx2
 import pytest
 from pydantic import SecretStr
 
+from cli.local.fakes import zheliban
+from cli.local.fakes.external_logins import Request, Response
 from onehall.contracts.id_numbers import with_check_digit
-from onehall.local.fakes import zheliban
-from onehall.local.fakes.external_logins import Request, Response
 from services.identity import demo_external_logins as demo
 from services.identity.authentication.upstreams.base import (
     CodeRefused,

@@ -1,0 +1,271 @@
+"""The commands that start, stop and show a platform on this machine, such as `onehall up`. The Makefile calls them,
+too."""
+
+from __future__ import annotations
+
+import errno
+import functools
+import logging
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from types import FrameType
+from typing import Any, NoReturn
+
+import click
+
+from chassis.util.state_folder import state_folder
+from cli.common.i18n import translate
+from cli.local.backup import SECRETS, back_up, restore_backup
+from cli.local.console import Failure
+from cli.local.crash_watch import watch
+from cli.local.platform import Platform
+from cli.local.state import ROOT, State, replicas_in
+from cli.local.status import for_case_systems, for_departments, notes, startup_summary, table
+from onehall.contracts.topology import process_of
+
+STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+
+_OPTIONS = (
+    click.option(
+        *("--state", "folder"),
+        type=click.Path(path_type=Path),
+        envvar="ONEHALL_STATE",
+        default=state_folder,
+        show_default="var in a checkout, else ~/.local/state/onehall",
+        help="The folder for databases, emails and logs.",
+    ),
+    click.option(
+        "--port", envvar="ONEHALL_PORT", default=8000, type=int, show_default=True, help="For the pages and the API."
+    ),
+    click.option(
+        "--replicas", envvar="ONEHALL_REPLICAS", default=1, type=click.IntRange(1, 9), help="Processes of each service."
+    ),
+)
+
+
+def print_line(line: str) -> None:
+    print(translate(line), flush=True)
+
+
+def _of_platform(function: Callable[..., None]) -> click.Command:
+    """Make a command of a function that takes a `Platform`. The options of all these commands, such as the state
+    folder, say which platform it is. The function can have options of its own, too."""
+
+    @functools.wraps(function)
+    def run(folder: Path, port: int, replicas: int, **kwargs: Any) -> None:
+        # pika logs each refused connection, and there are many while we wait for the broker to start
+        logging.getLogger("pika").setLevel(logging.CRITICAL)
+        for number in STOP_SIGNALS:
+            signal.signal(number, _interrupt)
+        try:
+            function(_running(folder) or Platform(folder, port, replicas, print_line=print_line), **kwargs)
+        except Failure as failure:
+            raise click.ClickException(failure.translated()) from None
+        except PermissionError as error:
+            message = translate("{file} belongs to another user; set ONEHALL_STATE to a folder of your own")
+            raise click.ClickException(message.format(file=error.filename)) from None
+        except OSError as error:
+            # when a whole folder is copied, Python raises one error that only contains the texts of the single errors
+            if f"[Errno {errno.ENOSPC}]" not in str(error):
+                raise
+            message = translate("the disk is full; free some space on the disk of {folder}")
+            raise click.ClickException(message.format(folder=folder)) from None
+
+    wrapped: Callable[..., Any] = run
+    for option in reversed(_OPTIONS):
+        wrapped = option(wrapped)
+    return click.command()(wrapped)
+
+
+def _running(state: Path) -> Platform | None:
+    """Return the platform that runs with this state folder, or None. It has the ports, replicas and settings with which
+    it was started."""
+    found = State(state.resolve())
+    ports = found.read_ports()
+    if not ports:
+        return None
+    platform = Platform(
+        state, ports["gateway"], replicas_in(ports), print_line=print_line, settings=found.read_settings()
+    )
+    return platform if platform.is_running() else None
+
+
+@_of_platform
+def up(platform: Platform) -> None:
+    """Start the platform in the background. Return when all works."""
+    if platform.is_running():
+        print_line("already running; checking that all of it works")
+        # warn now, for people who do not wait for the end. `_warn_of_settings` is called again at the end, where people
+        # look
+        _warn_of_settings(platform)
+    is_new = platform.up()
+    print_line(startup_summary(platform))
+    if not is_new:
+        _warn_of_settings(platform)
+
+
+def _warn_of_settings(platform: Platform) -> None:
+    """Warn if the platform already runs with other settings than this command was given. Only the names of the settings
+    are printed, because their values may be secret."""
+    options = click.get_current_context().params
+    # look for the running platform again, because another command may have started it in the meantime
+    running = _running(platform.state.folder) or platform
+    names = running.differences(Platform(running.state.folder, running.ports["gateway"], running.replicas))
+    names |= {"ONEHALL_PORT"} if options["port"] != running.ports["gateway"] else set()
+    names |= {"ONEHALL_REPLICAS"} if options["replicas"] != running.replicas else set()
+    if names:
+        message = translate("The running platform has other values for {names}.\nTo use yours: {again}.")
+    elif running.has_older_code():
+        message = translate("The running platform has older code.\nTo use the newest: {again}.")
+    else:
+        return
+    again = translate("`make down up`, or `onehall down` and then `onehall up`")
+    click.echo(message.format(names=", ".join(sorted(names)), again=again), err=True)
+
+
+@_of_platform
+def down(platform: Platform) -> None:
+    """Stop the platform and all its processes."""
+    print_line("stopping" if platform.is_running() else "not running; looking for processes that may be left")
+    platform.down()
+    print_line("stopped")
+
+
+@_of_platform
+def status(platform: Platform) -> None:
+    """Show each process, its port and its health.
+
+    The exit code is 0 if all are healthy, otherwise 1.
+    """
+    if not platform.is_running():
+        raise Failure("not running; `make up` or `onehall up` starts it")
+    rows, healthy = table(platform)
+    print_line(rows)
+    for note in notes(platform):
+        # print the notes to standard error, because scripts read the table from standard output
+        click.echo(note, err=True)
+    if sys.stdout.isatty() and platform.is_demo:
+        # print this only for people at a terminal, because scripts read the table
+        print_line(f"\n{for_departments(platform)}{for_case_systems()}")
+    sys.exit(0 if healthy else 1)
+
+
+@_of_platform
+@click.argument("name")
+def restart(platform: Platform, name: str) -> None:
+    """Restart the process NAME with all its replicas.
+
+    `onehall status` shows the names. The other processes keep running. This returns when NAME is ready.
+    """
+    if not platform.is_running():
+        raise Failure("not running; `make up` or `onehall up` starts it")
+    process = process_of(name)
+    try:
+        platform.restart(process)
+    except LookupError:
+        known = ", ".join(dict.fromkeys(program.process for program in platform.programs))
+        raise Failure("there is no process {name}; choose one of: {known}", name=name, known=known) from None
+    print_line(translate("{name} is running again").format(name=process))
+
+
+@_of_platform
+def run(platform: Platform) -> None:
+    """Start the platform in this terminal. Ctrl-C stops it."""
+    if platform.is_running():
+        raise Failure("already running at {url}; `make down` stops it", url=platform.environment["ONEHALL_BASE_URL"])
+
+    try:
+        platform.up()
+        print_line(f"{startup_summary(platform)}\n{translate('Ctrl-C stops it.')}")
+        watch(platform)
+    except KeyboardInterrupt:
+        print_line("stopping")
+    finally:
+        for number in STOP_SIGNALS:
+            # ignore a second Ctrl-C, because it must not interrupt the stopping
+            signal.signal(number, signal.SIG_IGN)
+        platform.down()
+    print_line("stopped")
+
+
+def _interrupt(_number: int, _frame: FrameType | None) -> NoReturn:
+    raise KeyboardInterrupt
+
+
+@_of_platform
+def demo(platform: Platform) -> None:
+    """Play the demo's stories. If no platform is running, one is started for them."""
+    if not platform.is_demo:
+        raise Failure(
+            "{folder} holds a platform without the demo: set ONEHALL_STATE to a new folder for the demo",
+            folder=platform.state.folder,
+        )
+    # `up` returns False if another command has started the platform while this one waited
+    started_here = not platform.is_running() and platform.up()
+    if not started_here:
+        _warn_of_settings(platform)
+    try:
+        story = [sys.executable, "-m", "cli", "demo", "play"]
+        played = subprocess.run(story, cwd=ROOT, env=dict(os.environ) | platform.environment, check=False)
+    finally:
+        if started_here:
+            platform.down()
+    sys.exit(played.returncode)
+
+
+def _with_folder(function: Callable[[Platform, Path], None]) -> click.Command:
+    """Make a command of a function that takes a `Platform` and a folder. The folder is the command's argument."""
+    command = _of_platform(lambda platform: function(platform, click.get_current_context().meta["folder"]))
+
+    def remember(context: click.Context, _: click.Parameter, value: Path) -> None:
+        context.meta["folder"] = value
+
+    folder = click.Path(path_type=Path, file_okay=False)
+    command.params.append(click.Argument(["directory"], type=folder, callback=remember, expose_value=False))
+    command.name, command.help = function.__name__, function.__doc__
+    return command
+
+
+@_with_folder
+def backup(platform: Platform, folder: Path) -> None:
+    """Copy the running platform into a new folder.
+
+    The copy shows the platform at one moment. It is checked when it is complete.
+    """
+    moment, lost = back_up(platform, folder)
+    saved = translate("{folder} has everything that was saved until {moment}, and can be read back.")
+    print_line(saved.format(folder=folder, moment=moment))
+    if lost:
+        missing = translate("But these files were already missing here. Look for them in an older backup: {files}")
+        print_line(missing.format(files=" ".join(lost)))
+    advice = translate("Keep {folder} in another place: whoever has both can read all data.")
+    print_line(advice.format(folder=folder / SECRETS))
+
+
+@_with_folder
+def restore(platform: Platform, folder: Path) -> None:
+    """Replace this platform's data by a backup.
+
+    The current data is kept in a folder beside it.
+    """
+    moment, aside = restore_backup(platform, folder)
+    lost = translate(
+        "Everything that was saved after {moment} is lost. Tell departments: their programs may have later events."
+    )
+    print_line(lost.format(moment=moment))
+    if aside:
+        previous = translate("The former data is in {folder}. Delete it when you are sure that you do not need it.")
+        print_line(previous.format(folder=aside))
+    print_line("`onehall up` starts the platform.")
+
+
+main = click.Group(
+    "cli.local", {str(each.name): each for each in (run, up, down, status, restart, demo, backup, restore)}
+)
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,74 @@
+"""Backs up the uploaded files while the platform is in use, and compares them with the databases.
+
+The files of the store are in folders that have their ids as names. A file is never changed, but people upload new ones
+and delete others at any time.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from contextlib import closing, suppress
+from pathlib import Path
+
+from cli.local import database
+
+_STATEMENTS = Path(__file__).with_name("named_files.sql")
+_SERVICES = ("cases", "notify", "rating")
+
+
+def copy(files: Path, target: Path, port: int, password: str) -> list[str]:
+    """Copy the store into a new folder. Leave out what is removed during the copy. Return the ids of the files that the
+    databases name and that the store has lost."""
+    named = _whole(port, password)
+    _copy_folder(files, target)
+    named &= _whole(port, password)
+    for id_ in named:
+        # while a file was being copied, a smaller one may have taken its place
+        if not _has(target / id_) and _has(files / id_):
+            _copy_folder(files / id_, target / id_)
+    return sorted(id_ for id_ in named if not _has(target / id_))
+
+
+def remove_unnamed(files: Path, port: int, password: str) -> None:
+    """Remove the files that no database refers to. After a restore, these are the files of cases that the backup does
+    not have."""
+    referenced = _named(port, password)
+    for folder in files.iterdir():
+        if folder.name not in referenced:
+            shutil.rmtree(folder)
+
+
+def _named(port: int, password: str) -> dict[str, bool]:
+    """Return the ids of all files that the databases name. Each is mapped to whether its bytes must be there: those of
+    an unfinished upload need not."""
+    found: dict[str, bool] = {}
+    for service in _SERVICES:
+        with closing(database.connect(port, password, service)) as connection, connection.cursor() as cursor:
+            cursor.execute(_STATEMENTS.read_text(encoding="utf-8"))
+            for (statement,) in cursor.fetchall():
+                cursor.execute(statement)
+                found.update(cursor.fetchall())
+    return found
+
+
+def _whole(port: int, password: str) -> set[str]:
+    return {id_ for id_, is_whole in _named(port, password).items() if is_whole}
+
+
+def _copy_folder(source: Path, target: Path) -> None:
+    for folder, _, names in os.walk(source, onerror=_raise_unless_gone):
+        there = target / Path(folder).relative_to(source)
+        there.mkdir(exist_ok=True)
+        for name in names:
+            with suppress(FileNotFoundError):
+                shutil.copy2(Path(folder, name), there / name)
+
+
+def _has(folder: Path) -> bool:
+    return folder.is_dir() and any(folder.iterdir())
+
+
+def _raise_unless_gone(error: OSError) -> None:
+    if not isinstance(error, FileNotFoundError):
+        raise error

@@ -1,0 +1,144 @@
+"""Makes the texts that `onehall status`, `up` and `run` print about a running platform."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import sys
+from urllib.parse import urlsplit
+
+from cli.common.i18n import display_width, translate
+from cli.common.next_steps import command_here
+from cli.local import restarts
+from cli.local.platform import Platform
+from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
+
+DEPARTMENT = "civil-affairs"
+"""The department for whose client `for_departments` returns the settings."""
+
+DEMO = """\
+Demo accounts (local runs only), password onehall-demo:
+  citizen, citizen2    citizens; ID numbers {citizen} and {citizen2}
+  owner                represents a restaurant company
+  clerk                works at the hall's counter
+  officer              department civil-affairs
+  officer2             department market-regulation
+  officer3, officer4   departments medical-insurance, human-resources
+  clerk2, officer5     like clerk and officer, but at a hall in Chengdu
+  supervisor           for the officers of civil-affairs; is told about overdue cases
+  editor               changes the services of civil-affairs
+  operator, auditor    run and check the platform
+"""
+
+
+def startup_summary(platform: Platform) -> str:
+    """Return the text that says where to find the platform's pages, API and logs, and with which demo accounts to sign
+    in."""
+    base = platform.environment["ONEHALL_BASE_URL"]
+    lines = {
+        "Pages": f"{base}/",
+        "API": translate("{base}/api/v1/  (described at {base}/api/openapi.json)").format(base=base),
+        "Sign-in": f"{base}/.well-known/openid-configuration",
+        "Emails": f"{platform.state.mail}/new",
+        "Text messages": f"{platform.state.sms}",
+        "Logs": f"{platform.state.log}/*.log",
+        "Settings": translate("{file}  (written at each start; set your own in the shell)").format(
+            file=platform.state.environment
+        ),
+    }
+    if any(program.name == "prometheus" for program in platform.programs):
+        lines["Alerts"] = f"http://127.0.0.1:{platform.ports['prometheus']}/alerts"
+    names = {name: translate(name) for name in lines}
+    listing = "".join(
+        f"  {names[name]}{' ' * (15 - display_width(names[name]))}{value}\n" for name, value in lines.items()
+    )
+    running = translate("OneHall is running.")
+    return f"\n{running}\n\n{listing}\n{_of_demo(platform) if platform.is_demo else _for_operators(platform)}"
+
+
+def _of_demo(platform: Platform) -> str:
+    demo = translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
+    return f"{demo}\n{for_departments(platform)}{for_case_systems()}"
+
+
+def _for_operators(platform: Platform) -> str:
+    if platform.first_operator_link is None:
+        where = translate("This platform has no demo data. Its operators sign in at {base}/login/start")
+        return where.format(base=platform.environment["ONEHALL_BASE_URL"]) + "\n"
+    use = translate(
+        "This platform has no demo data, and no operator yet. Open this link to create one. It works once, for 24 "
+        "hours:"
+    )
+    return f"{use}\n  {platform.first_operator_link}\n"
+
+
+def for_departments(platform: Platform) -> str:
+    """Return lines to paste into a shell, to try a department's client. They set the variables that
+    `departments.options` reads."""
+    broker = urlsplit(platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
+    account, _, server = broker.netloc.rpartition("@")
+    values = {
+        "ONEHALL_ISSUER": platform.environment["ONEHALL_BASE_URL"],
+        "ONEHALL_AMQP_URI": broker._replace(netloc=server).geturl(),
+        "ONEHALL_CLIENT_ID": f"dept-{DEPARTMENT}",
+        "ONEHALL_CLIENT_SECRET": CLIENT_SECRET,
+    }
+    lines = [f"export {name}={shlex.quote(value)}" for name, value in values.items()]
+    lines.append(f"{command_here('onehall-trigger')} case.submitted")
+    lines.append(f"{command_here('onehall-subscribe')} --department {DEPARTMENT}")
+    if account:
+        advice = translate(
+            "# if your own broker refuses the platform's tokens, use ONEHALL_SUBSCRIBER_AMQP_URI from {file}, and unset"
+            " the issuer and the client"
+        )
+        lines.insert(0, advice.format(file=platform.state.environment))
+    listing = "".join(f"  {line}\n" for line in lines)
+    use = translate(
+        "To see what a department's program gets (docs/integrate/events-python.md, for JavaScript "
+        "docs/integrate/events-javascript.md), paste these lines:"
+    )
+    return f"{use}\n{listing}"
+
+
+def for_case_systems() -> str:
+    """Return the line that starts the sample of a department's own case system. It needs the settings that
+    `for_departments` gives."""
+    python = shlex.quote(os.path.relpath(sys.executable))
+    command = f"ONEHALL_CLIENT_ID={CASE_SYSTEM} {python} -m onehall.departments.sample run"
+    use = translate(
+        "With the same settings you can work on cases in a system of your own (docs/integrate/case-system.md):"
+    )
+    return f"{use}\n  {command}\n"
+
+
+def notes(platform: Platform) -> list[str]:
+    """Return a line for each process that has ended by itself, and one for each queue or table in which events or
+    messages wait."""
+    from cli.commands import queues  # they load slowly, and a start does not need them
+    from cli.common import process_status  # they load slowly, and a start does not need them
+
+    ended = restarts.find(platform.state.log / "supervisord.log")
+    found = [
+        f"ended by itself: {name}, {_often(len(times))}, last at {times[-1]}; read {platform.state.log / name}.log"
+        for name, times in ended.items()
+    ]
+    return found + [f"waiting: {each}" for each in queues.waiting(process_status.poll_local(platform.ports))]
+
+
+def _often(count: int) -> str:
+    return "once" if count == 1 else f"{count} times"
+
+
+def table(platform: Platform) -> tuple[str, bool]:
+    """Return a table with the state of each process, and whether all processes are healthy."""
+    states = platform.states()
+    rows = [f"{'process':<18}{'state':<10}{'pid':>8}{'port':>7}  health"]
+    all_healthy = True
+    for program in platform.programs:
+        info = states[program.name]
+        healthy = platform.is_ready(program)
+        all_healthy = all_healthy and healthy
+        pid = info["pid"] or "-"
+        health = "healthy" if healthy else f"NOT HEALTHY, read {platform.log_of(program)}"
+        rows.append(f"{program.name:<18}{info['statename'].lower():<10}{pid:>8}{program.port:>7}  {health}")
+    return "\n".join(rows), all_healthy

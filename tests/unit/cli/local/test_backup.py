@@ -1,0 +1,69 @@
+"""What `onehall backup` and `onehall restore` refuse, with a reason, before they change anything."""
+
+from __future__ import annotations
+
+import errno
+import hashlib
+import json
+from pathlib import Path
+
+import pytest
+
+from cli.local import backup
+from cli.local.backup import back_up, restore_backup
+from cli.local.console import Failure
+from cli.local.platform import Platform
+
+PORT = 20_000
+"""A port at which nothing listens, because these tests do not start the platform."""
+
+
+@pytest.fixture
+def platform(tmp_path: Path) -> Platform:
+    return Platform(tmp_path / "state", PORT, settings={})
+
+
+def test_several_servers_are_refused(tmp_path: Path) -> None:
+    external = {"ONEHALL_CASES_DATABASE_URL": "postgresql://cases:secret@db.example/cases"}
+    for act in (back_up, restore_backup):
+        with pytest.raises(Failure, match="cannot copy at one moment"):
+            act(Platform(tmp_path / "state", PORT, settings=external), tmp_path / "copy")
+
+
+def test_backup_requires_a_running_platform(platform: Platform, tmp_path: Path) -> None:
+    with pytest.raises(Failure, match="onehall up"):
+        back_up(platform, tmp_path / "copy")
+    assert not (tmp_path / "copy").exists()
+
+
+@pytest.mark.parametrize("note", [None, "{", json.dumps({"format": 2}), json.dumps({"format": 1})])
+def test_a_folder_that_is_no_whole_backup_changes_nothing(platform: Platform, tmp_path: Path, note: str | None) -> None:
+    (tmp_path / "copy").mkdir()
+    if note is not None:
+        (tmp_path / "copy" / "backup.json").write_text(note)
+    with pytest.raises(Failure):
+        restore_backup(platform, tmp_path / "copy")
+    assert not platform.state.database.exists()
+
+
+def test_failed_restore_rolls_back(platform: Platform, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    copy, state = tmp_path / "copy", platform.state
+    for folder in (copy / "databases", copy / "secrets", state.database):
+        folder.mkdir(parents=True)
+    (copy / "databases" / "PG_VERSION").write_text("17")
+    (copy / "secrets" / state.secrets.name).write_text("others")
+    note = {"format": 1, "moment": "now", "secrets": hashlib.sha256(b"others").hexdigest()}
+    (copy / "backup.json").write_text(json.dumps(note))
+    (state.database / "rows").write_text("ours")
+    state.secrets.write_text("ours")
+
+    def fill_the_disk(*_: object) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(backup, "_run", lambda *_: None)
+    monkeypatch.setattr(backup.database, "binary_for", lambda *_: "pg_verifybackup")
+    monkeypatch.setattr(backup.database, "install_copy", fill_the_disk)
+    with pytest.raises(OSError, match="No space"):
+        restore_backup(platform, copy)
+    assert (state.database / "rows").read_text() == state.secrets.read_text() == "ours"
+    assert not list(state.folder.glob("before-restore-*"))
