@@ -160,7 +160,8 @@ def test_packages_keep_their_released_public_names(release):
 
 def test_the_gateway_of_the_previous_release_can_call_the_services():
     """During an upgrade, the old gateway runs beside the new services. `released/calls.json` has its RPCs, each as the
-    number of its arguments and the names of others. Where it unpacks them, the fewest and the most are listed."""
+    number of its arguments and the names of others. Where it unpacks them, the fewest and the most that its own
+    services take are listed."""
     services = {each.name: each for each in (IdentityService, CasesService, NotifyService, RatingService)}
     for name, calls in released("calls").items():
         service, method = name.split(".")
