@@ -59,11 +59,6 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "沒有代碼為 {value} 的事項，請核對。",
         "No service has the code {value}. Check it.",
     ),
-    "line-upgrade": (
-        "请先运行 onehall upgrade finish 完成升级，再设置队列。",
-        "請先運行 onehall upgrade finish 完成升級，再設置隊列。",
-        "Run `onehall upgrade finish` before you set up lines.",
-    ),
     "successor-needed": (
         "还有 {services} 个已开通的事项、{cases} 件在办件。请指定承接部门。",
         "還有 {services} 個已開通的事項、{cases} 件在辦件。請指定承接部門。",
@@ -78,11 +73,6 @@ MESSAGES: Final[dict[str, tuple[str, str, str]]] = {
         "停用后才能有承接部门。请同时停用，或不填承接部门。",
         "停用後才能有承接部門。請同時停用，或不填承接部門。",
         "Only a closed entry has a successor. Close it, too, or leave the successor empty.",
-    ),
-    "successor-upgrade": (
-        "请先运行 onehall upgrade finish 完成升级，再移交工作。",
-        "請先運行 onehall upgrade finish 完成升級，再移交工作。",
-        "Run `onehall upgrade finish` before you hand work over.",
     ),
     "doubled-department": (
         "“{value}”已被 {other} 使用。如果是同一个部门，请停用它，并以本部门为承接部门。",

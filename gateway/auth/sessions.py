@@ -285,15 +285,13 @@ class WebSessions:
         actor = await self._tokens.actor_of(session["access_token"])
         about = (session["name"], actor, session["locale"], session["language_chosen"])
         more = (session["unreachable"], session["age"], session["large_text"], session["username"])
-        # Version skew with 0.5: its `identity` sends no `is_verified`.
-        is_verified = session.get("is_verified")
         return Visitor(
             secret,
             *about,
             *more,
             known=tuple(session["family"]),
             companies=tuple(session["companies"]),
-            is_verified=is_verified,
+            is_verified=session["is_verified"],
         )
 
     async def acting(self, secret: str, mandate: str) -> ActiveMandate:

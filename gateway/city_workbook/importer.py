@@ -70,7 +70,7 @@ async def review(content: bytes, platform: Platform, *, disable_missing: bool = 
     source, in_use = await platform.get_city_source(), await platform.get_in_use()
     plan = await sandbox_tasks.plan_of(content, source, in_use)
     checked = await platform.import_staff(plan["staff"], True, disable_missing) if plan["staff"] else None
-    if checked and checked.get("post_changes") and source["source"] == "database":
+    if checked and checked["post_changes"] and source["source"] == "database":
         in_use = {**in_use, "post_changes": checked["post_changes"]}
     result = None
     if plan["differences"] or "post_changes" in in_use:

@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any, Final
 
-from gateway.rpc.calls import Calls, UnknownMethod
+from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases, identity, notify, rating
 
 PAGE_SIZE: Final = 100
@@ -40,18 +40,10 @@ async def gather(calls: Calls) -> dict[str, Any]:
         "preferences": calls.call(notify.get_preferences),
         "certificates": _pages(lambda cursor: calls.call(cases.list_certificates, cursor, PAGE_SIZE)),
         "evidence": _pages(lambda cursor: calls.call(cases.list_own_evidence, cursor, PAGE_SIZE, True)),
-        "reminders": _unless_unknown(calls.call(cases.get_own_reminders)),
-        "offers": _unless_unknown(calls.call(cases.get_own_offers)),
+        "reminders": calls.call(cases.get_own_reminders),
+        "offers": calls.call(cases.get_own_offers),
     }
     return known | dict(zip(parts, await asyncio.gather(*parts.values()), strict=True))
-
-
-async def _unless_unknown(call: Awaitable[object]) -> object:
-    try:
-        return await call
-    except UnknownMethod:
-        # Version skew with 0.5: it cannot list them, and an empty list would say that there are none.
-        return None
 
 
 async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:

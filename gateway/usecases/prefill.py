@@ -6,13 +6,11 @@ decides what of all this the form may show to whom.
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
 from chassis.domain.case_responses import DraftFile, SavedDraft
 from gateway.auth.channels import VISIT_CHANNEL
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
@@ -61,9 +59,7 @@ async def get_prefilled_draft(rpc: Rpc, actor: Actor, draft: str) -> DraftFile:
     found = await rpc.by(actor).call(cases.get_draft, draft)
     if not found.get("is_new_to_member"):
         return found
-    # Version skew with 0.5: this call may reach one of its replicas. The next page tries again.
-    with suppress(UnknownMethod):
-        await rpc.by(actor).call(cases.join_draft, draft, await account_of(rpc, actor))
+    await rpc.by(actor).call(cases.join_draft, draft, await account_of(rpc, actor))
     return await rpc.by(actor).call(cases.get_draft, draft)
 
 

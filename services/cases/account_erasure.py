@@ -26,7 +26,7 @@ def erase_account(session: Session, account: str) -> None:
     my_cases.forget(session, account)
 
 
-# Version skew with 0.5: gateways call this until the upgrade is finished, because `account.erased` waits for that.
+# Version skew with 0.6: its gateways call this after closing an account, unless its `identity` has announced that.
 def discard_own_drafts(tx: Transaction) -> None:
     if not tx.actor.subject or roles.is_api_client(tx.actor) or tx.actor.act is not None:
         raise NotPermitted("discard_own_drafts")

@@ -15,7 +15,6 @@ from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.item_grouping import Folding
 from services.cases.catalogue.validation.unprovided_documents import list_unprovided
 from services.cases.city import store as city_store
-from services.cases.city.commands import can_choose_identity
 from services.cases.city.cross_region import issuing_authority
 from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.base import CasesBase
@@ -72,7 +71,8 @@ class CatalogueEntrypoints(CasesBase):
             readiness = launch_readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
             # not from memory, because another replica may just have saved the choice
             readiness["verified_identity"] = city_store.load_newest(tx.session).verified_identity
-            readiness["can_choose_identity"] = can_choose_identity(tx.session)
+            # Version skew with 0.6: its gateways offer the choice only with this key.
+            readiness["can_choose_identity"] = True
             readiness["has_seals"] = tx.has_seals
             readiness["materials_to_link"] = count_waiting(tx.session)
             return readiness

@@ -6,7 +6,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
-from chassis.db import feature_gates
 from chassis.domain import calendars
 from chassis.domain.calendar_days import CalendarDays
 from chassis.runtime.rpc import rpc
@@ -78,9 +77,6 @@ class CityEntrypoints(CasesBase):
         if not self.actor.has_scope("contacts") or self.actor.subject != self.actor.client:
             raise NotPermitted("get_unstaffed")
         with self.transaction() as tx:
-            # Version skew with 0.5: its `notify` has no text for this notice.
-            if not feature_gates.is_finished(tx.session, "0.6.0"):
-                return []
             work = workload.load(tx.session, tx.catalogue.all())
         return workload.list_unstaffed(work, tx.places, posts, tx.catalogue.systems)
 

@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis.db import cooldown_keys, feature_gates
+from chassis.db import cooldown_keys
 from chassis.db.database import Database, Session
 from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo
@@ -34,7 +34,7 @@ from services.identity.core.rate_limits import store as limit_store
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.companies import representatives
 from services.identity.delegation.companies import store as companies
-from services.identity.delegation.companies.domain import RELEASE, Licence
+from services.identity.delegation.companies.domain import Licence
 from services.identity.delegation.mandate_requests import store as request_store
 from services.identity.login.form_recovery import store as unsent_store
 from services.identity.oauth import signing_keys
@@ -199,7 +199,7 @@ def seed_demo(call: Call, notify_secret: str) -> None:
 def _seed_company(tx: Transaction) -> None:
     session, number = tx.session, str(demo.PARTICULARS[demo.COMPANY_OWNER].id_number)
     owner = persons.find(session, tx.keys.vault, ID_NUMBER, number)
-    if owner is None or not feature_gates.is_finished(session, RELEASE):
+    if owner is None:
         return
     companies.lock(session, owner)
     licence = Licence(demo.COMPANY_CODE, demo.COMPANY_NAME, demo.COMPANY_ADDRESS)

@@ -97,9 +97,6 @@ class Directory:
         """Return what messages say about these bookings. Raise `DirectoryUnavailable`."""
         try:
             response = self._api.post("/api/v1/contacts/bookings", {"bookings": sorted(ids)})
-            # Version skew with 0.5: its gateway lacks the route, and the mail then only links to the booking.
-            if response.status_code == httpx2.codes.NOT_FOUND:
-                return {}
             return dict(response.raise_for_status().json())
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             raise DirectoryUnavailable(f"bookings: {error!r}") from error

@@ -32,7 +32,6 @@ from services.notify.preferences.topics import (
     MEMBER_REMOVED,
     NEW_REPRESENTATIVE,
     REPRESENTATIVE_REPLACED,
-    events_of,
     topic_of,
 )
 
@@ -58,13 +57,6 @@ _HELD = text(
     FROM messages AS own WHERE recipient = :company AND at > now() - make_interval(days => :days)
         AND NOT EXISTS (SELECT FROM messages WHERE event_id = own.event_id AND recipient <> :company)
     ORDER BY at, id
-    """
-)
-_WAITING = text(
-    """
-    SELECT on_behalf_of AS company, count(DISTINCT coalesce(number, item)) AS matters FROM messages
-    WHERE recipient = :account AND on_behalf_of <> '' AND read_at IS NULL AND event = ANY (:events)
-    GROUP BY on_behalf_of
     """
 )
 _ADD_PART = text(
@@ -135,12 +127,6 @@ def follow_members(session: Session, envelope: Envelope) -> None:
         if event.role == "representative":
             for account in session.execute(_MEMBERS, member).scalars().all():
                 _announce(session, envelope, NEW_REPRESENTATIVE, account)
-
-
-def count_waiting(session: Session, account: str) -> dict[str, int]:
-    """Return for each company how many of its matters have unread messages that demand action."""
-    values = {"account": account, "events": events_of([ACTION])}
-    return {row.company: row.matters for row in session.execute(_WAITING, values)}
 
 
 def _join(session: Session, event: CompanyMembersChanged) -> None:

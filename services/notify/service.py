@@ -175,12 +175,6 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_company_members_changed(self, session: Session, envelope: Envelope) -> None:
         recipients.follow_members(session, envelope)
 
-    # Version skew with 0.5: only its gateways call this, and `count_waiting` with it.
-    @rpc
-    def get_waiting_by_company(self) -> dict[str, int]:
-        with self.database.transaction() as session:
-            return recipients.count_waiting(session, commands.require_subject(self.actor, "read_inbox"))
-
     @on_event("code.issued", at_once=True)
     def on_code_issued(self, session: Session, envelope: Envelope) -> None:
         commands.send_code(session, envelope)

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import hashlib
 import json
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
@@ -32,10 +31,6 @@ BEFORE: Final = "before"
 _OTHER: Final = "other"
 """The name of the general text about a security change. It is used for changes that this release does not know, because
 they come from a newer version of `identity`."""
-
-_NEW_VARIABLES: Final[tuple[str, ...]] = ("collection",)
-"""Version skew with 0.5: the template variables that it does not define. Its processes render our stored templates
-during an upgrade and after a rollback, and an undefined variable would make the whole inbox fail."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,22 +94,9 @@ def save_shipped(session: Session) -> None:
     values = {
         "about": list(known),
         "versions": [template.version for template in known.values()],
-        "said": [_serialize(_with_defaults(template.said)) for template in known.values()],
+        "said": [_serialize(template.said) for template in known.values()],
     }
     session.execute(_SAVE, values)
-
-
-def _with_defaults(localized: LocalizedText) -> LocalizedText:
-    """Let the templates define each new variable that they use, if the release that renders them does not."""
-
-    def defaults(source: str) -> str:
-        used = (name for name in _NEW_VARIABLES if re.search(rf"\{{[{{%][^}}]*\b{name}\b", source))
-        return "".join(f"{{% set {name} = {name} | default('') %}}" for name in used)
-
-    return {
-        locale: {part: defaults(source) + source for part, source in parts.items()}
-        for locale, parts in localized.items()
-    }
 
 
 def find(session: Session, messages: Sequence[Any]) -> list[LocalizedText | None]:

@@ -43,7 +43,6 @@ ratings = Table(
     Column("channel", Text),
     Column("rated_at", DateTime(timezone=True)),
     Column("sequence", Integer, nullable=False),
-    Column("counted", Integer),
     Column("is_anonymous", Boolean, nullable=False),
     Column("about", Text, nullable=False),
     Column("served_by", Text),
@@ -52,7 +51,7 @@ ratings = Table(
     Column("by_default_at", DateTime(timezone=True)),
 )
 
-# Version skew with 0.5: it still writes the column `ratings.counted`, which nothing reads. Drop the column afterwards.
+# Version skew with 0.6: it still selects the column `ratings.counted`, which nothing uses. Drop the column afterwards.
 _INVITE = text(
     """
     INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, sequence)

@@ -29,7 +29,7 @@ class Membership(BaseModel):
 
 class Memberships(BaseModel):
     memberships: list[Membership]
-    is_enabled: bool = Field(description="false until an upgrade is finished")
+    is_enabled: bool = Field(description="always true")
     has_register: bool
 
 

@@ -152,10 +152,8 @@ async def report_ticket(
     body: TicketReport,
 ) -> Ticket:
     """Report a ticket of today, in a hall whose machine numbers and calls. An older revision changes nothing."""
-    report = (body.number, body.state, body.counter, body.revision)
-    # Version skew with 0.5: it takes neither, so they are sent only if the machine has.
-    optional = body.model_dump(include={"line", "counter_label"}, exclude_none=True)
-    return _view(request, await services.by(actor).call(cases.report_ticket, hall, key, *report, **optional))
+    report = (body.number, body.state, body.counter, body.revision, body.line, body.counter_label)
+    return _view(request, await services.by(actor).call(cases.report_ticket, hall, key, *report))
 
 
 @router.get("/{hall}/bookings")

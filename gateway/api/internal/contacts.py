@@ -22,7 +22,6 @@ from gateway.api.internal.contact_schemas import (
     UnreachableMails,
 )
 from gateway.api.router_factory import make_router
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate
 from onehall.contracts.authorization import Target, is_represented_by
@@ -73,11 +72,7 @@ async def list_standing(services: Services, actor: ContactsActor, question: Stan
 async def list_booking_notices(services: Services, actor: ContactsActor, question: BookingsQuestion) -> Response:
     """Get what messages say about bookings: address, code, documents and other times. `agent` has booked for the
     holder, and is only named while their mandate or membership covers the booking."""
-    try:
-        sources = await services.by(actor).call(cases.get_booking_notices, question.bookings)
-    except UnknownMethod:
-        # Version skew with 0.5: its `cases` lacks the method, and the mail then only links to the booking.
-        return JSONResponse({})
+    sources = await services.by(actor).call(cases.get_booking_notices, question.bookings)
     notices = {booking: source["notice"] for booking, source in sources.items()}
     if agents := sorted({notice["agent"] for notice in notices.values() if notice["agent"]}):
         principals = await services.by(actor).call(identity.get_principals, agents)
@@ -136,12 +131,8 @@ class UnstaffedOffice(BaseModel):
 @router.post("/contacts/unstaffed", response_model=list[UnstaffedOffice])
 async def list_unstaffed_offices(services: Services, actor: ContactsActor) -> Response:
     """Get the offices on whose services no officer can work, in order to notify supervisors and operators."""
-    try:
-        posts = await services.by(actor).call(identity.get_post_counts)
-        return JSONResponse(await services.by(actor).call(cases.get_unstaffed, posts))
-    except UnknownMethod:
-        # Version skew with 0.5: its services lack these methods, and nobody is notified before the upgrade is finished.
-        return JSONResponse([])
+    posts = await services.by(actor).call(identity.get_post_counts)
+    return JSONResponse(await services.by(actor).call(cases.get_unstaffed, posts))
 
 
 @router.post("/contacts/staff", response_model=list[str])

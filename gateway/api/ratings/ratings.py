@@ -41,8 +41,7 @@ async def rate_case(services: Services, actor: CasesActor, number: str, opinion:
         # clients written for release 0.1 send only these members, and expect the responses of that release
         case = dict(await services.by(actor).call(cases.get_case, number))
         if actor.is_company and case["joint"]:
-            # Version skew with 0.5: its `cases` sends no `joint_item`.
-            case["joint_item"] = (await services.by(actor).call(cases.get_encounters, number)).get("joint_item")
+            case["joint_item"] = (await services.by(actor).call(cases.get_encounters, number))["joint_item"]
         saved = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
         return JSONResponse(saved, status_code=201)
     try:

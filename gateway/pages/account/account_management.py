@@ -211,15 +211,11 @@ async def close_account(page: ThisPage) -> Response:
     # who signs in with an external login may have no password, and has just signed in instead
     session = page.cookies.read(page.request, SESSION) or ""
     try:
-        is_erased = await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))
+        await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))
     except SignInRefused:
         return await _closing(page, page.translate("close.wrong-password"))
     except (SignInTooOld, SessionEnded):
         raise FreshSignInNeeded("/account/close") from None
-    # Version skew with 0.5: `account.erased` waits for the end of the upgrade, but booked times should be free at once.
-    if not is_erased:
-        with suppress(ServiceUnavailable):
-            await page.call_as_oneself(cases.discard_own_drafts)
     await page.request.app.state.web_sessions.end(page.signed_in.secret)
     response = RedirectResponse("/account-closed", 303)
     delete_session_cookies(page.request, response)

@@ -30,9 +30,7 @@ _BETWEEN_TOPICS = re.compile(r"\s*[\n,，、;；]\s*")
 
 def typed_in(posted: FormData) -> dict[str, str]:
     typed = {name: text_in(posted, name) for name in FIELDS}
-    # Each ticked service is a value of its own. Version skew with 0.5: its page posts all codes in one.
-    ticked = " ".join(value for value in posted.getlist("items") if isinstance(value, str))
-    typed["items"] = ", ".join(split_codes(ticked))
+    typed["items"] = ", ".join(value for value in posted.getlist("items") if isinstance(value, str))
     return typed
 
 

@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from gateway.pages.cases import todo_links
-from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
@@ -24,7 +23,6 @@ class CompanyTodos:
 
     rows: Sequence[dict[str, Any]] = ()
     count: int = 0
-    is_unknown: bool = False
 
 
 def list_other_memberships(page: Page) -> Memberships:
@@ -38,15 +36,13 @@ def list_other_memberships(page: Page) -> Memberships:
 async def call_with(memberships: Memberships, call: Callable[..., Awaitable[Response]]) -> Response:
     """Make an RPC that also returns the tasks of `companies`."""
     if memberships:
-        # Version skew with 0.5: its `cases` does not know the parameter.
-        with suppress(UnknownMethod):
-            return await call(companies=_to_scopes(memberships))
+        return await call(companies=_to_scopes(memberships))
     return await call()
 
 
 def describe(memberships: Memberships, tasks: CompanyTasks | None, base: str) -> CompanyTodos:
     if tasks is None:
-        return CompanyTodos(is_unknown=bool(memberships))
+        return CompanyTodos()
     by_company = {member["company"]: member for member in memberships}
     rows = []
     for todo in todo_links.with_urls(todo_links.one_for_each_case(tasks["waiting"]), base):
@@ -61,8 +57,7 @@ async def count_by_company(page: Page, memberships: Memberships) -> dict[str, in
     scopes = _to_scopes(memberships)
     if not scopes:
         return {}
-    # Version skew with 0.5: its `cases` does not know the method.
-    with suppress(ServiceUnavailable, UnknownMethod):
+    with suppress(ServiceUnavailable):
         return await page.call_as_oneself(cases.get_task_counts, scopes)
     return None
 

@@ -14,7 +14,7 @@ from gateway import city
 from gateway.city import CurrentCity
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
 
 log = logging.getLogger(__name__)
@@ -58,17 +58,17 @@ class Checklist:
             "staff": bool(self.staff["officers"]),
             "email": self.staff["email_confirmed_at"] is not None,
             "services": bool(self.catalogue["online"]) and not self.catalogue["of_demo"],
-            "links": bool(self.catalogue["online"]) and self.catalogue.get("materials_to_link") == 0,
-            "identity": self.catalogue.get("verified_identity") is not None,
+            "links": bool(self.catalogue["online"]) and self.catalogue["materials_to_link"] == 0,
+            "identity": self.catalogue["verified_identity"] is not None,
         }
 
     @property
     def connections(self) -> dict[str, bool | None]:
         """Whether each external system is set up, or None if that is not known. A platform can open without them."""
         return {
-            "verification": self.staff.get("verifies_online"),
+            "verification": self.staff["verifies_online"],
             "sms": self.has_sms,
-            "seal": self.catalogue.get("has_seals"),
+            "seal": self.catalogue["has_seals"],
         }
 
     @property
@@ -105,8 +105,6 @@ async def choose_identity(page: ThisPage) -> Response:
         await page.call_as_oneself(cases.save_identity_requirement, text_in(await page.form(), "verified_identity"))
     except InvalidInput:
         return await _render(page, 422, page.translate("checklist.identity-choose"))
-    except ActionNotAllowed:
-        return await _render(page, 409)
     return RedirectResponse(f"{CHECKLIST}#identity", 303)
 
 

@@ -13,7 +13,6 @@ from gateway import city
 from gateway.masking import mask_name
 from gateway.pages.counter import card_reader
 from gateway.pages.halls.bookings import render, time_text
-from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
@@ -34,8 +33,8 @@ async def show_booked_day(page: ThisPage, day: SearchText = "") -> Response:
         return _show(page, page.translate("booking.fault-day", days=DAYS_AHEAD))
     names: dict[str, str] = {}
     if subjects := _list_parties(booked["bookings"]):
-        # Version skew with 0.5: its `identity` lacks the method. The list is of use without names.
-        with suppress(UnknownMethod, ServiceUnavailable):
+        # the list is of use without names
+        with suppress(ServiceUnavailable):
             names = (await page.call(identity.get_visitor_names, subjects))["names"]
     return _show(page, booked=booked, names=names)
 
@@ -50,7 +49,7 @@ async def find_bookings(page: ThisPage) -> Response:
     found = [
         visit
         for visit in visits
-        if accounts.intersection(_list_parties([visit])) or _is_caller(visit.get("caller"), search)
+        if accounts.intersection(_list_parties([visit])) or _is_caller(visit["caller"], search)
     ]
     return _show(page, found=found, names=people["names"], search=search)
 
@@ -110,17 +109,12 @@ async def _check_in(page: Page, entered: str) -> TicketView:
     code = typed.compact(entered)
     if code.isdecimal() and len(code) == CODE_DIGITS:
         return await page.call(cases.check_in, page.actor.hall or "", code)
-    number = card_reader.number_in(entered)
-    try:
-        holder = await page.call(identity.find_card_holder, number)
-        return await page.call(cases.check_in_person, holder["accounts"], holder["principals"])
-    except UnknownMethod:
-        # Version skew with 0.5: its services find only the person's own bookings.
-        return await page.call(cases.check_in_person, await page.call(identity.find_applicants, number))
+    holder = await page.call(identity.find_card_holder, card_reader.number_in(entered))
+    return await page.call(cases.check_in_person, holder["accounts"], holder["principals"])
 
 
 def _list_parties(visits: Sequence[ExpectedVisit]) -> list[str]:
-    return sorted({subject for visit in visits for subject in (visit.get("account"), visit.get("agent")) if subject})
+    return sorted({subject for visit in visits for subject in (visit["account"], visit["agent"]) if subject})
 
 
 def _is_caller(caller: Caller | None, search: str) -> bool:

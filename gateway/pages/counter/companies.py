@@ -41,7 +41,7 @@ async def confirm_company(page: ThisPage) -> Response:
     except NotPermitted:
         return await _show(page, filled, {"seen": page.translate("companies.not-this-clerk")})
     page.request.app.state.visits.forget(page.signed_in.secret)
-    if changes := confirmed.get("changes"):
+    if changes := confirmed["changes"]:
         # after a redirect, the previous values would be gone
         return await _show(page, filled, {}, changes)
     return RedirectResponse(f"{START}companies?done={'confirmed' if confirmed['membership'] else 'second-clerk'}", 303)

@@ -15,7 +15,7 @@ from chassis.util import clock
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import TICKET, TICKET_NUMBER
 from gateway.pages.counter.visit import BOOKED, START, end_previous_visit, without_visit
-from gateway.rpc.calls import InternalError, UnknownMethod
+from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.layout.navigation import find_queue_hall
@@ -23,7 +23,6 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from gateway.web.redirects import local_path
 from onehall.contracts import typed
-from onehall.contracts.actors import Actor
 from onehall.contracts.city import Hall
 from onehall.contracts.errors import (
     ActionNotAllowed,
@@ -33,7 +32,6 @@ from onehall.contracts.errors import (
     ServiceError,
     ServiceUnavailable,
 )
-from onehall.contracts.responses.queue_tickets import VisitStart
 
 log = logging.getLogger(__name__)
 URL: Final = "/hall/queue"
@@ -56,7 +54,7 @@ async def begin_serving(page: Page, secret: str) -> str | None:
         return None
     try:
         citizen = await page.request.app.state.visits.visitor(secret)
-        start = await _begin_visit(page, citizen.actor) if citizen else None
+        start = await page.rpc.by(citizen.actor).call(cases.begin_visit) if citizen else None
     except (ServiceError, ServiceUnavailable, InternalError):
         log.warning("`cases` could not record that a ticket is being served; the visit opens anyway")
         return None
@@ -65,14 +63,6 @@ async def begin_serving(page: Page, secret: str) -> str | None:
     if start and start["item"]:
         return f"{START}?{urlencode({BOOKED: start['item']})}"
     return None
-
-
-async def _begin_visit(page: Page, visitor: Actor) -> VisitStart:
-    try:
-        return await page.rpc.by(visitor).call(cases.begin_visit)
-    except UnknownMethod:
-        # Version skew with 0.5: its `cases` does not know the method.
-        return VisitStart(item=None, draft=await page.rpc.by(visitor).call(cases.begin_serving))
 
 
 @router.get("")
@@ -151,9 +141,9 @@ async def _act(page: Page, action: str, posted: FormData) -> None:
 async def _issue(page: Page, posted: FormData) -> Response:
     hall, line = page.signed_in.actor.hall or "", text_in(posted, "line")
     key = text_in(posted, "key")
-    # Version skew with 0.5: it does not take this parameter, and never asks for it.
-    optional = {"despite_full": True} if "despite" in posted else {}
-    ticket = await page.call(cases.take_ticket, hall, line, key and key + line, "priority" in posted, **optional)
+    ticket = await page.call(
+        cases.take_ticket, hall, line, key and key + line, "priority" in posted, "despite" in posted
+    )
     url = f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}"
     return page.render(
         "counter/queue_ticket.html",

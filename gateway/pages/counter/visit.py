@@ -19,7 +19,7 @@ from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.documents.evidence import version_in
 from gateway.pages.home.index import Filters, SearchFilters, redirect_to_case
-from gateway.rpc.calls import InternalError, UnknownMethod
+from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page, ThisPage, text_in
@@ -106,8 +106,7 @@ async def _suggested_services(page: Page) -> list[dict[str, Any]]:
 
 async def match_offers(page: Page, secret: str) -> None:
     """Find the offers on lists that are older than the visitor's account, so that the visit's first page has them."""
-    # Version skew with 0.5: its `cases` does not know the method.
-    with suppress(ServiceUnavailable, UnknownMethod):
+    with suppress(ServiceUnavailable):
         citizen = await page.request.app.state.visits.visitor(secret)
         if citizen and (account := await account_of(page.rpc, citizen.actor)):
             await page.rpc.by(citizen.actor).call(cases.get_offers, account)

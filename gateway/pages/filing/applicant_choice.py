@@ -45,7 +45,6 @@ def find_stated_membership(page: Page, item: Mapping[str, Any], answers: Mapping
     questions = [name for name, field in item["form"]["properties"].items() if field.get("x-known") == "credit-code"]
     codes = [credit_code(str(answers.get(name))) for name in questions]
     for company in page.signed_in.memberships:
-        # Version skew with 0.5: its `identity` sends no code.
-        if company.get("credit_code", "") in codes and (not company["items"] or item["code"] in company["items"]):
+        if company["credit_code"] in codes and (not company["items"] or item["code"] in company["items"]):
             return company
     return None

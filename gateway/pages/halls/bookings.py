@@ -11,7 +11,6 @@ from starlette.responses import RedirectResponse, Response
 from gateway import city
 from gateway.pages.halls import own_bookings
 from gateway.pages.halls.calendar_file import calendar_file
-from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases, identity
 from gateway.usecases.halls import find_hall
 from gateway.web.confirm_page import Confirmation, render_confirmation
@@ -28,11 +27,7 @@ router = APIRouter()
 @router.get("/halls/{hall}/book")
 async def choose_service_to_book(page: ThisPage, hall: str, q: SearchText = "") -> Response:
     code = find_hall(hall)["code"]
-    try:
-        found = await page.rpc.call(cases.get_bookable_items, code, q)
-    except UnknownMethod:
-        # Version skew with 0.5: its `cases` lacks the method. Each service's page has the button, too.
-        return RedirectResponse(f"{page.channel.base}/?q=", 303)
+    found = await page.rpc.call(cases.get_bookable_items, code, q)
     return page.render("halls/bookable_items.html", hall=code, q=q, found=found)
 
 
@@ -131,9 +126,8 @@ def render(page: Page, template: str, **values: Any) -> Response:
 async def _times(page: Page, item: str, hall: str, day: str, fault: str, **values: Any) -> Response:
     own_hall = _clerks_hall(page)
     offer = await page.call(cases.get_free_times, item, own_hall or hall, day, page.district.code)
-    fixed = own_hall or (hall if "moving" in values else None)
-    if fixed:
-        offer["halls"] = [fixed] if offer["hall"] == fixed else []
+    if own_hall:
+        offer["halls"] = [own_hall] if offer["hall"] == own_hall else []
     return _render_times(page, offer, fault, **values)
 
 
@@ -160,11 +154,7 @@ async def _other_times(page: Page, found: BookingDetail, day: str, fault: str = 
     if found["state"] != "booked":
         return RedirectResponse(_url(page, found["id"]), 303)
     day = day or (found["starts_at"] or "")[:10]
-    try:
-        offer = await page.call(cases.get_other_times, found["id"], day)
-    except UnknownMethod:
-        # Version skew with 0.5: its `cases` lacks the method.
-        return await _times(page, found["item"], found["hall"], day, fault, moving=found)
+    offer = await page.call(cases.get_other_times, found["id"], day)
     return _render_times(page, offer, fault, moving=found)
 
 

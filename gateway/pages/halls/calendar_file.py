@@ -22,7 +22,7 @@ def calendar_file(booking: BookingDetail, hall: Hall | None, translate: Catalogu
     lines = (
         *("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//OneHall//Bookings//EN", "BEGIN:VEVENT"),
         f"UID:{booking['id']}",
-        f"SEQUENCE:{booking.get('moves', 0)}",
+        f"SEQUENCE:{booking['moves']}",
         f"DTSTAMP:{clock.now().astimezone(UTC):%Y%m%dT%H%M%SZ}",
         f"DTSTART:{datetime.fromisoformat(booking['starts_at'] or '').astimezone(UTC):%Y%m%dT%H%M%SZ}",
         f"DURATION:PT{booking['minutes']}M",

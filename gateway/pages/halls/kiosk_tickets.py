@@ -15,7 +15,6 @@ from starlette.responses import RedirectResponse, Response
 from chassis.util import clock
 from gateway import city
 from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING, KIOSK_PAPER
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
@@ -29,33 +28,24 @@ _SECONDS: Final = {"code": 10 * 60, "cookie": 365 * 24 * 3600}
 _PAPERS: Final = ("a4", "slip", "none")
 
 
-@router.get("/hall/pairing")
-async def show_pairing_code(page: ThisPage) -> Response:
-    return await _pairings(page)
-
-
 @router.post("/hall/pairing")
 async def revoke_pairing(page: ThisPage) -> Response:
-    try:
-        await page.call(cases.revoke_kiosk, text_in(await page.form(), "remove"))
-    except ActionNotAllowed:
-        return await _pairings(page, 409, page.translate("board.revoke-later"))
+    await page.call(cases.revoke_kiosk, text_in(await page.form(), "remove"))
     return RedirectResponse("/hall/pairing", 303)
 
 
-async def _pairings(page: Page, status: int = 200, fault: str = "") -> Response:
+@router.get("/hall/pairing")
+async def show_pairing_code(page: ThisPage) -> Response:
     clerk = page.actor
     if not clerk.has_role("clerk") or clerk.hall is None:
         raise NotPermitted("pair_kiosk")
     code = _encrypt(page, "code", [clerk.hall, uuid4().hex[:12]])
     kiosks = []
-    # Version skew with 0.5: it keeps no list of kiosks. Neither does a hall without lines.
-    with suppress(UnknownMethod, NotFound):
+    # a hall without lines keeps no list of kiosks
+    with suppress(NotFound):
         kiosks = await page.call(cases.get_kiosks)
     hall = find_hall(clerk.hall)
-    return page.render(
-        "halls/pairing.html", status, hall=hall, code=code, qr=inline_svg(code), kiosks=kiosks, fault=fault
-    )
+    return page.render("halls/pairing.html", hall=hall, code=code, qr=inline_svg(code), kiosks=kiosks)
 
 
 @router.post("/kiosk/pairing")
@@ -78,9 +68,7 @@ async def show_choice(page: ThisPage, step: str = "") -> Response:
     if kiosk is None:
         return page.render("halls/kiosk_unpaired.html", fault="")
     try:
-        # Version skew with 0.5: it cannot revoke a pairing.
-        with suppress(UnknownMethod):
-            await page.rpc.by(kiosk).call(cases.confirm_kiosk, str(kiosk.hall))
+        await page.rpc.by(kiosk).call(cases.confirm_kiosk, str(kiosk.hall))
     except NotPermitted:
         return _unpair(page)
     return await _ask(page, kiosk, step)

@@ -10,7 +10,6 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway import city
-from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
@@ -41,11 +40,7 @@ async def load(page: Page) -> list[OwnBooking]:
     principals = list_relatives(page)
     for member in _list_memberships(page):
         principals.append(Principal(account=member["company"], items=member["items"], case=None))
-    if principals:
-        # Version skew with 0.5: its `cases` does not know the parameter.
-        with suppress(UnknownMethod):
-            return await page.call(cases.get_own_bookings, principals)
-    return await page.call(cases.get_own_bookings)
+    return await page.call(cases.get_own_bookings, principals)
 
 
 async def load_today(page: Page) -> list[ListedBooking]:
@@ -63,7 +58,7 @@ def describe_today(page: Page, bookings: Iterable[OwnBooking]) -> list[ListedBoo
         describe(page, booking)
         for booking in bookings
         if (booking["number"] or (booking["starts_at"] or "").startswith(today))
-        and (booking["state"] in _OPEN or booking.get("conflict"))
+        and (booking["state"] in _OPEN or booking["conflict"])
     ]
 
 
@@ -71,14 +66,14 @@ def describe(page: Page, booking: OwnBooking) -> ListedBooking:
     base = page.channel.base
     act = f"act?next={base}/bookings/{booking['id']}"
     for member in _list_memberships(page):
-        if member["company"] == booking.get("account"):
+        if member["company"] == booking["account"]:
             return ListedBooking(booking, member["name"], f"{base}/account/companies/{member['id']}/{act}")
     for mandate in sorted(_list_mandates(page), key=lambda mandate: mandate["number"] is not None):
-        if mandate["account"] == booking.get("account") and mandate["item"] in (None, booking["item"]):
+        if mandate["account"] == booking["account"] and mandate["item"] in (None, booking["item"]):
             return ListedBooking(booking, mandate["name"], "" if base else f"/account/mandates/{mandate['id']}/{act}")
     # what remains of a relative's is the part of a bundle
     names = {mandate["account"]: mandate["name"] for mandate in _list_mandates(page)}
-    return ListedBooking(booking, names.get(booking.get("account"), ""))
+    return ListedBooking(booking, names.get(booking["account"], ""))
 
 
 def _list_memberships(page: Page) -> list[dict[str, Any]]:
@@ -90,4 +85,4 @@ def _list_memberships(page: Page) -> list[dict[str, Any]]:
 def _list_mandates(page: Page) -> list[dict[str, Any]]:
     if page.acting or not page.channel.is_own_device:
         return []
-    return [entry for entry in page.signed_in.family if entry["kind"] == "acts" and "account" in entry]
+    return [entry for entry in page.signed_in.family if entry["kind"] == "acts"]

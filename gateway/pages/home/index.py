@@ -4,7 +4,6 @@ results."""
 from __future__ import annotations
 
 import asyncio
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
@@ -21,7 +20,6 @@ from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.halls import own_bookings
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
-from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
@@ -176,9 +174,7 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
 async def _get_overview(page: Page, **more: Any) -> Overview:
     more["district"] = page.district.code or None
     if relatives := own_bookings.list_relatives(page):
-        # Version skew with 0.5: its `cases` does not know the parameter.
-        with suppress(UnknownMethod):
-            return await page.call(cases.get_overview, page.signed_in.age, relatives=relatives, **more)
+        more["relatives"] = relatives
     return await page.call(cases.get_overview, page.signed_in.age, **more)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final, NotRequired, TypedDict
+from typing import Any, Final, TypedDict
 
 from onehall.contracts.city import Text
 
@@ -70,19 +70,19 @@ class Booking(TypedDict):
     state: str
     number: str | None
     has_account: bool
-    account: NotRequired[str | None]
-    conflict: NotRequired[str | None]
+    account: str | None
+    conflict: str | None
 
 
 class OwnBooking(Booking):
-    code: NotRequired[str]
+    code: str
 
 
 class ExpectedVisit(Booking):
     """A row of the clerks' list."""
 
-    agent: NotRequired[str | None]
-    caller: NotRequired[Caller | None]
+    agent: str | None
+    caller: Caller | None
 
 
 class BookedDocument(TypedDict):
@@ -101,8 +101,8 @@ class BookingDetail(Booking):
     draft: str | None
     case: str | None
     documents: list[BookedDocument]
-    moves: NotRequired[int]
-    caller: NotRequired[Caller | None]
+    moves: int
+    caller: Caller | None
 
 
 class BookedDay(TypedDict):
@@ -112,7 +112,7 @@ class BookedDay(TypedDict):
     day: str
     is_closed: bool
     bookings: list[ExpectedVisit]
-    to_call: NotRequired[list[ExpectedVisit]]
+    to_call: list[ExpectedVisit]
 
 
 class BookingNotice(TypedDict):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, Literal, NotRequired, TypedDict
+from typing import Final, Literal, TypedDict
 
 REPRESENTATIVE: Final = "representative"
 MANAGER: Final = "manager"
@@ -44,7 +44,7 @@ class Membership(TypedDict):
 
 
 class Memberships(TypedDict):
-    """`is_enabled` is false until the upgrade is finished. `has_register`: a company register is connected."""
+    """`is_enabled` is always true; the API has published it. `has_register`: a company register is connected."""
 
     memberships: list[Membership]
     is_enabled: bool
@@ -82,5 +82,4 @@ class Confirmation(TypedDict):
 
     membership: str | None
     name: str
-    # Version skew with 0.5: its `identity` does not send this.
-    changes: NotRequired[list[LicenceChange]]
+    changes: list[LicenceChange]

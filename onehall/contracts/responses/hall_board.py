@@ -1,16 +1,14 @@
 """What boards, kiosks and queue machines learn of a hall's lines. None of it names a person."""
 
-from typing import NotRequired, TypedDict
+from typing import TypedDict
 
 from onehall.contracts.responses.queue_tickets import Outlook
-
-# Version skew with 0.5: it responds without what is not required.
 
 
 class BoardCall(TypedDict):
     number: str
     counter: int
-    counter_label: NotRequired[str | None]
+    counter_label: str | None
     calls: int
 
 
@@ -19,7 +17,7 @@ class LineWait(TypedDict):
     name: dict[str, str]
     waiting: int
     minutes: int
-    outlook: NotRequired[Outlook]
+    outlook: Outlook
 
 
 class Board(TypedDict):
@@ -27,9 +25,9 @@ class Board(TypedDict):
 
     calls: list[BoardCall]
     lines: list[LineWait]
-    upcoming: NotRequired[list[str]]
-    missed: NotRequired[list[str]]
-    is_closed: NotRequired[bool]
+    upcoming: list[str]
+    missed: list[str]
+    is_closed: bool
 
 
 class CounterView(TypedDict):
@@ -87,6 +85,6 @@ class TicketFigures(TypedDict):
 
 class HallFigures(TypedDict):
     lines: list[LineWait]
-    counters: NotRequired[list[CounterView]]
+    counters: list[CounterView]
     by_line: list[TicketFigures]
     by_hour: list[TicketFigures]

@@ -1,4 +1,7 @@
-"""What the services report for the operators' checklist, which says whether a platform is ready for citizens."""
+"""What the services report for the operators' checklist, which says whether a platform is ready for citizens.
+
+Every key is sent. Those that are not required are added by the entrypoints.
+"""
 
 from typing import NotRequired, TypedDict
 
@@ -13,7 +16,6 @@ class StaffReadiness(TypedDict):
     people: int
     officers: dict[str, int]
     email_confirmed_at: str | None
-    # Version skew with 0.5: it sends none of the optional fields of this module.
     verifies_online: NotRequired[bool]
 
 

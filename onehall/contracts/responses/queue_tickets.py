@@ -1,6 +1,6 @@
 """The responses and limits of the queue in a hall."""
 
-from typing import Final, Literal, NotRequired, TypedDict
+from typing import Final, Literal, TypedDict
 
 from onehall.contracts.city import Text
 
@@ -23,10 +23,9 @@ class TicketView(TypedDict):
     counter: int | None
     ahead: int
     minutes: int
-    # Version skew with 0.5: it responds without what is not required.
-    outlook: NotRequired[Outlook]
-    counter_label: NotRequired[str | None]
-    starts_at: NotRequired[str | None]
+    outlook: Outlook
+    counter_label: str | None
+    starts_at: str | None
 
 
 class QueuedTicket(TypedDict):
@@ -64,9 +63,8 @@ class QueueView(TypedDict):
     waiting: dict[str, int]
     upcoming: list[QueuedTicket]
     missed: list[QueuedTicket]
-    # Version skew with 0.5: it responds without what is not required.
-    state: NotRequired[str]
-    booking: NotRequired[CalledBooking | None]
+    state: str
+    booking: CalledBooking | None
 
 
 class OwnTicket(TypedDict):

@@ -97,8 +97,7 @@ class StaffImportResult(TypedDict):
     unchanged: int
     missing: int
     remaining: int
-    # Version skew with 0.5: its `identity` does not count them.
-    post_changes: NotRequired[list[PostCount]]
+    post_changes: list[PostCount]
 
 
 class ListedStaff(TypedDict):

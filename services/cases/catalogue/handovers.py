@@ -13,7 +13,6 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from onehall.contracts.city import Text
 from onehall.contracts.successors import NO_SUCCESSORS, Handover, Successors
@@ -59,11 +58,6 @@ class Handovers:
         return ServiceItem(description) if item == description else ServiceItem(item, description)
 
 
-def can_hand_over(session: Session) -> bool:
-    # Version skew with 0.5: its replicas know no successors, and would refuse their officers.
-    return feature_gates.is_finished(session, "0.6.0")
-
-
 def load(session: Session) -> Handovers:
     rows = session.execute(_LOAD).all()
     names = {row.successor: row.successor_name for row in rows if row.successor_name}
@@ -99,7 +93,7 @@ def with_moves(successors: Successors, moves: Iterable[tuple[Mapping[str, Any], 
 def follow_import(session: Session, before: Iterable[Mapping[str, Any]], after: Mapping[str, dict[str, Any]]) -> None:
     """Hand over the work of the items to which a list gives another department."""
     moved = [item for item in before if item["department"] != after[item["code"]]["department"]]
-    if not moved or not can_hand_over(session):
+    if not moved:
         return
     known = load(session)
     successors = with_moves(known.successors, [(item, after[item["code"]]["department"]) for item in moved])

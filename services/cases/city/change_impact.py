@@ -22,7 +22,7 @@ from onehall.contracts.city import (
 )
 from onehall.contracts.successors import Successors
 from services.cases.catalogue import handovers
-from services.cases.city import directory, directory_diff, directory_validation, store, succession, workload
+from services.cases.city import directory, directory_diff, store, succession, workload
 from services.cases.city.booking_impact import BookingImpact
 from services.cases.city.cross_region import city_directory
 from services.cases.city.edit_context import Editing
@@ -70,8 +70,6 @@ class Impact:
         return BookingImpact(self.editing, before, after, clock.now())
 
     def _list_errors(self) -> list[EntryError]:
-        if self.hands_over and not handovers.can_hand_over(self.editing.session):
-            return [directory_validation.error("departments", "", "successor", "successor-upgrade")]
         if not (self._closed or self.hands_over):
             return []
         errors = list(succession.check_handovers(self.after, self._successors_before, self.successors))

@@ -8,8 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.db import change_log, feature_gates
-from chassis.db.database import Session
+from chassis.db import change_log
 from onehall.contracts.city import (
     KINDS,
     ChangeResult,
@@ -20,7 +19,7 @@ from onehall.contracts.city import (
     InUse,
     Site,
 )
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, TextChanged
+from onehall.contracts.errors import Fault, InvalidInput, TextChanged
 from onehall.contracts.identity_verification import REQUIREMENTS
 from onehall.contracts.successors import Successors
 from services.cases.catalogue import handovers
@@ -97,9 +96,6 @@ def _errors_of_lines(editing: Editing, before: Directory, after: Directory) -> l
         for line in hall.get("lines", ())
         if line not in had.get(hall["code"], ())
     ]
-    # Version skew with 0.5: its replicas keep this off until an upgrade is finished, so ours do, too
-    if new and not feature_gates.is_finished(editing.session, "0.5"):
-        return [directory_validation.error("halls", code, "lines", "line-upgrade") for code, _ in new]
     return [
         directory_validation.error("halls", code, "lines", "line-item", value=item)
         for code, line in new
@@ -156,18 +152,10 @@ def save_site(editing: Editing, site: Site, revision: int, pictures: dict[str, s
     return _add(editing, replace(version, site=new))
 
 
-def can_choose_identity(session: Session) -> bool:
-    # Version skew with 0.5: its replicas would let everybody file, and drop the choice with their next save.
-    return feature_gates.is_finished(session, "0.6.0")
-
-
 def save_identity_requirement(editing: Editing, choice: str) -> None:
-    """Save whether services demand a verified identity. Raise `InvalidInput`, or `ActionNotAllowed` until the upgrade
-    is finished."""
+    """Save whether services demand a verified identity. Raise `InvalidInput`."""
     if choice not in REQUIREMENTS:
         raise InvalidInput([Fault(pointer="/verified_identity", rule="enum", value=list(REQUIREMENTS))])
-    if not can_choose_identity(editing.session):
-        raise ActionNotAllowed("save_identity_requirement", "upgrade-unfinished")
     catalogue_store.lock(editing.session)
     version = store.load_newest(editing.session)
     if version.verified_identity != choice:

@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from chassis.db import feature_gates
 from chassis.domain.places import Places
 from onehall.contracts.city import (
     KINDS,
@@ -105,11 +104,8 @@ def errors_of_deletions(
 
 def errors_of_bookings(editing: Editing, before: Directory, after: Directory) -> list[EntryError]:
     """Refuse to delete a hall that has bookings, because the messages to their holders need its name."""
-    ended = _open_lines(before) - _open_lines(after)
-    # Version skew with 0.5: its pages would end a line without showing the bookings, so that is refused, too.
-    if ended and feature_gates.is_finished(editing.session, "0.6.0"):
-        remaining = {hall["code"] for hall in after["halls"]}
-        ended = {(hall, line) for hall, line in ended if hall not in remaining}
+    remaining = {hall["code"] for hall in after["halls"]}
+    ended = {(hall, line) for hall, line in _open_lines(before) if hall not in remaining}
     booked = store.count_bookings(editing.session, {hall for hall, _ in ended}) if ended else {}
     return [
         directory_validation.error("halls", hall, "lines", "line-booked", value=line, count=str(booked[hall, line]))

@@ -6,7 +6,7 @@ import uuid
 from datetime import timedelta
 from typing import Final
 
-from chassis.db import feature_gates, job_scheduler
+from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import LOCAL, start_of
@@ -21,15 +21,11 @@ REMINDER: Final = "booking-near"
 NEAR: Final = 3
 """With this many people ahead, somebody is notified that it is nearly their turn."""
 _NINE_ON_THE_DAY_BEFORE: Final = timedelta(days=-1, hours=9)
-# Version skew with 0.5: its `notify` has no texts for these changes, and sends the nearest that it has.
-_KNOWN_TO_0_5: Final = {"unavailable": "cancelled", "withdrawn": "cancelled", "relocated": "moved"}
 
 
 def notify(session: Session, ticket: Ticket, change: str) -> None:
     if not (ticket.account and ticket.item):
         return
-    if change in _KNOWN_TO_0_5 and not feature_gates.is_finished(session, "0.6.0"):
-        change = _KNOWN_TO_0_5[change]
     event = TicketChanged(
         notice=str(uuid.uuid4()),
         account=ticket.account,

@@ -8,10 +8,9 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts import typed
 from onehall.contracts.authorization import Target, is_applicant, is_represented_by, may_file
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.responses.bookings import MAX_CALLER_NAME, Caller, Principal
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
@@ -28,13 +27,7 @@ _DRAFT: Final = text(
 
 def find_agent(tx: Transaction) -> str | None:
     """Return the relative or member who acts for the applicant now. A clerk is no party."""
-    agent = tx.actor.member if tx.actor.channel == "hall" else tx.actor.act
-    return agent if agent and _can_store_parties(tx) else None
-
-
-def _can_store_parties(tx: Transaction) -> bool:
-    # Version skew with 0.5: its replicas would not erase them after 30 days.
-    return feature_gates.is_finished(tx.session, "0.6.0")
+    return tx.actor.member if tx.actor.channel == "hall" else tx.actor.act
 
 
 def load_targets(tx: Transaction, found: Collection[Ticket]) -> dict[Ticket, Target]:
@@ -82,8 +75,6 @@ def encrypt_caller(tx: Transaction, booking: str, caller: Caller) -> bytes:
     name = " ".join(caller["name"].split())
     if len(name) > MAX_CALLER_NAME:
         raise InvalidInput([Fault(pointer="/caller/name", rule="maxLength", value=MAX_CALLER_NAME)])
-    if not _can_store_parties(tx):
-        raise ActionNotAllowed("book_time", "upgrade-unfinished")
     return tx.ciphers.callers.encrypt(json.dumps(Caller(name=name, phone=phone)).encode(), booking.encode())
 
 

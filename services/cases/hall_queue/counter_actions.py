@@ -120,7 +120,7 @@ def finish_ticket(tx: Transaction, ticket: str, line: str | None = None) -> None
 
 
 def begin_serving(tx: Transaction) -> str | None:
-    # Version skew with 0.5: its gateways call this instead of `begin_visit`.
+    # Version skew with 0.6: its gateways fall back on this if `begin_visit` is unknown.
     return begin_visit(tx)["draft"]
 
 

@@ -60,11 +60,7 @@ def pause_idle(tx: Transaction, due: Due) -> None:
     next_check = tx.now + IDLE_TIMEOUT
     for counter in tx.session.execute(select(counters).filter_by(hall=hall.code, day=today, state="open")).all():
         ticket = at_counters.get(counter.ticket)
-        active_at = counter.active_at
-        # Version skew with 0.5: it calls without recording the counter's activity.
-        if ticket and ticket.called_at:
-            active_at = max(active_at, ticket.called_at)
-        deadline = active_at + _idle_timeout(hall, ticket)
+        deadline = counter.active_at + _idle_timeout(hall, ticket)
         if deadline <= tx.now:
             leave(tx, counter, ticket, "paused")
         else:

@@ -7,8 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
-from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.errors import NotFound
 from onehall.contracts.responses.hall_board import PairedKiosk
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue.tickets import require_clerk, require_issuer
@@ -37,8 +36,5 @@ def get_kiosks(tx: Transaction) -> list[PairedKiosk]:
 
 def revoke_kiosk(tx: Transaction, device: str) -> None:
     hall = require_clerk(tx)
-    # Version skew with 0.5: it would go on giving the kiosk numbers.
-    if not feature_gates.is_finished(tx.session, "0.6.0"):
-        raise ActionNotAllowed("revoke_kiosk", "upgrade")
     if not tx.session.execute(_REVOKE, {"hall": hall.code, "device": device, "now": tx.now}).rowcount:
         raise NotFound("kiosk", "")

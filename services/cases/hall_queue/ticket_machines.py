@@ -6,7 +6,7 @@ from collections import Counter
 from datetime import date, timedelta
 from typing import Any, Final
 
-from chassis.db import feature_gates, rate_limits
+from chassis.db import rate_limits
 from chassis.domain.places import Hall
 from chassis.domain.working_days import day_of
 from onehall.contracts import typed
@@ -57,9 +57,6 @@ def report_ticket(
     known = tickets.require_issuer(tx, hall)
     if not known.machine_calls:
         raise ActionNotAllowed("report_ticket", "platform-calls")
-    # Version skew with 0.5: its board would send people to counter 3 instead of A3.
-    if counter_label and not feature_gates.is_finished(tx.session, "0.6.0"):
-        raise ActionNotAllowed("report_ticket", "upgrade")
     if counter is None and counter_label:
         counter = int("".join(filter(str.isdecimal, counter_label))[-3:] or 0) or None
     if counter is None and state in ("called", "serving"):

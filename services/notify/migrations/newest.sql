@@ -1,14 +1,5 @@
 SET LOCAL check_function_bodies = false;
 
-CREATE FUNCTION fill_on_behalf_of() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-    BEGIN
-        SELECT recipient INTO NEW.on_behalf_of FROM messages
-        WHERE event_id = NEW.event_id AND starts_with(recipient, 'company:') AND recipient <> NEW.recipient;
-        RETURN NEW;
-    END $$;
-
 CREATE FUNCTION wake() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify(TG_TABLE_NAME, ''); RETURN NULL; END $$;
@@ -278,7 +269,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0035');
+INSERT INTO alembic_version VALUES ('0036');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -414,10 +405,6 @@ CREATE INDEX messages_unread ON messages USING btree (recipient) WHERE (read_at 
 CREATE INDEX schedule_next ON schedule USING btree (name, next_at);
 
 CREATE INDEX schedule_overdue ON schedule USING btree (name, due_at);
-
-CREATE TRIGGER fill_on_behalf_of BEFORE INSERT ON deliveries FOR EACH ROW WHEN ((new.on_behalf_of IS NULL)) EXECUTE FUNCTION fill_on_behalf_of();
-
-CREATE TRIGGER fill_on_behalf_of BEFORE INSERT ON messages FOR EACH ROW WHEN ((new.on_behalf_of IS NULL)) EXECUTE FUNCTION fill_on_behalf_of();
 
 CREATE TRIGGER wake AFTER INSERT ON bulletin_versions FOR EACH STATEMENT EXECUTE FUNCTION wake();
 

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.domain import opening_hours
 from chassis.util import clock
@@ -166,9 +165,6 @@ def test_a_machine_that_calls_reports_in_any_order(hall: Hall, monkeypatch: pyte
     assert hall.report("called", 1, 4, key=booking).json()["id"] == booking
     assert hall.machine.get(f"{HALL}/arrivals")["items"] == []
 
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    assert hall.report("called", 9, counter_label="A3").status_code == 409
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: True)
     for number in ("A1001", "YA001"):
         ticket = hall.report("called", 1, key=number, number=number, counter_label="A3").json()
         assert (ticket["line"], ticket["counter"]) == ("A", 3)
@@ -177,7 +173,7 @@ def test_a_machine_that_calls_reports_in_any_order(hall: Hall, monkeypatch: pyte
     assert hall.report("waiting", 1, key="n", number="2001", line="B").json()["line"] == "B"
 
 
-def test_one_kiosk_is_unpaired_and_the_other_goes_on(hall: Hall, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_kiosk_is_unpaired_and_the_other_goes_on(hall: Hall) -> None:
     kiosks = [hall.staff(None), hall.staff(None)]
     for kiosk in kiosks:
         hall.now += MINUTE
@@ -186,9 +182,6 @@ def test_one_kiosk_is_unpaired_and_the_other_goes_on(hall: Hall, monkeypatch: py
     clerk = hall.staff("hall", roles=["clerk"], hall=CODE)
     newest = {"remove": re.findall('value="(kiosk-[^"]+)', clerk.get("/hall/pairing").text)[0]}
     assert hall.staff("hall", roles=["clerk"], hall="other").post("/hall/pairing", data=newest).is_client_error
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    assert clerk.post("/hall/pairing", data=newest).status_code == 409
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: True)
     clerk.post("/hall/pairing", data=newest)
     assert [kiosk.post("/kiosk/ticket", data={"line": "A", "key": "1"}).status_code for kiosk in kiosks] == [200, 403]
 

@@ -71,7 +71,6 @@ def test_members_are_notified_of_their_services_until_they_leave(company):
     assert (company.inboxes(), company.mails()) == (["a", "b"], [])
     company.notify()
     assert company.mails() == ["a", "b"]
-    assert company.do(recipients.count_waiting, "b") == {COMPANY: 1}
     company.change("a", "left")
     company.notify()
     assert company.mails() == ["b", "b"]
@@ -172,14 +171,3 @@ def test_who_is_put_out_is_notified_with_the_present_name_of_the_company(company
     (thread,) = inbox_threads.present_threads(company.do(inbox_threads.open_inbox, "a", None, 9), dict, "")["items"]
     assert message["subject"]["en"] == thread["messages"][0]["title"]["en"] == f"Bamboo Ltd · {subject}"
     assert [mail.company_name for mail in company.do(claim, {"mail": 9}, 60)] == ["Bamboo Ltd"]
-
-
-def test_a_delivery_that_release_0_5_adds_ends_when_its_member_leaves(company):
-    company.notify("case.accepted")
-    company.sql(
-        "INSERT INTO deliveries (id, event_id, event, recipient, channel)"
-        " SELECT id, event_id, event, 'a', 'mail' FROM messages RETURNING id"
-    )
-    assert company.mails() == ["a"]
-    company.change("a", "left")
-    assert company.mails() == []

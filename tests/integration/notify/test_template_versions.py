@@ -134,10 +134,10 @@ def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monke
 
 
 @pytest.mark.parametrize("value", ["", "something"])
-def test_stored_templates_render_with_the_variables_of_release_0_5(notify_database: Database, value: str) -> None:
-    """Version skew with 0.5: it renders our stored templates, during an upgrade and after a rollback."""
+def test_stored_templates_render_with_the_variables_of_release_0_6(notify_database: Database, value: str) -> None:
+    """Version skew with 0.6: it renders our stored templates, during an upgrade and after a rollback."""
     known = "number item department link progress missing until by due checked_by delivery valid_until"
-    known += " later_step place step successor time who hall starts_at queue_number counter"
+    known += " later_step place step successor time who hall starts_at queue_number counter collection"
     variables = dict.fromkeys((*known.split(), *RATE), value)
     with notify_database.transaction() as session:
         template_versions.save_shipped(session)

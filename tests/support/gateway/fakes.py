@@ -144,6 +144,7 @@ SESSION_DEFAULTS: dict[str, Any] = {
     # a test chooses the language of its pages by `Accept-Language`
     "locale": None,
     "language_chosen": True,
+    "is_verified": None,
     "large_text": None,
     "username": None,
     "unreachable": None,

@@ -6,7 +6,7 @@ from __future__ import annotations
 import base64
 import json
 import secrets
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import asdict, dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -16,8 +16,6 @@ from services.identity.core.encryption import Cipher, DecryptionError
 PURPOSE = "upstream-answers"
 LIFETIME = timedelta(minutes=2)
 _MINUTE = timedelta(minutes=1)
-
-_WRAPPED = "json:"
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,10 +59,6 @@ def pack(response: UpstreamResponse) -> bytes:
 def unpack(packed: bytes) -> UpstreamResponse:
     payload: dict[str, Any] = json.loads(packed)
     person = payload.pop("person")
-    # Version skew with 0.5: it sends some fields as JSON inside `session`
-    if (person["session"] or "").startswith(_WRAPPED):
-        wrapped = json.loads(person["session"].removeprefix(_WRAPPED))
-        person |= {each.name: wrapped[each.name] for each in fields(Person) if each.name in wrapped}
     document = person["document"]
     person |= {
         "document": tuple(document) if document else None,

@@ -19,9 +19,6 @@ BATCH_SIZE: Final = 100
 
 def announce(session: Session, company: str, now: datetime) -> None:
     """Publish a locked company as it is now."""
-    # Version skew with 0.5: its services cannot read the event.
-    if not feature_gates.is_finished(session, "0.6.0"):
-        return
     facts = store.get_facts(session, company)
     members = [str(member.person) for member in store.list_members(session, company, now) if not member.is_invitation]
     event = CompanyChanged(

@@ -15,8 +15,6 @@ from onehall.contracts.responses.companies import HANDLER, MANAGER, MAX_ADDRESS,
 from services.identity.core.text_validation import is_name
 
 TOKEN_TYPE: Final = "urn:onehall:params:oauth:token-type:membership"  # noqa: S105 (the name of a kind)
-# Version skew with 0.5: its replicas keep companies off until an upgrade is finished, so ours do, too
-RELEASE: Final = "0.5"
 
 INVITATION_LIFETIME: Final = timedelta(days=14)
 SECOND_CLERK_PERIOD: Final = timedelta(days=14)

@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from chassis.db import feature_gates
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
@@ -223,19 +222,12 @@ def join(tx: Transaction, member: CompanyMember) -> None:
     publish(tx, member, "joined")
 
 
-def can_announce_removal(tx: Transaction) -> bool:
-    # Version skew with 0.5: its senders have no texts for this
-    return feature_gates.is_finished(tx.session, "0.6")
-
-
 def remove(tx: Transaction, member: CompanyMember, cause: str = "-") -> None:
     """End a membership or an invitation. With a `cause` (`CompanyMembersChanged`), the member is notified."""
     store.update_member(tx.session, member.id, ended_at=tx.now, ended_by=tx.actor.hand)
     if not member.is_invitation:
         # otherwise they could come back, or bring somebody in, after they have left
         store.end_invitations(tx.session, member.company, str(member.person), tx.actor.hand, tx.now)
-        if cause != "-" and not can_announce_removal(tx):
-            cause = "-"
         publish(tx, member, "left", cause)
 
 

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.db import feature_gates
 from onehall.contracts.responses.companies import HANDLER, CompanyView, Member, Membership, Memberships
 from services.identity.authentication.counter_presence.domain import CLERK
 from services.identity.core.audit_log.queries import list_page
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import store
-from services.identity.delegation.companies.domain import MANAGED_ROLES, RELEASE, CompanyMember
+from services.identity.delegation.companies.domain import MANAGED_ROLES, CompanyMember
 from services.identity.delegation.companies.members import find_representative, require_manager, require_member
 from services.identity.delegation.mandates.domain import require_known_client
 
@@ -22,7 +21,7 @@ def list_companies(tx: Transaction, *, has_register: bool) -> Memberships:
     rows = store.list_of_person(tx.session, actor.subject if is_served else require_known_client(actor), tx.now)
     return Memberships(
         memberships=[_membership(store.member_of(row), row._mapping) for row in rows],
-        is_enabled=feature_gates.is_finished(tx.session, RELEASE),
+        is_enabled=True,
         has_register=has_register,
     )
 

@@ -6,9 +6,8 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
-from chassis.db import feature_gates
 from onehall.contracts import access
-from onehall.contracts.errors import ActionNotAllowed, NotPermitted
+from onehall.contracts.errors import NotPermitted
 from onehall.contracts.responses.companies import REPRESENTATIVE, CompanyFacts, Confirmation, LicenceChange
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER
 from services.identity.core.assurance import COUNTER
@@ -20,19 +19,11 @@ from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import members, store
 from services.identity.delegation.companies.announcement import announce
 from services.identity.delegation.companies.domain import (
-    RELEASE,
     SECOND_CLERK_PERIOD,
     CompanyMember,
     Licence,
     read_licence,
 )
-
-
-def require_enabled(tx: Transaction) -> None:
-    """Raise `ActionNotAllowed` until `onehall upgrade finish` has run. Everything else needs a company, so only its
-    creation is gated."""
-    if not feature_gates.is_finished(tx.session, RELEASE):
-        raise ActionNotAllowed("add_company", "upgrading")
 
 
 def confirm(tx: Transaction, credit_code: object, name: object, address: object) -> Confirmation:
@@ -42,7 +33,6 @@ def confirm(tx: Transaction, credit_code: object, name: object, address: object)
     actor, person, clerk = tx.actor, tx.actor.subject, tx.actor.act
     if clerk is None or actor.role != CLERK or ID_NUMBER not in actor.checks or actor.is_company:
         raise NotPermitted("confirm_company")
-    require_enabled(tx)
     licence = read_licence(credit_code, name, address)
     enforce_rate_limit(tx, [tx.keys.limits.bucket(COUNTER_ACCOUNT, clerk)])
     store.lock(tx.session, person)
@@ -83,16 +73,10 @@ def appoint(tx: Transaction, company: str, person: str, licence: Licence, proof:
     members.require_room(tx, person, company)
     if own is not None:
         members.remove(tx, own)
-    is_announced = previous is not None and members.can_announce_removal(tx)
-    if previous is not None and is_announced:
+    if previous is not None:
         members.remove(tx, previous, "replaced")
-    elif previous is not None:
-        # Version skew with 0.5: they hear of the new one only if their own event follows. The unique index needs this
-        store.update_member(tx.session, previous.id, ended_at=tx.now)
     has_others = any(each not in (previous, own) for each in everybody)
     new = CompanyMember(str(uuid.uuid4()), company, person, REPRESENTATIVE, tx.now, tx.actor.hand, proof=proof)
     members.join(tx, replace(new, accepted_at=tx.now, needs_review=has_others))
-    if previous is not None and not is_announced:
-        members.remove(tx, previous)
     store.update_company(tx.session, company, candidate=None, candidate_clerk=None, candidate_at=None)
     return new.id

@@ -6,7 +6,6 @@ import uuid
 from datetime import timedelta
 from typing import Final
 
-from chassis.db import feature_gates
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import NotPermitted, SignInRefused
@@ -27,9 +26,9 @@ LONGEST_TOKEN: Final = timedelta(seconds=ACCESS_TOKEN_SECONDS[1])
 _BATCH_SIZE: Final = 200
 
 
-def close_account(call: Call, password: str, session: str | None = None) -> bool:
+def close_account(call: Call, password: str, session: str | None = None) -> None:
     """Close the caller's account permanently. Their cases keep the account's permanent id, which says nothing about the
-    person. Return whether `account.erased` is published now, and need not wait for the end of an upgrade.
+    person.
 
     Somebody who signs in with an external login may have no password. They must have just signed in with the browser
     session `session`. Raise `SignInRefused` for a wrong password, or an error of `require_fresh_owner`. Raise
@@ -51,10 +50,7 @@ def close_account(call: Call, password: str, session: str | None = None) -> bool
         elif not identity_store.has_password_hash(tx.session, account.subject, password_hash or ""):
             raise SignInRefused
         _close(tx)
-        if not _can_publish(tx):
-            return False
         _publish_erasure(tx, tx.actor.subject)
-        return True
 
 
 def finish_erasures(tx: Transaction) -> bool:
@@ -62,17 +58,10 @@ def finish_erasures(tx: Transaction) -> bool:
 
     Until then, a client can still save a draft. This also covers the accounts that releases up to 0.5 have closed.
     """
-    if not _can_publish(tx):
-        return False
     subjects = mark_erased(tx, tx.now - LONGEST_TOKEN, _BATCH_SIZE)
     for subject in subjects:
         _publish_erasure(tx, subject)
     return len(subjects) == _BATCH_SIZE
-
-
-def _can_publish(tx: Transaction) -> bool:
-    # Version skew with 0.5: its services cannot read the event.
-    return feature_gates.is_finished(tx.session, "0.6.0")
 
 
 def _publish_erasure(tx: Transaction, subject: str) -> None:

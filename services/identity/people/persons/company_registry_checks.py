@@ -50,7 +50,6 @@ def claim(call: Call, access: RegistryAccess, credit_code: object, round_trip: R
     attempts = [call.keys.limits.bucket(COMPANY_CLAIM, person)]
     if not round_trip:
         with call.transaction() as tx:
-            representatives.require_enabled(tx)
             request = _request(tx, person, about)
             # level 2 shows only that a name and a number belong together, and many people know an owner's
             if request is None or require_person(tx).assurance < IN_PERSON:

@@ -109,11 +109,11 @@ class PersonEntrypoints(IdentityBase):
             return data | {"look_reports": list_own(tx, tx.actor.subject)}
 
     @rpc
-    def close_account(self, password: str, session: str | None = None) -> bool:
+    def close_account(self, password: str, session: str | None = None) -> None:
         call = self._call()
         with call.transaction() as tx:
             limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PASSWORD_AGAIN, tx.actor.subject)])
-        return account_closure.close_account(call, password, session)
+        account_closure.close_account(call, password, session)
 
     @timer(interval=600, ends_things=True)
     def finish_erasures(self) -> bool:

@@ -9,7 +9,7 @@ down_revision = "0033"
 
 TABLES = ("messages", "deliveries")
 
-# Version skew with 0.5: its replicas leave the column null. Ours write '' for a person, which skips the trigger
+# Replicas of release 0.5 leave the column null. Ours write '' for a person, which skips the trigger
 FILL = """
     CREATE OR REPLACE FUNCTION fill_on_behalf_of() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN
@@ -52,7 +52,7 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    op.execute("DROP FUNCTION fill_on_behalf_of CASCADE")
+    op.execute("DROP FUNCTION IF EXISTS fill_on_behalf_of CASCADE")
     op.execute("DROP INDEX messages_unconfirmed, deliveries_bounced")
     op.execute("DROP TABLE company_names, bundle_parts")
     op.execute("ALTER TABLE messages DROP COLUMN on_behalf_of")

@@ -13,13 +13,13 @@ import yaml
 from sqlalchemy import event, text
 from sqlalchemy.engine import Engine
 
-from chassis.db import feature_gates, job_scheduler, startup_log
+from chassis.db import job_scheduler, startup_log
 from chassis.domain import opening_hours, places_file
 from chassis.domain.working_days import day_of
 from cli.doctor import places_file as doctor
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city import booking_impact
 from services.cases.hall_queue import booking_review
@@ -85,13 +85,9 @@ def test_only_operators_edit_the_city(demo):
             demo.call(method, *arguments, actor=replace(OPERATOR, **fields))
 
 
-def test_the_demand_for_a_verified_identity_waits_for_the_upgrade_and_survives_other_changes(demo, monkeypatch):
+def test_the_demand_for_a_verified_identity_survives_other_changes(demo):
     with pytest.raises(InvalidInput):
         demo.call("save_identity_requirement", "yes", actor=OPERATOR)
-    with monkeypatch.context() as patch:
-        patch.setattr(feature_gates, "is_finished", lambda *_: False)
-        with pytest.raises(ActionNotAllowed):
-            demo.call("save_identity_requirement", "required", actor=OPERATOR)
     assert "needs_verified_identity" not in demo.call("get_item", "residence-permit")
     demo.call("save_identity_requirement", "required", actor=OPERATOR)
     change(demo, **CITY)
@@ -264,15 +260,13 @@ def test_an_export_shows_the_same_and_loses_nothing_when_it_comes_back(demo, cas
     assert "0 added, 0 changed, 0 deleted" in run("city", "import", str(file))[1]
 
 
-def test_lines_name_known_services_and_wait_for_the_end_of_an_upgrade(demo, monkeypatch):
+def test_lines_name_known_services(demo):
     def refusals(item):
         line = {"letter": "A", "name": {"zh-Hans": "综合"}, "minutes": 10, "places": 2, "bookable": 1, "items": [item]}
         result = change(demo, dry_run=True, **CITY | {"halls": [HALL | {"lines": [line]}]})
         return [each["rule"] for each in result["errors"]]
 
     assert (refusals("residence-permit"), refusals("nothing")) == ([], ["line-item"])
-    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda *_: False)
-    assert refusals("residence-permit") == ["line-upgrade"]
 
 
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",), hall="east")
@@ -329,18 +323,14 @@ def test_clerks_and_operators_edit_the_same_closed_days(demo):
     assert {first, second, third, later}.intersection(days) == {second}
 
 
-def test_during_an_upgrade_a_line_with_bookings_cannot_end(demo, cases_database, monkeypatch):
-    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda _, version: version == "0.5")
+def test_a_hall_with_bookings_cannot_be_deleted(demo, cases_database):
     line = {"letter": "A", "name": {"zh-Hans": "综合"}, "minutes": 10, "places": 2, "bookable": 1}
-    hall, other = HALL | {"lines": [line]}, line | {"letter": "B"}
-    assert rules(change(demo, **CITY | {"halls": [HALL | {"lines": [line, other]}]})) == []
+    assert rules(change(demo, **CITY | {"halls": [HALL | {"lines": [line]}]})) == []
     with cases_database.transaction() as session:
         day = tickets.lock_day(session, "east", datetime.now(UTC).date()).day
         booking = tickets.add(session, tickets.Ticket(hall="east", line="A", day=day, state="booked"))
-    endings = [{"halls": [hall | each]} for each in ({"lines": []}, {"lines": [other]}, {"closed": True})]
-    endings.append({"delete": {"halls": ["east"]}})
-    assert [rules(change(demo, **each)) for each in endings] == [[("east", "line-booked")]] * 4
+    assert rules(change(demo, delete={"halls": ["east"]})) == [("east", "line-booked")]
     assert rules(change(demo, halls=[HALL | {"lines": [line | {"bookable": 0}]}])) == []
     with cases_database.transaction() as session:
         tickets.change(session, booking, state="cancelled")
-    assert [rules(change(demo, dry_run=True, **each)) for each in endings] == [[]] * 4
+    assert rules(change(demo, dry_run=True, delete={"halls": ["east"]})) == []

@@ -10,7 +10,6 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.domain.department_filter import department_values, in_department
 from chassis.util import clock
 from cli.doctor import unstaffed_services
@@ -137,7 +136,7 @@ def town(cases_database, seeded, servers, tmp_path):
         session.execute(text("DELETE FROM published_items WHERE code = ANY (:codes)"), {"codes": codes})
 
 
-def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town, monkeypatch):
+def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town):
     decided, waiting, elsewhere = (town.file_case(town.meals) for _ in range(3))
     town.act(town.old, decided, "accept_and_approve")
     town.change(offices=[town.office(town.old, "511603")])
@@ -156,9 +155,6 @@ def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town,
         assert rules(town.change(offices=[closed | wrong])) == [rule]
     circle = [closed, town.office(town.new, closed=True, successor=town.old)]
     assert set(rules(town.change(offices=circle))) == {"successor-closed"}
-    with monkeypatch.context() as patch:
-        patch.setattr(feature_gates, "is_finished", lambda *_: False)
-        assert rules(town.change(offices=[closed])) == ["successor-upgrade"]
     assert town.visible(town.new, decided, waiting) == set()
 
     assert rules(town.change(offices=[closed])) == []

@@ -245,18 +245,6 @@ def test_longer_visits_cancel_the_later_booking_and_its_message_has_other_times(
         city.do(replace(li, scopes=("contacts",)), booking_notices.get_booking_notices, [booking])
 
 
-def test_until_the_upgrade_is_finished_only_what_0_5_knows_is_stored_and_sent(city, monkeypatch):
-    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda *_: False)
-    mother = replace(person(), act="son")
-    city.book(mother)
-    assert city.do(CLERK, booking_list.get_expected_visits)[0]["agent"] is None
-    with pytest.raises(ActionNotAllowed):
-        city.do(CLERK, bookings.book_for_caller, ITEM, TEN, None, {"name": "", "phone": "13800000000"})
-    monkeypatch.delitem(PLACES.halls["a"].lines, "A")
-    city.review()
-    assert city.notified("cancelled") == [mother.subject]
-
-
 def test_a_draft_begun_after_booking_opens_at_the_counter_within_the_mandate(city):
     wang = person()
     draft = str(uuid.uuid4())
@@ -267,8 +255,10 @@ def test_a_draft_begun_after_booking_opens_at_the_counter_within_the_mandate(cit
     city.do(CLERK, counter_actions.choose_counter, 1, ["A"], now=VISIT)
     city.do(CLERK, counter_actions.call_next, None, now=VISIT)
     visit = Actor(wang.subject, "hall", "hall", act=CLERK.subject, hall="a", acr=3)
-    assert city.do(replace(visit, mandate=Mandate(item="birth")), counter_actions.begin_serving, now=VISIT) is None
-    assert city.do(visit, counter_actions.begin_serving, now=VISIT) == draft
+    assert (
+        city.do(replace(visit, mandate=Mandate(item="birth")), counter_actions.begin_visit, now=VISIT)["draft"] is None
+    )
+    assert city.do(visit, counter_actions.begin_visit, now=VISIT)["draft"] == draft
 
 
 def test_an_agent_sees_and_checks_in_a_booking_only_while_a_mandate_covers_it(city):
@@ -316,7 +306,7 @@ def test_where_a_machine_calls_the_draft_opens_after_the_agents_own_visit(city, 
     city.book(replace(mother, act="son"))
     city.do(CLERK, booking_check_in.check_in_person, [mother.subject], now=VISIT)
     visits = [Actor(subject, "hall", "hall", act=CLERK.subject, hall="a") for subject in ("son", mother.subject)]
-    assert [city.do(visit, counter_actions.begin_serving, now=VISIT) for visit in visits] == [None, draft]
+    assert [city.do(visit, counter_actions.begin_visit, now=VISIT)["draft"] for visit in visits] == [None, draft]
 
 
 def test_the_command_counts_bookings_before_it_withdraws(city, servers):

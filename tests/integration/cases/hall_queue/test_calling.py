@@ -11,7 +11,6 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import run_due
 from chassis.domain.calendars import published
 from chassis.domain.working_days import LOCAL
-from gateway.rpc import UnknownMethod
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted, ServiceUnavailable
 from services.cases import account_erasure, account_merge, personal_data_export
@@ -348,7 +347,6 @@ class Desk:
             counter_actions.call_next,
             counter_actions.call_again,
             counter_actions.finish_ticket,
-            counter_actions.begin_serving,
             counter_actions.begin_visit,
             counter_actions.set_counter_state,
             tickets.take_ticket,
@@ -387,10 +385,6 @@ def test_only_the_holders_card_opens_the_draft(do):
     assert desk.read_card("stranger") == "/hall/visit/"
     desk.rpc.answers["cases.begin_visit"] = ServiceUnavailable("cases")
     assert desk.read_card("holder") == "/hall/visit/"
-    # Version skew with 0.5: its `cases` does not know the method.
-    desk.rpc.answers["cases.begin_visit"] = UnknownMethod("cases.begin_visit")
-    do(begin_draft, draft, "residence-permit", None, actor=HOLDER)
-    assert desk.read_card("holder") == f"/hall/visit/drafts/{draft}/form"
 
 
 def test_a_clerk_issues_calls_and_transfers_a_number(do):

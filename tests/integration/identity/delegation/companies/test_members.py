@@ -191,10 +191,7 @@ def test_letters_go_to_the_registered_address_until_a_manager_gives_a_clerk_anot
     assert street() == "北街9号"
 
 
-@pytest.mark.parametrize(("is_finished", "causes"), [(True, ["-", "-", "removed", "replaced"]), (False, ["-"] * 4)])
-def test_only_who_is_put_out_leaves_with_a_cause(driver, owner, company, monkeypatch, is_finished, causes):
-    if not is_finished:
-        monkeypatch.setattr(members, "can_announce_removal", lambda tx: False)
+def test_only_who_is_put_out_leaves_with_a_cause(driver, owner, company):
     promoted = owner.add("manager", person=owner.add())
     promoted.do(members.end, promoted.id)
     owner.do(members.end, owner.add().id)
@@ -205,7 +202,7 @@ def test_only_who_is_put_out_leaves_with_a_cause(driver, owner, company, monkeyp
     query = text("SELECT CAST(body AS json) -> 'data' FROM outbox WHERE subject = :company ORDER BY sequence")
     with driver.database.transaction() as session:
         changes = session.execute(query, {"company": company}).scalars().all()
-    assert [change["cause"] for change in changes if change["change"] == "left"] == causes
+    assert [change["cause"] for change in changes if change["change"] == "left"] == ["-", "-", "removed", "replaced"]
 
 
 def test_invitations_have_limits(driver, owner):

@@ -6,14 +6,12 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, end_of
 from cli.local.fakes import population_registry as fake
 from cli.local.fakes.company_registry import CLIENT_SECRET, PATH, Entry
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import (
-    ActionNotAllowed,
     InvalidInput,
     NotPermitted,
     ServiceUnavailable,
@@ -198,27 +196,12 @@ def test_an_outdated_register_does_not_undo_what_clerks_confirmed_for_30_days(dr
     assert not buyer.memberships()
 
 
-def test_there_is_no_company_until_the_upgrade_is_finished(driver, register, code):
-    person = new_person(driver, level=3)
-    enter(register, code, person)
-    with driver.database.transaction() as session:
-        session.execute(text("DELETE FROM finished_releases"))
-    try:
-        with pytest.raises(ActionNotAllowed):
-            confirm(person, code)
-        with pytest.raises(ActionNotAllowed):
-            claim(register, code, person)
-    finally:
-        with driver.database.transaction() as session:
-            feature_gates.add(session, VERSION)
-    assert confirm(person, code)
-
-
-def test_a_company_is_announced_after_the_upgrade_and_then_with_each_change(driver, register, code, monkeypatch):
+def test_an_old_company_is_announced_after_the_upgrade_and_then_with_each_change(driver, register, code, monkeypatch):
     owner = new_person(driver, level=3)
     entry = enter(register, code, owner)
     with monkeypatch.context() as patch:
-        patch.setattr(feature_gates, "is_finished", lambda _, version: version == "0.5")
+        patch.setattr(representatives, "announce", lambda *_: None)
+        patch.setattr(members, "announce", lambda *_: None)
         claim(register, code, owner)
         handler = owner.add()
     with driver.database.transaction() as session:

@@ -729,19 +729,18 @@ def count_erasures(driver, account):
 
 def test_an_erasure_is_published_at_once_and_again_after_the_last_token(driver):
     account = driver.register()
-    assert account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
+    account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
     assert count_erasures(driver, account) == 1
     driver.after(minutes=61)
     assert [count_erasures(driver, account) for _ in range(2)] == [2, 2]
 
 
-def test_an_account_that_is_closed_during_an_upgrade_is_erased_afterwards(driver, monkeypatch):
+def test_an_account_that_release_0_5_has_closed_is_erased_afterwards(driver, monkeypatch):
     account = driver.register()
-    with monkeypatch.context() as upgrading:
-        upgrading.setattr(account_closure.feature_gates, "is_finished", lambda *_: False)
-        assert not account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
-        driver.after(days=2)
-        assert count_erasures(driver, account) == 0
+    with monkeypatch.context() as patch:
+        patch.setattr(account_closure, "_publish_erasure", lambda *_: None)
+        account_closure.close_account(driver.as_call(actor_of(account)), PASSWORD)
+    driver.after(days=2)
     assert count_erasures(driver, account) == 1
 
 

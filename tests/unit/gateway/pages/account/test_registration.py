@@ -233,7 +233,6 @@ def test_data_export_returns_503_if_a_service_is_down() -> None:
 
 def test_closing_an_account_requires_confirmation_and_password() -> None:
     gateway, rpc = own(close_account=None)
-    rpc.answers["cases.discard_own_drafts"] = ServiceUnavailable("cases")
     rpc.answers["cases.list_by_state"] = ServiceUnavailable("cases")
     gateway.cookies.set("onehall_hall", "h-1")
     assert gateway.post("/account/close", data={"password": PASSWORD}, headers=FORM).status_code == 422
@@ -241,7 +240,6 @@ def test_closing_an_account_requires_confirmation_and_password() -> None:
     response = gateway.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
     assert response.headers["location"] == "/account-closed"
     assert rpc.of("identity.close_account") == [(PASSWORD,)]
-    assert rpc.of("cases.discard_own_drafts") == [()], "the account is closed even if another service does not answer"
     ended = [each for each in response.headers.get_list("set-cookie") if "Max-Age=0" in each]
     assert {each.partition("=")[0] for each in ended} == {"onehall_web", "onehall_session", "onehall_hall"}
     assert make_gateway_client(FakeRpc()).get("/account-closed").status_code == 200

@@ -4,7 +4,6 @@ from typing import Any
 
 import pytest
 
-from gateway.rpc import UnknownMethod
 from tests.support.gateway import counter, kiosk
 from tests.support.gateway.applicant_client import EN
 from tests.support.gateway.fakes import NAME, NO_CASES, GatewayClient, web_session
@@ -37,19 +36,15 @@ def test_a_case_is_listed_once_with_its_company_and_both_tasks(path: str) -> Non
     assert NOTHING not in page
 
 
-def test_an_older_service_leaves_the_companies_unknown() -> None:
+def test_the_tasks_are_asked_for_memberships_and_not_for_invitations() -> None:
     asked = []
 
-    def overview(_age: object, options: dict[str, Any] | None = None) -> dict[str, Any]:
-        if options:
-            asked.append(options["companies"])
-            raise UnknownMethod("IncorrectSignature")
-        return OWN
+    def overview(_age: object, options: dict[str, Any]) -> dict[str, Any]:
+        asked.append(options["companies"])
+        return OWN | {"companies": TASKS}
 
-    page = as_member(overview).get("/", headers=EN).text
+    as_member(overview).get("/", headers=EN)
     assert asked == [[{"company": "company:1", "items": []}]]
-    assert "We cannot tell right now" in page
-    assert NOTHING not in page
 
 
 @pytest.mark.parametrize("role", ["representative", "manager"])

@@ -15,9 +15,9 @@ CATALOGUE = {
     "of_demo": [],
     "materials_to_link": 0,
     "verified_identity": "optional",
-    "can_choose_identity": True,
+    "has_seals": False,
 }
-STAFF = {"people": 3, "officers": {"market-regulation": 1}, "email_confirmed_at": AT}
+STAFF = {"people": 3, "officers": {"market-regulation": 1}, "email_confirmed_at": AT, "verifies_online": False}
 LINK = "/first-operator/the-code"
 FORM = {"name": "<b>王丽</b>", "username": "wang.li", "password": "a quiet river", "again": "a quiet river"}
 
@@ -49,7 +49,6 @@ def open_steps(html):
         ("links", {"catalogue": {"materials_to_link": 3}}, "Materials that wait: 3"),
         ("services", {"catalogue": {"of_demo": ["elderly-card"]}}, "onehall catalogue withdraw --demo"),
         ("identity", {"catalogue": {"verified_identity": None}}, "Save the choice"),
-        ("identity", {"catalogue": {"verified_identity": None, "can_choose_identity": False}}, "upgrade finish"),
     ],
 )
 def test_the_checklist_is_the_first_page_while_a_step_is_open(step, state, message):

@@ -16,7 +16,15 @@ from tests.support.gateway.staff_admin import PAGE, POSTED, at
 HERE = "/operator/city/workbook"
 ADDED = {"row": 0, "username": "chenjing", "name": "<b>陈静", "change": "added", "fields": [], "invitation": "print"}
 GONE = ADDED | {"row": None, "username": "wangwu", "name": "王五", "change": "disabled", "invitation": None}
-RESULT = {"differences": [ADDED, GONE], "errors": [], "notes": [], "unchanged": 1, "missing": 1, "remaining": 0}
+RESULT = {
+    "differences": [ADDED, GONE],
+    "errors": [],
+    "notes": [],
+    "unchanged": 1,
+    "missing": 1,
+    "remaining": 0,
+    "post_changes": [],
+}
 
 
 @pytest.fixture

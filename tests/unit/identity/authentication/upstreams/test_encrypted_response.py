@@ -5,13 +5,11 @@ from __future__ import annotations
 import json
 from dataclasses import fields
 from datetime import UTC, datetime
-from typing import Any
 
 from services.identity.authentication.upstreams.base import Person
 from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse, pack, unpack
 
 NOW = datetime(2027, 1, 4, tzinfo=UTC)
-WRAPPED: dict[str, Any] = {"has_all_groups": False, "their_level": "2"}
 RELEASED = {
     "upstream": "city",
     "person": {
@@ -24,25 +22,22 @@ RELEASED = {
         "signed_in_at": None,
         "has_two_factors": False,
         "groups": ["2"],
-        "session": "json:" + json.dumps(WRAPPED | {"session": "id-token"}),
+        "session": "id-token",
         "renewal": None,
+        "has_all_groups": False,
+        "their_level": "2",
     },
     "answered_at": NOW.isoformat(),
     "begun_at": None,
     "id": "1",
 }
-"""Version skew with 0.5: a response as it writes it."""
+"""Version skew with 0.6: a response as it writes it."""
 
 
-def test_response_with_fields_inside_the_session_is_read() -> None:
-    person = Person("p-1", "王小明", groups=("2",), session="id-token", **WRAPPED)
-    assert unpack(json.dumps(RELEASED).encode()) == UpstreamResponse("city", person, NOW, id="1")
-
-
-def test_response_round_trips_and_has_only_keys_that_release_0_5_accepts() -> None:
+def test_response_round_trips_and_has_only_keys_that_release_0_6_accepts() -> None:
     flags = {each.name: not each.default for each in fields(Person) if isinstance(each.default, bool)}
     response = UpstreamResponse("city", Person("p-1", session="id-token", **flags), NOW)
     packed = json.loads(pack(response))
     assert packed.keys() == RELEASED.keys()
-    assert packed["person"].keys() == RELEASED["person"].keys() | WRAPPED.keys()
+    assert packed["person"].keys() == RELEASED["person"].keys()
     assert unpack(pack(response)) == response
