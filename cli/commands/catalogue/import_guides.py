@@ -11,7 +11,6 @@ import click
 
 from chassis.util.spreadsheets import table_reader
 from cli.commands.catalogue.import_report import ImportPrinter, summary_of, translate
-from cli.commands.catalogue.import_run import CheckedList, check_list
 from cli.common.catalogue_messages import refuse
 from cli.common.i18n import current_language
 from cli.common.identity_context import operator_actor
@@ -21,6 +20,8 @@ from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.report import BrokenList, Report
+from services.cases.item_editing.importing.checked_list import CheckedList, check_list
+from services.cases.item_editing.importing.warnings import add_warnings
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
@@ -66,16 +67,16 @@ def import_list(
     differs, and leaves alone what was edited or withdrawn here. If a row is broken, nothing is saved, and all broken
     rows are listed. A file may have 50 MB, and a table 100,000 rows.
     """
-    database, report = cases_database(), Report(translate)
+    database, report = cases_database(), Report(current_language())
     printer, names = ImportPrinter(report, is_dry=is_dry), ", ".join(each.name for each in file)
     if changes and (changes.suffix.lower() != ".xlsx" or changes.resolve() in map(Path.resolve, file)):
-        raise click.BadParameter(report.text("name an .xlsx file that is not the list"), param_hint="--changes")
+        raise click.BadParameter(translate("name an .xlsx file that is not the list"), param_hint="--changes")
     try:
         mapping = read_mapping(columns, always, report)
-        with Progress(report.text("reading {files}", files=names)) as progress:
+        with Progress(translate("reading {files}").format(files=names)) as progress:
 
             def show(done: int, count: int) -> None:
-                progress.text = report.text("checking service {done:,} of {count:,}", done=done, count=count)
+                progress.text = translate("checking service {done:,} of {count:,}").format(done=done, count=count)
 
             checked = check_list(database, cache.published(database), _contents(file), mapping, report, show)
     except BrokenList as broken:
@@ -87,15 +88,16 @@ def import_list(
         _write_changes(changes, checked)
     now = datetime.now(UTC)
     if not is_dry:
-        saving = report.text("saving {count:,} services", count=len(checked.plan.versions))
+        saving = translate("saving {count:,} services").format(count=len(checked.plan.versions))
         try:
             with Progress(saving), database.transaction() as session:
                 withdrawn = checked.save(session, file[0].name, operator_actor().subject, now, withdraws=withdraws)
         except BrokenList as broken:
             refuse(printer.grouped(broken.errors))
         if withdraws:
-            click.echo(report.text("{count:,} services were withdrawn.", count=withdrawn), err=True)
-    printer.print_notes(checked)
+            click.echo(translate("{count:,} services were withdrawn.").format(count=withdrawn), err=True)
+    add_warnings(database, checked, is_preview=is_dry)
+    printer.print_notes()
     printer.print_outcome(checked.read, checked.plan, now)
     progress.end_log(summary_of(checked.plan))
 
@@ -106,7 +108,7 @@ def _write_changes(path: Path, checked: CheckedList) -> None:
     from gateway.pages.item_editor.import_differences import write_workbook
 
     try:
-        path.write_bytes(asyncio.run(write_workbook(checked.worded, CATALOGUES[current_language()])))
+        path.write_bytes(asyncio.run(write_workbook(checked.list_services(), CATALOGUES[current_language()])))
     except OSError as error:
         raise click.FileError(str(path), error.strerror) from error
 

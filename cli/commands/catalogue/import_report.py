@@ -6,38 +6,32 @@ its whole report there.
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
-from functools import cache
+from pathlib import Path
 from typing import Final
 
 import click
 
-from chassis.util.chinese_scripts import to_traditional
-from cli.commands.catalogue.import_run import CheckedList
-from cli.common import city_context, i18n
-from onehall.contracts.city import Directory
-from onehall.contracts.fuzzy_lookup import Spellings
-from services.cases.catalogue.data_import.columns import label_of
+from chassis.domain.responses.guide_import import Reading
+from chassis.util.english_templates import TemplateCatalogue
+from cli.common import i18n
 from services.cases.catalogue.data_import.importer import ReadList
-from services.cases.catalogue.data_import.report import Line, Report
+from services.cases.catalogue.data_import.report import Line, Report, group_lines
 from services.cases.catalogue.source import publishing
-from services.cases.catalogue.source.compiler import Description, Source, missing_to_open
+from services.cases.catalogue.source.compiler import missing_to_open
+from services.cases.item_editing.importing import findings
+from services.cases.item_editing.importing.checked_list import CheckedList
 from services.cases.item_editing.importing.differences import GONE
 
 _MAX_LINES: Final = 5
 _MAX_WARNINGS: Final = 50
-_MAX_TEXT: Final = 100
-_in_traditional = cache(to_traditional)
+MESSAGES: Final = TemplateCatalogue(Path(__file__).parents[2] / "locales/zh-Hans/catalogue_import.po")
 
 
 def translate(text: str) -> str:
-    language = i18n.current_language()
-    if language == i18n.ENGLISH:
-        return text
-    simplified = i18n.catalogue("zh-Hans", "catalogue_import")[text]
-    return simplified if language == "zh-Hans" else _in_traditional(simplified)
+    return MESSAGES.translate(text, i18n.current_language())
 
 
 def summary_of(plan: publishing.Plan) -> str:
@@ -53,55 +47,16 @@ class ImportPrinter:
 
     def print_readings(self) -> None:
         """Print the ignored columns, and in a dry run how all other columns and their words were read."""
-        for table, headings in self._report.headings.items():
-            if self._is_dry and headings:
-                self._echo("Columns of {table}, with the number of filled cells:", table=table)
-                _print_table(
-                    (each.filled, each.text, label_of(each.column) if each.column else self._report.text("ignored"))
-                    for each in headings
-                )
-            elif ignored := [each.text for each in headings if each.filled and not each.column]:
-                self._echo("{table}: ignored columns: {columns}", table=table, columns=", ".join(ignored))
-        by_column = defaultdict(list)
-        for (column, written, meaning), lines in self._report.readings.items() if self._is_dry else ():
-            by_column[column].append((len(lines), written or self._report.text("(not given)"), meaning))
-        for column, readings in sorted(by_column.items()):
-            self._echo("How {column} was read:", column=label_of(column))
-            _print_table(sorted(readings, key=lambda each: -each[0]))
-
-    def print_new_entries(self, sources: Sequence[Source], directory: Directory, *, is_declared: bool) -> None:
-        """Name each department and region once that the directory lacks."""
-        departments, regions = Spellings(directory["departments"]), Spellings(directory["regions"])
-        named = Counter((each["department"], each["department_name"]["zh-Hans"]) for each in sources)
-        warnings, text = [], self._report.text
-        for (code, name), count in named.most_common():
-            values = {"name": name, "code": code, "count": count}
-            if found := departments.find(code):
-                if found.get("closed"):
-                    warnings.append(text("{name} ({code}) of {count:,} rows is closed in the directory", **values))
-            elif near := departments.nearest(name):
-                warnings.append(
-                    text(
-                        "new department {name} ({code}) in {count:,} rows: it resembles {near}",
-                        near=f"{near['name']['zh-Hans']} ({near['code']})",
-                        **values,
-                    )
-                )
-            else:
-                warnings.append(text("new department {name} ({code}) in {count:,} rows", **values))
-        unknown = Counter(
-            each["region"][:6] for each in sources if is_declared and not regions.find(each["region"][:6])
-        )
-        lacking = [
-            text("the directory has no region {code} of {count:,} rows", code=code, count=count)
-            for code, count in unknown.items()
-        ]
-        self._warn(lacking + warnings)
-        if any(not departments.find(code) for code, _ in named):
-            self._echo(
-                "Add a new department to the directory with this code. If it is there under another"
-                " name, merge the two after the import with `onehall city merge CODE --into DEPARTMENT`."
-            )
+        for table in findings.list_headings(self._report):
+            if self._is_dry:
+                self._echo("Columns of {table}, with the number of filled cells:", table=table["name"])
+                _print_table(table["readings"], unwritten="")
+            elif ignored := [one["written"] for one in table["readings"] if one["count"] and not one["meaning"]]:
+                self._echo("{table}: ignored columns: {columns}", table=table["name"], columns=", ".join(ignored))
+        if self._is_dry:
+            for column in findings.list_words(self._report):
+                self._echo("How {column} was read:", column=column["name"])
+                _print_table(column["readings"], unwritten=translate("(not given)"))
 
     def print_differences(self, checked: CheckedList, *, withdraws: bool) -> None:
         """Name each service that differs. Of the new ones, which may be thousands, a dry run names the first."""
@@ -110,10 +65,12 @@ class ImportPrinter:
             return
         # imported here, because the other commands would wait for the pages' texts
         from gateway.i18n import CATALOGUES
+        from gateway.pages.item_editor.import_differences import describe_differences
 
         words = CATALOGUES[i18n.current_language()]
         unnamed = max(0, counts["new"] - _MAX_WARNINGS)
-        for service in checked.worded[: len(checked.worded) - unnamed]:
+        services = checked.list_services()
+        for service in describe_differences(services[: len(services) - unnamed], words):
             facts = [service["code"], service["department"], service["region"]]
             if service["is_open"]:
                 facts.append(words("opening-tab.open"))
@@ -134,28 +91,15 @@ class ImportPrinter:
         elif gone and self._is_dry:
             self._echo("{count:,} services would be withdrawn.", count=gone)
 
-    def print_notes(self, checked: CheckedList) -> None:
+    def print_notes(self) -> None:
         """Print what the directory lacks, the skipped rows and the warnings."""
         report = self._report
-        read = checked.read
-        skipped = checked.plan.skipped
-        before = {item.code: item.description for item in checked.catalogue.all()}
-        directory, is_declared = city_context.read_directory(None)
-        if is_declared or self._is_dry:
-            # until a city declares its directory, its departments are those of its items
-            known = directory if is_declared else city_context.read_directory(checked.catalogue)[0]
-            self.print_new_entries(read.sources, known, is_declared=is_declared)
-        for code, reason in skipped.items():
-            if reason == publishing.MISSING_LIMIT:
-                report.skip(
-                    read.lines[code],
-                    "it was opened, and this list lacks its time limits; supply them with --set",
-                )
-            elif self._is_dry:
-                report.skip(read.lines[code], "{code} was edited or withdrawn here, and stays as it is", code=code)
-        sources = [each for each in read.sources if each["code"] not in skipped]
-        for source in sources:
-            self._warn_of_gaps(read.lines[source["code"]], source, before.get(source["code"], {}))
+        self._warn(report.directory_warnings)
+        if report.has_new_departments:
+            self._echo(
+                "Add a new department to the directory with this code. If it is there under another"
+                " name, merge the two after the import with `onehall city merge CODE --into DEPARTMENT`."
+            )
         for line, reason in sorted(report.skipped):
             click.echo(f"{line}: skipped: {reason}")
         self._warn([self._at_lines(text, lines) for text, lines in report.warnings.items()])
@@ -189,26 +133,8 @@ class ImportPrinter:
             )
         click.echo(summary_of(plan))
 
-    def _warn_of_gaps(self, line: Line, source: Source, before: Description) -> None:
-        if "documents" in source:
-            for key in missing_to_open(source):
-                self._report.warn(
-                    line,
-                    "cannot be opened without {column}; correct the list, or add --set {key}=…",
-                    column=label_of(key),
-                    key=key,
-                )
-        elif before.get("documents"):
-            self._report.warn(
-                line, "this list has no materials for a service that had some; import all its tables together"
-            )
-
-    def grouped(self, messages: Iterable[tuple[Line, str]]) -> Iterator[str]:
-        """Yield each message once, because one unknown word may be in a thousand rows."""
-        lines = defaultdict(list)
-        for line, text in messages:
-            lines[text].append(line)
-        return (self._at_lines(text, each) for text, each in lines.items())
+    def grouped(self, messages: Iterable[tuple[Line, str]]) -> list[str]:
+        return [self._at_lines(text, lines) for text, lines in group_lines(messages).items()]
 
     def _at_lines(self, text: str, lines: Collection[Line]) -> str:
         first, *others = sorted(lines)
@@ -216,9 +142,9 @@ class ImportPrinter:
             return f"{first}: {text}"
         shown = others[: _MAX_WARNINGS if self._is_dry else _MAX_LINES]
         numbers = ", ".join(str(each.number if each.table == first.table else each) for each in shown)
-        also = self._report.text(
-            "and in {count:,} more lines: {lines}", count=len(others), lines=numbers + ", …" * (shown != others)
-        )
+        if shown != others:
+            numbers += ", …"
+        also = translate("and in {count:,} more lines: {lines}").format(count=len(others), lines=numbers)
         return f"{first}: {text} ({also})"
 
     def _warn(self, warnings: Sequence[str]) -> None:
@@ -229,11 +155,12 @@ class ImportPrinter:
             self._echo("... and {count:,} more; --dry-run shows all", count=len(warnings) - len(shown))
 
     def _echo(self, template: str, **values: object) -> None:
-        click.echo(self._report.text(template, **values), err=not self._is_dry)
+        click.echo(translate(template).format(**values), err=not self._is_dry)
 
 
-def _print_table(rows: Iterable[tuple[int, str, str]]) -> None:
-    for count, written, meaning in rows:
-        shown = " ".join(written.split())[:_MAX_TEXT]
-        click.echo(f"{count:>9,}  {shown}{' ' * (24 - i18n.display_width(shown))} → {meaning}")
+def _print_table(readings: Iterable[Reading], unwritten: str) -> None:
+    for reading in readings:
+        written = reading["written"] or unwritten
+        padding = " " * (24 - i18n.display_width(written))
+        click.echo(f"{reading['count']:>9,}  {written}{padding} → {reading['meaning'] or translate('ignored')}")
     click.echo()

@@ -2,39 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+import asyncio
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.guide_import import ServiceDifference
 from gateway.files import list_upload
 from gateway.files.download_names import attachment
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
-from gateway.pages.item_editor.import_differences import write_workbook
+from gateway.pages.item_editor.import_differences import describe_differences, write_workbook
 from gateway.problems import describe_error
-from gateway.rpc import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
-from onehall.contracts.errors import InvalidInput, NotPermitted, ServiceUnavailable
-from onehall.contracts.responses.guide_import import ImportOptions, Kind, WordedDifference
-
-
-async def _report_older_service_as_unavailable() -> AsyncIterator[None]:
-    # Version skew with 0.5: its `cases` takes no uploads. A later request reaches a newer replica.
-    try:
-        yield
-    except UnknownMethod as error:
-        raise ServiceUnavailable("cases") from error
-
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.responses.guide_import import ImportOptions, Kind
 
 HERE: Final = "/operator/imports"
-router = APIRouter(prefix=HERE, dependencies=[Depends(_report_older_service_as_unavailable)])
+router = APIRouter(prefix=HERE)
 
 _PAGE_SIZE: Final = 200
 _MAX_FILES: Final = 10
@@ -91,7 +82,7 @@ async def continue_import(page: ThisPage, upload: str) -> Response:
 
 @router.get("/{upload:code}/changes.xlsx", dependencies=[MayBeSaved])
 async def download_changes(page: ThisPage, upload: str) -> Response:
-    differences: list[WordedDifference] = []
+    differences: list[ServiceDifference] = []
     while more := (await page.call(cases.get_guide_import, upload, len(differences), _PAGE_SIZE))["differences"]:
         differences += more
     disposition = attachment(page.translate("guide-import.differences") + ".xlsx", "changes.xlsx")
@@ -126,12 +117,15 @@ def _render_form(page: Page, typed: FormData, fault: str = "") -> Response:
 
 async def _render_import(page: Page, upload: str, offset: int, fault: str = "") -> Response:
     found = await page.call(cases.get_guide_import, upload, offset, _PAGE_SIZE)
+    # in a thread, because comparing a page of services takes a fifth of a second
+    differences = await asyncio.to_thread(describe_differences, found["differences"], page.translate)
     is_running = found["status"] in ("checking", "saving")
     return page.render(
         "item_editor/import.html",
         409 if fault else 200,
         headers={"Refresh": "2"} if is_running else None,
         found=found,
+        differences=differences,
         is_running=is_running,
         kinds=get_args(Kind),
         url=f"{HERE}/{upload}",

@@ -2,50 +2,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import asyncio
+from collections.abc import Iterable, Iterator
 
+from chassis.domain.responses.guide_import import ServiceDifference, name_department
 from gateway.files.xlsx import workbooks
 from gateway.i18n import Catalogue
 from gateway.pages.item_editor.diff import Description, list_changes
-from onehall.contracts.responses.guide_import import Kind, WordedChange, WordedDifference
+from onehall.contracts.responses.guide_import import WordedChange, WordedDifference
 
 
-def describe_difference(
-    kind: Kind, before: Description, after: Description, names: Description, translate: Catalogue, bookings: int = 0
-) -> WordedDifference:
-    item = after or before
-    changes = []
-    if before and after:
-        changes = [
-            WordedChange(label=change.label, before=change.before, after=change.after)
-            for change in list_changes(_as_listed(before), _as_listed(after), names, translate)
-            if not change.is_translation
-        ]
-    if bookings:
-        changes.append(WordedChange(label=translate("booking.after-withdrawal"), before=str(bookings), after="0"))
-    return {
-        "kind": kind,
-        "code": item["code"],
-        "name": item["name"]["zh-Hans"],
-        "department": _name_department(item),
-        "region": item["region"],
-        "is_open": item["online"],
-        "changes": changes,
-    }
+def describe_differences(services: Iterable[ServiceDifference], translate: Catalogue) -> list[WordedDifference]:
+    described: list[WordedDifference] = []
+    for service in services:
+        worded = service.copy()
+        worded["changes"] = [*service["changes"], *_word_changes(service, translate)]
+        described.append(worded)
+    return described
+
+
+def _word_changes(service: ServiceDifference, translate: Catalogue) -> Iterator[WordedChange]:
+    if versions := service.get("versions"):
+        before, after = _as_listed(versions["before"]), _as_listed(versions["after"])
+        for change in list_changes(before, after, versions["names"], translate):
+            if not change.is_translation:
+                yield WordedChange(label=change.label, before=change.before, after=change.after)
+    if bookings := service.get("bookings"):
+        yield WordedChange(label=translate("booking.after-withdrawal"), before=str(bookings), after="0")
 
 
 def _as_listed(item: Description) -> Description:
-    """A list has no steps: they follow from `handling`. And the code of a new department has no translation yet."""
-    return {**item, "steps": [], "department": _name_department(item)}
+    """A list has no steps: they follow from `handling`."""
+    return {**item, "steps": [], "department": name_department(item)}
 
 
-def _name_department(item: Description) -> str:
-    return str(item.get("department_name", {}).get("zh-Hans", item["department"]))
-
-
-async def write_workbook(differences: Iterable[WordedDifference], translate: Catalogue) -> bytes:
+async def write_workbook(services: Iterable[ServiceDifference], translate: Catalogue) -> bytes:
     rows = []
-    for difference in differences:
+    for difference in await asyncio.to_thread(describe_differences, services, translate):
         kind = translate(f"import-kind.{difference['kind']}")
         state = translate.word("item-value", difference["is_open"])
         service = [kind, difference["name"], difference["code"], difference["department"], difference["region"], state]

@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Iterable
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import NamedTuple
+
+from chassis.util.english_templates import TemplateCatalogue
+
+MESSAGES = TemplateCatalogue(Path(__file__).with_name("zh-Hans.po"))
 
 
 class Line(NamedTuple):
@@ -36,20 +41,22 @@ class Heading(NamedTuple):
 
 @dataclass(slots=True)
 class Report:
-    """Messages are English templates, which `translate` turns into the operator's language.
+    """Messages are English templates, which are translated into the operator's `language`.
 
-    `readings` has the lines of each column, written word and meaning.
+    `directory_warnings` concern no single line. `readings` has the lines of each column, written word and meaning.
     """
 
-    translate: Callable[[str], str] = str
+    language: str = "en"
     errors: list[tuple[Line, str]] = field(default_factory=list)
     skipped: list[tuple[Line, str]] = field(default_factory=list)
     warnings: dict[str, set[Line]] = field(default_factory=lambda: defaultdict(set))
+    directory_warnings: list[str] = field(default_factory=list)
+    has_new_departments: bool = False
     headings: dict[str, list[Heading]] = field(default_factory=dict)
     readings: dict[tuple[str, str, str], set[Line]] = field(default_factory=lambda: defaultdict(set))
 
     def text(self, template: str, **values: object) -> str:
-        return self.translate(template).format(**values)
+        return MESSAGES.translate(template, self.language).format(**values)
 
     def error(self, line: Line, template: str, **values: object) -> None:
         self.errors.append((line, self.text(template, **values)))
@@ -60,9 +67,20 @@ class Report:
     def warn(self, line: Line, template: str, **values: object) -> None:
         self.warnings[self.text(template, **values)].add(line)
 
+    def warn_of_directory(self, template: str, **values: object) -> None:
+        self.directory_warnings.append(self.text(template, **values))
+
     def note_reading(self, line: Line, column: str, written: str, meaning: str) -> None:
         self.readings[column, written, meaning].add(line)
 
     def require_no_errors(self) -> None:
         if self.errors:
             raise BrokenList(sorted(self.errors, key=lambda error: error[0]))
+
+
+def group_lines(messages: Iterable[tuple[Line, str]]) -> dict[str, set[Line]]:
+    """Return the lines of each message, because one unknown word may be in a thousand rows."""
+    lines = defaultdict(set)
+    for line, text in messages:
+        lines[text].add(line)
+    return lines

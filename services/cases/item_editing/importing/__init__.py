@@ -1,1 +1,1 @@
-"""Compares an imported list with the catalogue, withdraws what is gone, and keeps the imports by upload."""
+"""Checks and saves an imported list, for the command and for an upload: what differs, what is gone, what to correct."""

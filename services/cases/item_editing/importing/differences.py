@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import json
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Final, get_args
+from typing import Any, Final, get_args
 
 from chassis.db import change_log
 from chassis.db.database import Session
+from chassis.domain.responses.guide_import import ServiceDifference, Versions, name_department
 from onehall.contracts.responses.guide_import import Kind
 from services.cases.catalogue import store, withdrawal
 from services.cases.catalogue.data_import.importer import ReadList
@@ -31,6 +33,25 @@ class Difference:
     before: Description
     after: Description
     bookings: int = 0
+
+    def view(self, document_types: Mapping[str, Any]) -> ServiceDifference:
+        """`document_types` has their names by their codes."""
+        item = self.after or self.before
+        view = ServiceDifference(
+            kind=self.kind,
+            code=item["code"],
+            name=item["name"]["zh-Hans"],
+            department=name_department(item),
+            region=item["region"],
+            is_open=item["online"],
+            changes=[],
+            bookings=self.bookings,
+        )
+        if self.before and self.after:
+            text = json.dumps([self.before, self.after])
+            names = {code: name for code, name in document_types.items() if f'"{code}"' in text}
+            view["versions"] = Versions(before=self.before, after=self.after, names=names)
+        return view
 
 
 def list_differences(session: Session, catalogue: Catalogue, read: ReadList, plan: Plan) -> list[Difference]:

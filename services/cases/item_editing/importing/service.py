@@ -1,7 +1,7 @@
 """The entrypoints with which an operator imports an uploaded list.
 
-The work is that of `onehall catalogue import`, in a process of its own. It takes up to minutes of CPU time, for which
-no filing may wait, and page and command must read a list alike.
+The work runs in a process of its own (`upload_process`). It takes up to minutes of CPU time, for which no filing may
+wait.
 """
 
 from __future__ import annotations
@@ -16,10 +16,11 @@ from pathlib import Path
 from typing import Final
 
 from chassis.db.database import Session
+from chassis.domain.responses.guide_import import UploadedImport, UploadReport
 from chassis.runtime.rpc import rpc
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.guide_import import GuideImport, ImportOptions, ImportReport, Status
+from onehall.contracts.responses.guide_import import ImportOptions, Status
 from services.cases.core.base import CasesBase
 from services.cases.item_editing.importing import store
 from services.cases.rules.validation import field_error
@@ -42,7 +43,7 @@ class ImportingEntrypoints(CasesBase):
         return upload
 
     @rpc
-    def get_guide_import(self, upload: str, offset: int, limit: int) -> GuideImport:
+    def get_guide_import(self, upload: str, offset: int, limit: int) -> UploadedImport:
         with self.database.transaction() as session:
             return _load(session, self.actor, upload, offset, min(limit, _MAX_LIMIT))
 
@@ -73,7 +74,7 @@ def _require_idle(session: Session) -> None:
         raise InvalidInput([field_error("/files", "importRunning", True)])
 
 
-def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) -> GuideImport:
+def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) -> UploadedImport:
     _require_operator(actor)
     row = store.load(session, upload, offset, limit)
     if row is None:
@@ -83,13 +84,13 @@ def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) 
         "files": row.options["files"],
         "done": row.done,
         "total": row.total,
-        "report": row.report or ImportReport(),
+        "report": row.report or UploadReport(),
         "differences": row.differences or [],
     }
 
 
 def _start_process(upload: str, database_url: str) -> None:
-    command = [sys.executable, "-m", "cli.commands.catalogue.uploaded_import", upload]
+    command = [sys.executable, "-m", f"{__package__}.upload_process", upload]
     environment = os.environ | {"ONEHALL_CASES_DATABASE_URL": database_url}
     process = subprocess.Popen(command, cwd=_ROOT, env=environment, stdin=subprocess.DEVNULL)
     threading.Thread(target=process.wait, daemon=True).start()

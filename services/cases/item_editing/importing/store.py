@@ -9,7 +9,8 @@ from typing import Any
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
-from onehall.contracts.responses.guide_import import ImportOptions, ImportReport, Status, WordedDifference
+from chassis.domain.responses.guide_import import ServiceDifference, UploadReport
+from onehall.contracts.responses.guide_import import ImportOptions, Status
 
 _STATUS = (
     "CASE WHEN status IN ('checking', 'saving') AND heartbeat_at < now() - interval '1 minute'"
@@ -73,7 +74,7 @@ def save_progress(session: Session, upload: str, done: int, total: int) -> None:
 
 
 def finish(
-    session: Session, upload: str, status: Status, report: ImportReport, differences: Sequence[WordedDifference] = ()
+    session: Session, upload: str, status: Status, report: UploadReport, differences: Sequence[ServiceDifference] = ()
 ) -> None:
     values = {"report": json.dumps(report), "differences": json.dumps(differences, ensure_ascii=False)}
     session.execute(_FINISH, values | {"id": upload, "status": status})

@@ -10,7 +10,6 @@ import openpyxl
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from services.cases.catalogue import cache, store
 from services.cases.catalogue.source import publishing
 from tests.support.factories.official_lists import as_csv, imported
@@ -113,13 +112,6 @@ def test_a_second_import_names_what_differs_and_withdraws_only_its_own(cases_dat
     assert withdrawn() == []
     assert records[2]["事项名称"] in run(second, "--withdraw-missing")[1]
     assert withdrawn() == codes[1:3]
-
-
-def test_during_an_upgrade_an_import_leaves_out_visits_and_says_so(run, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda _session, release: release != "0.6.0")
-    printed, notes = run([guides(1)[0] | {"到办事现场次数": "1", "服务对象": "不限"}])
-    assert printed.startswith("1 new")
-    assert "import again after `onehall upgrade finish`" in notes
 
 
 @pytest.mark.long

@@ -7,11 +7,13 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from cli.commands.catalogue.uploaded_import import UploadedImport
 from gateway.files import list_upload
+from gateway.i18n import CATALOGUES
+from gateway.pages.item_editor.import_differences import describe_differences
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.item_editing.importing import service
+from services.cases.item_editing.importing.upload_process import UploadProcess
 from tests.support.cases.city import Replica
 
 OPERATOR = Actor("otto", "web", roles=("operator",))
@@ -24,8 +26,8 @@ class Uploads:
         self.always = {"department": f"犬管{uuid.uuid4().hex[:6]}办"}
         self.content = asyncio.run(list_upload.pack([LIST]))
 
-    def begin(self, actor=OPERATOR):
-        options = {"files": ["list.csv"], "language": "en", "always": self.always, "columns": ""}
+    def begin(self, actor=OPERATOR, language="en"):
+        options = {"files": ["list.csv"], "language": language, "always": self.always, "columns": ""}
         return self.replica.call("begin_guide_import", options, self.content, actor=actor)
 
     def read(self, upload, actor=OPERATOR):
@@ -38,10 +40,7 @@ class Uploads:
 
 @pytest.fixture
 def uploads(cases_database, monkeypatch):
-    monkeypatch.setenv("ONEHALL_ENVIRONMENT", "local")
-    monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", cases_database.url)
-    monkeypatch.setenv("LC_ALL", "C.UTF-8")
-    monkeypatch.setattr(service, "_start_process", lambda upload, _: UploadedImport(upload).run())
+    monkeypatch.setattr(service, "_start_process", lambda upload, url: UploadProcess(upload, url).run())
     return Uploads(cases_database)
 
 
@@ -72,4 +71,36 @@ def test_one_import_runs_at_a_time_and_a_dead_one_is_checked_again(uploads, case
         session.execute(text("UPDATE guide_imports SET heartbeat_at = now() - interval '2 minutes'"))
     assert uploads.read(upload)["status"] == "interrupted"
     assert uploads.confirm(upload, "") == "refused"
-    assert "department" in uploads.read(upload)["report"]["errors"][0]
+    [remark] = uploads.read(upload)["report"]["findings"]["remarks"]
+    assert (remark["level"], "department" in remark["text"]) == ("error", True)
+
+
+def test_a_preview_is_data_about_rows_words_and_versions(uploads):
+    def begin(days, language):
+        rows = "事项名称,区划,事项类型,承诺办结时限,备考\n"
+        rows += f"养犬登记,511602,行政许可,{days}个工作日,甲\n罚款,511602,行政处罚,,\n"
+        uploads.content = asyncio.run(list_upload.pack([rows.encode()]))
+        return uploads.begin(language=language)
+
+    first = begin(5, "zh-Hans")
+    report = uploads.read(first)["report"]
+    [skipped] = [remark for remark in report["findings"]["remarks"] if remark["level"] == "skipped"]
+    assert (skipped["text"], skipped["lines"]) == ("行政处罚、强制和检查不是依申请事项", {"list.csv": [3]})
+    assert {"written": "备考", "meaning": "", "count": 1} in report["findings"]["tables"][0]["readings"]
+    assert f"list.csv:3: {skipped['text']}" in report["notes"], "what a gateway of 0.6 shows"
+    assert uploads.read(begin(5, "en"))["report"]["digest"] == report["digest"]
+    assert uploads.read(begin(4, "zh-Hans"))["report"]["digest"] != report["digest"]
+    assert uploads.confirm(first, report["digest"]) == "saved"
+
+    [service] = uploads.read(begin(3, "en"))["differences"]
+    [change] = describe_differences([service], CATALOGUES["en"])[0]["changes"]
+    assert (service["kind"], service["changes"], change["before"], change["after"]) == ("changed", [], "5", "3")
+
+
+def test_a_preview_of_release_0_6_is_checked_again_before_it_is_saved(uploads, cases_database):
+    upload = uploads.begin()
+    with cases_database.transaction() as session:
+        report = '{"notes": [], "readings": [], "counts": {"new": 1}, "unchanged": 0, "digest": "of words"}'
+        session.execute(text("UPDATE guide_imports SET report = CAST(:report AS jsonb)"), {"report": report})
+    assert uploads.confirm(upload, "of words") == "outdated"
+    assert uploads.confirm(upload, uploads.read(upload)["report"]["digest"]) == "saved"

@@ -8,12 +8,12 @@ import re
 import openpyxl
 import pytest
 
-from cli.common import i18n
+from cli.commands.catalogue import import_report
 from onehall.contracts.city import empty_directory
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.importer import ListReader
-from services.cases.catalogue.data_import.report import BrokenList, Report
+from services.cases.catalogue.data_import.report import MESSAGES, BrokenList, Report
 from services.cases.catalogue.data_import.text_cleanup import fingerprint
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.validation import item_rules
@@ -362,18 +362,26 @@ def test_a_service_without_a_code_moves_only_if_the_list_speaks_for_its_departme
     assert codes[2] in str(namesake.report.warnings)
 
 
-def test_every_message_is_translated_with_its_values():
-    files = [*ROOT.glob("services/cases/catalogue/data_import/*.py"), *ROOT.glob("cli/commands/catalogue/import_*.py")]
+@pytest.mark.parametrize(
+    ("catalogue", "patterns"),
+    [
+        (MESSAGES, ["services/cases/catalogue/data_import/*.py", "services/cases/item_editing/importing/warnings.py"]),
+        (import_report.MESSAGES, ["cli/commands/catalogue/import_*.py"]),
+    ],
+    ids=["cases", "command"],
+)
+def test_every_message_is_translated_with_its_values(catalogue, patterns):
+    files = [file for pattern in patterns for file in ROOT.glob(pattern)]
     messages = {
         argument.value
         for file in files
         for node in ast.walk(ast.parse(file.read_text()))
         if isinstance(node, ast.Call)
-        and re.search(r"\b(text|error|skip|warn|_echo|_translate)$", ast.unparse(node.func))
+        and re.search(r"\b(text|error|skip|warn|warn_of_directory|_echo|_?translate)$", ast.unparse(node.func))
         for argument in node.args
         if isinstance(argument, ast.Constant)
     }
-    chinese, values = i18n.catalogue("zh-Hans", "catalogue_import"), re.compile("{.*?}").findall
+    chinese, values = catalogue.chinese, re.compile("{.*?}").findall
     assert messages == chinese.keys()
     assert [each for each in messages if sorted(values(each)) != sorted(values(chinese[each]))] == []
 

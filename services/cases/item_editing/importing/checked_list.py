@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
@@ -10,9 +11,7 @@ from functools import cached_property
 
 from chassis.db import change_log
 from chassis.db.database import Database, Session
-from cli.common import city_context
-from cli.common.i18n import current_language
-from onehall.contracts.responses.guide_import import WordedDifference
+from chassis.domain.responses.guide_import import ServiceDifference
 from services.cases.catalogue.data_import.columns import ColumnMapping
 from services.cases.catalogue.data_import.importer import ListReader, ReadList
 from services.cases.catalogue.data_import.report import BrokenList, Line, Report
@@ -20,6 +19,7 @@ from services.cases.catalogue.data_import.sheet_reader import Content
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.source import publishing
+from services.cases.city.current_directory import read_directory
 from services.cases.item_editing.importing.differences import Difference, list_differences, withdraw_gone
 
 
@@ -31,21 +31,17 @@ class CheckedList:
     differences: list[Difference]
 
     @cached_property
-    def worded(self) -> list[WordedDifference]:
-        # imported here, because the other commands would wait for the pages' texts
-        from gateway.i18n import CATALOGUES
-        from gateway.pages.item_editor.import_differences import describe_difference
-
-        translate = CATALOGUES[current_language()]
-        names = {code: kind.name for code, kind in self.plan.links.types.items()}
-        return [
-            describe_difference(one.kind, one.before, one.after, names, translate, one.bookings)
-            for one in self.differences
-        ]
-
-    @property
     def digest(self) -> str:
-        return hashlib.sha256(repr(self.worded).encode()).hexdigest()
+        """Identifies the differences, so that a confirmation holds only for those that were shown."""
+        digest = hashlib.sha256()
+        for difference in self.differences:
+            parts = (difference.kind, difference.before, difference.after, difference.bookings)
+            digest.update(json.dumps(parts, sort_keys=True).encode())
+        return digest.hexdigest()
+
+    def list_services(self) -> list[ServiceDifference]:
+        names = {code: kind.name for code, kind in self.plan.links.types.items()}
+        return [difference.view(names) for difference in self.differences]
 
     def save(self, session: Session, name: str, author: str, now: datetime, *, withdraws: bool) -> int:
         """Return how many services were withdrawn. Raise `BrokenList`."""
@@ -69,7 +65,7 @@ def check_list(
     progress: publishing.Progress,
 ) -> CheckedList:
     """Raise `BrokenList`."""
-    directory, is_declared = city_context.read_directory(None)
+    directory, is_declared = read_directory(database)
     reader = ListReader(mapping, report, directory if is_declared else None)
     former_departments = {item.code: item.stored["department"] for item in catalogue.all() if item.stored}
     read = reader.read(files, [item.description for item in catalogue.all()], former_departments)
@@ -77,13 +73,6 @@ def check_list(
         plan = publishing.plan_import(database, read.sources, progress)
     except BrokenCatalogue as broken:
         raise _locate_errors(broken, read) from broken
-    # Version skew with 0.5: the plan has left these keys out.
-    for source in read.sources:
-        if (source.keys() & {"handling", "agents"}) - plan.guides[source["code"]].keys():
-            report.warn(
-                read.lines[source["code"]],
-                "visits, counters and agents are not read yet; import again after `onehall upgrade finish`",
-            )
     with database.transaction() as session:
         return CheckedList(catalogue, read, plan, list_differences(session, catalogue, read, plan))
 
@@ -91,5 +80,5 @@ def check_list(
 def _locate_errors(broken: BrokenCatalogue, read: ReadList) -> BrokenList:
     whole = Line(", ".join(read.report.headings), 0)
     return BrokenList(
-        [(read.lines.get(error.item, whole), error.text_in(current_language())) for error in broken.errors]
+        [(read.lines.get(error.item, whole), error.text_in(read.report.language)) for error in broken.errors]
     )

@@ -1,0 +1,78 @@
+"""What `cases` has found in an imported list of services. The command and the page put it into words."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Literal, NotRequired, TypedDict
+
+from onehall.contracts.responses.guide_import import ImportReport, Status, WordedDifference
+
+
+class Remark(TypedDict):
+    """Something that is wrong in `count` rows. `lines` has the first of their numbers, by table. `text` is in the
+    language of the upload, because it says what to correct in that file."""
+
+    level: Literal["error", "skipped", "warning"]
+    text: str
+    lines: dict[str, list[int]]
+    count: int
+
+
+class Reading(TypedDict):
+    """How a heading or a word was read, and in how many cells it stands."""
+
+    written: str
+    meaning: str
+    count: int
+
+
+class Readings(TypedDict):
+    """The headings of the table `name`, or the words of the column `name`."""
+
+    name: str
+    readings: list[Reading]
+
+
+class Findings(TypedDict):
+    """`omitted` counts the remarks and readings that were too many to keep."""
+
+    remarks: list[Remark]
+    tables: list[Readings]
+    columns: list[Readings]
+    omitted: int
+    has_new_departments: bool
+
+
+class UploadReport(ImportReport, total=False):
+    """Release 0.6 stored no `findings`, but their printed lines as `errors`, `notes` and `readings`."""
+
+    findings: Findings
+
+
+class Versions(TypedDict):
+    """The descriptions of a service before and after the import. `names` has the document types that they name."""
+
+    before: Mapping[str, Any]
+    after: Mapping[str, Any]
+    names: Mapping[str, Any]
+
+
+class ServiceDifference(WordedDifference):
+    """`bookings` would be cancelled with the service. Release 0.6 stored worded `changes` instead of these keys."""
+
+    versions: NotRequired[Versions]
+    bookings: NotRequired[int]
+
+
+class UploadedImport(TypedDict):
+    status: Status
+    files: list[str]
+    done: int
+    total: int
+    report: UploadReport
+    differences: list[ServiceDifference]
+
+
+def name_department(item: Mapping[str, Any]) -> str:
+    """The code of a new department has no translation yet, so the list's own name for it is shown."""
+    return str(item.get("department_name", {}).get("zh-Hans", item["department"]))

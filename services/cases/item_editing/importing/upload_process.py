@@ -1,0 +1,108 @@
+"""The process that `cases` starts for an uploaded list. It checks or saves it, and reports to the database."""
+
+from __future__ import annotations
+
+import base64
+import json
+import sys
+import threading
+import zlib
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import Row
+
+from chassis.config import settings
+from chassis.db.database import Database
+from chassis.domain.responses.guide_import import Findings, UploadReport
+from chassis.util.spreadsheets.table_reader import Table
+from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.responses.guide_import import ImportOptions, Status
+from services.cases.catalogue import cache
+from services.cases.catalogue.data_import.columns import read_mapping
+from services.cases.catalogue.data_import.report import BrokenList, Report
+from services.cases.catalogue.data_import.sheet_reader import Content
+from services.cases.item_editing.importing import store
+from services.cases.item_editing.importing.checked_list import check_list
+from services.cases.item_editing.importing.findings import describe_findings
+from services.cases.item_editing.importing.warnings import add_warnings
+
+
+class UploadProcess:
+    def __init__(self, upload: str, database_url: str) -> None:
+        self._upload = upload
+        self._database = Database(database_url, pool_size=1)
+        self._progress = (0, 0)
+        self._has_ended = threading.Event()
+
+    def run(self) -> None:
+        with self._database.transaction() as session:
+            job = store.load_job(session, self._upload)
+        report = Report(job.options["language"])
+        threading.Thread(target=self._send_heartbeats).start()
+        try:
+            self._import(job, report)
+        except BrokenList as broken:
+            with self._database.transaction() as session:
+                store.finish(session, self._upload, "refused", _begin_report(describe_findings(report, broken.errors)))
+        finally:
+            self._has_ended.set()
+
+    def _import(self, job: Row[Any], report: Report) -> None:
+        with self._database.transaction() as session:
+            catalogue = cache.load(session)
+        options: ImportOptions = job.options
+        columns = Path("--columns") if options["columns"] else None
+        mapping = read_mapping(columns, options["always"], report, options["columns"].encode())
+        files = zip(options["files"], _unpack(job.content), strict=True)
+        checked = check_list(self._database, catalogue, files, mapping, report, self._note_progress)
+        add_warnings(self._database, checked, is_preview=True)
+        stored = _begin_report(describe_findings(report))
+        stored["counts"] = Counter(difference.kind for difference in checked.differences)
+        stored["unchanged"] = len(checked.plan.unchanged)
+        stored["digest"] = checked.digest
+        services = checked.list_services()
+        status: Status = "checked"
+        if job.status == "saving":
+            status = "saved" if job.report["digest"] == checked.digest else "outdated"
+        with self._database.transaction() as session:
+            if status == "saved":
+                stored["withdrawn"] = checked.save(
+                    session, options["files"][0], job.created_by, datetime.now(UTC), withdraws=options["withdraws"]
+                )
+            store.finish(session, self._upload, status, stored, services)
+
+    def _note_progress(self, done: int, total: int) -> None:
+        self._progress = (done, total)
+
+    def _send_heartbeats(self) -> None:
+        # its own connection, because saving holds the other one
+        database = Database(self._database.url, pool_size=1)
+        while not self._has_ended.wait(1):
+            with suppress(ServiceUnavailable), database.transaction() as session:
+                store.save_progress(session, self._upload, *self._progress)
+
+
+def _unpack(content: bytes) -> Iterator[Content]:
+    for file in map(json.loads, zlib.decompress(content).splitlines()):
+        if isinstance(file, str):
+            yield base64.b64decode(file)
+        else:
+            yield [Table(iter(rows), is_text=False, name=name) for name, rows in file]
+
+
+def _begin_report(findings: Findings) -> UploadReport:
+    # Version skew with 0.6: its gateways show only these lines.
+    lines = []
+    for remark in findings["remarks"]:
+        places = [f"{table}:{', '.join(map(str, numbers))}" for table, numbers in remark["lines"].items()]
+        lines.append(": ".join([*places, remark["text"]]))
+    return UploadReport(findings=findings, errors=lines, notes=lines, readings=[])
+
+
+if __name__ == "__main__":
+    UploadProcess(sys.argv[1], settings.database_url("cases")).run()

@@ -1,0 +1,79 @@
+"""Warns of what the services of a checked list would lack: an entry in the directory, time limits, materials."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+
+from chassis.db.database import Database
+from onehall.contracts.city import Directory
+from onehall.contracts.fuzzy_lookup import Spellings
+from services.cases.catalogue.data_import.columns import label_of
+from services.cases.catalogue.data_import.report import Line, Report
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.compiler import Description, Source, missing_to_open
+from services.cases.city.current_directory import read_directory
+from services.cases.item_editing.importing.checked_list import CheckedList
+
+
+def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) -> None:
+    """Add warnings and skipped rows to the list's report. A preview also has those that every import would repeat."""
+    read = checked.read
+    report = read.report
+    directory, is_declared = read_directory(database)
+    if is_declared:
+        _warn_of_regions(report, read.sources, directory)
+        _warn_of_departments(report, read.sources, directory)
+    elif is_preview:
+        # until a city declares its directory, its departments are those of its items
+        implied, _ = read_directory(database, checked.catalogue)
+        _warn_of_departments(report, read.sources, implied)
+    for code, reason in checked.plan.skipped.items():
+        if reason == publishing.MISSING_LIMIT:
+            report.skip(read.lines[code], "it was opened, and this list lacks its time limits; supply them with --set")
+        elif is_preview:
+            report.skip(read.lines[code], "{code} was edited or withdrawn here, and stays as it is", code=code)
+    before = {item.code: item.description for item in checked.catalogue.all()}
+    for source in read.sources:
+        if source["code"] not in checked.plan.skipped:
+            _warn_of_gaps(report, read.lines[source["code"]], source, before.get(source["code"], {}))
+
+
+def _warn_of_regions(report: Report, sources: Sequence[Source], directory: Directory) -> None:
+    regions = Spellings(directory["regions"])
+    for code, count in Counter(source["region"][:6] for source in sources).items():
+        if not regions.find(code):
+            report.warn_of_directory("the directory has no region {code} of {count:,} rows", code=code, count=count)
+
+
+def _warn_of_departments(report: Report, sources: Sequence[Source], directory: Directory) -> None:
+    departments = Spellings(directory["departments"])
+    named = Counter((source["department"], source["department_name"]["zh-Hans"]) for source in sources)
+    for (code, name), count in named.most_common():
+        values = {"name": name, "code": code, "count": count}
+        if found := departments.find(code):
+            if found.get("closed"):
+                report.warn_of_directory("{name} ({code}) of {count:,} rows is closed in the directory", **values)
+            continue
+        report.has_new_departments = True
+        if near := departments.nearest(name):
+            report.warn_of_directory(
+                "new department {name} ({code}) in {count:,} rows: it resembles {near}",
+                near=f"{near['name']['zh-Hans']} ({near['code']})",
+                **values,
+            )
+        else:
+            report.warn_of_directory("new department {name} ({code}) in {count:,} rows", **values)
+
+
+def _warn_of_gaps(report: Report, line: Line, source: Source, before: Description) -> None:
+    if "documents" in source:
+        for key in missing_to_open(source):
+            report.warn(
+                line,
+                "cannot be opened without {column}; correct the list, or add --set {key}=…",
+                column=label_of(key),
+                key=key,
+            )
+    elif before.get("documents"):
+        report.warn(line, "this list has no materials for a service that had some; import all its tables together")
