@@ -57,8 +57,7 @@ class CaseView(TypedDict):
     filed_hall: str | None
     papers: str | None
     appointment_on: str | None
-    # Version skew with 0.5: its `cases` sends no tasks.
-    tasks: NotRequired[list[Task]]
+    tasks: list[Task]
     awaits_applicant: NotRequired[bool]
     question: NotRequired[str]
     step_ends_from: NotRequired[str]

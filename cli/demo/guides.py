@@ -6,11 +6,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final
 
-from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.util import clock, yaml_files
 from cli.demo import offers
-from onehall.contracts.release import VERSION
 from services.cases.catalogue import store
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.links import store as link_store
@@ -39,22 +37,18 @@ def seed_guides(database: Database) -> None:
     with database.transaction() as session:
         if store.has_items(session):
             return
-        is_upgraded = feature_gates.is_finished(session, VERSION)
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
     volunteer = next(source for source in sources if source["name"] == _AUTOMATIC)
     volunteer["code"] = AUTOMATIC_CODE
-    if is_upgraded:
-        # the demo's citizens are verified by a register only
-        volunteer["automatic"] = {"assurance": 2}
+    # the demo's citizens are verified by a register only
+    volunteer["automatic"] = {"assurance": 2}
     _apply(database, publishing.plan_import(database, _add_english(sources, yaml_files.read_shipped(_ENGLISH))))
-    if is_upgraded:
-        _confirm_family(database)
-        linking.confirm_all_sure(database, "demo")
+    _confirm_family(database)
+    linking.confirm_all_sure(database, "demo")
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, [*codes, AUTOMATIC_CODE], online=True))
-    if is_upgraded:
-        copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
-        _apply(database, replace(publishing.plan_files(database, [*copies, offers.FILE]), max_bulletins=0))
+    copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
+    _apply(database, replace(publishing.plan_files(database, [*copies, offers.FILE]), max_bulletins=0))
 
 
 def _confirm_family(database: Database) -> None:

@@ -174,8 +174,7 @@ def _collection_lines(printed: dict[str, Any], translate: Catalogue) -> list[str
         return []
     if printed.get("collection") == UNANNOUNCED:
         return [translate("result.on-paper-unannounced")]
-    # Version skew with 0.5: its services name no ways.
-    ways = [way for way in ("counter", "post") if way in printed.get("delivery", ("counter",))]
+    ways = [way for way in ("counter", "post") if way in printed["delivery"]]
     return [translate(f"result.on-paper-{'-'.join(ways)}", name=name)] if ways else []
 
 

@@ -114,9 +114,8 @@ class Files:
         """Copy a file that the person handed in for another case, and check it like a new one. `file` is the record of
         the original, as `cases` returns it to the gateway."""
         arguments = (file["document"], file["name"], file["length"])
-        # Version skew with 0.5: its `begin_attachment` does not take `is_reused`.
-        marked: dict[str, Any] = {"is_reused": True} if file.get("is_reused") else {}
-        record = await self._rpc.by(actor).call(cases.begin_attachment, target, *arguments, **marked)
+        is_reused = file.get("is_reused", False)
+        record = await self._rpc.by(actor).call(cases.begin_attachment, target, *arguments, is_reused=is_reused)
         pieces = self.checker.chunks(file["id"], [(name, length) for name, length in file["parts"]])
         await self._take(pieces, record, max_upload_bytes(record), actor)
 

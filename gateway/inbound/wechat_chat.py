@@ -27,7 +27,6 @@ from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import cases
 from gateway.usecases.rating_by_reply import NOT_INVITED, RATED, RATED_BEFORE, Reply, rate
 from gateway.web.dates import expected_on
-from gateway.web.tasks import read_tasks
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
 from onehall.contracts.responses.tasks import QUESTION
@@ -179,7 +178,7 @@ def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
             f"{translate('progress.awaited-' + case['awaited'])}"
         ),
     ]
-    if any(task["kind"] == QUESTION for task in read_tasks(case)):
+    if any(task["kind"] == QUESTION for task in case["tasks"]):
         lines.append(translate("progress.question-open"))
     if case["answer_by"]:
         lines += [f"- {translate.pick(name)}" for name in case["missing"]]

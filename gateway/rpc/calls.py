@@ -20,12 +20,7 @@ Result = TypeVar("Result")
 Method = Callable[Concatenate[Any, P], Result]
 """A method of a service, named as in `gateway.rpc_methods`."""
 
-_UNKNOWN_METHOD_PATHS = (
-    "nameko.exceptions.MethodNotFound",
-    "nameko.exceptions.IncorrectSignature",
-    # Version skew with 0.5: over HTTP, its services respond with this instead of the two above
-    "nameko.exceptions.MalformedRequest",
-)
+_UNKNOWN_METHOD_PATHS = ("nameko.exceptions.MethodNotFound", "nameko.exceptions.IncorrectSignature")
 
 
 class InternalError(Exception):

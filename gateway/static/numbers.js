@@ -87,11 +87,10 @@
   };
 
   const readOperand = (form, operand) => {
-    const { rest, power = 0 } = operand;
+    const { rest, power } = operand;
     let value = readField(form, operand);
     if (rest) value = evaluate("sum", [value, parse(rest) || rest]);
-    // Version skew with 0.5: its pages have neither powers nor gaps.
-    if (!isNumber(value)) return value || PENDING;
+    if (!isNumber(value)) return value;
     return multiply(value, power < 0 ? [1n, ten(-power)] : [ten(power), 1n]);
   };
 

@@ -104,8 +104,7 @@ def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalog
     kind = {"slow": f"slow-{found.get('awaited')}", "document": found.get("why")}.get(found["kind"], found["kind"])
     facts = {name: translate.pick(found.get(f"{name}_name")) for name in ("item", "step", "document")}
     if found["kind"] == "slow":
-        # Version skew with 0.5: its `cases` names no unit, and its pages said "days".
-        unit = found.get("day_unit", "calendar")
+        unit = found["day_unit"]
         facts["days"] = days_in_words(found["days"], unit, translate)
         facts["allowed"] = days_in_words(found["allowed_days"], unit, translate)
     return Finding(

@@ -668,7 +668,7 @@ class Case(TypedDict):
     question: NotRequired[str | None]
     """`asked` while a question to the applicant is open, `answered` until staff next work on the case"""
     tasks: NotRequired[list[Task] | None]
-    """what the applicant has to do, the most urgent first. It may be absent during an upgrade"""
+    """what the applicant has to do, the most urgent first"""
     awaits_applicant: NotRequired[bool]
     """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
     handled_by: str | None

@@ -16,7 +16,6 @@ from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
-from onehall.contracts.errors import ActionNotAllowed
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links
 from services.cases.item_editing.linking import commands
@@ -78,11 +77,8 @@ def _read_sheet(file: Path, reader: SheetReader) -> list[Decision]:
 
 
 def _save(decisions: list[Decision]) -> None:
-    try:
-        with cases_database().transaction() as session:
-            commands.save_links(session, decisions, operator_actor().subject)
-    except ActionNotAllowed:
-        refuse([translate("links wait for `onehall upgrade finish`")], "changed")
+    with cases_database().transaction() as session:
+        commands.save_links(session, decisions, operator_actor().subject)
     click.echo(translate("{count:,} names decided").format(count=len(decisions)))
     publish_links()
 

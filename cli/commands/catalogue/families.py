@@ -13,7 +13,6 @@ from cli.common.catalogue_messages import refuse
 from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database
-from onehall.contracts.errors import ActionNotAllowed
 from services.cases.catalogue.links import store
 from services.cases.item_editing.linking.family_commands import FamilyDecision, accept_proposed, save_families
 from services.cases.item_editing.linking.family_rows import list_family_rows, load_services
@@ -51,9 +50,6 @@ def link_families(file: Path | None, type_name: str | None, new_types: tuple[str
 
 
 def _save(decisions: list[FamilyDecision]) -> None:
-    try:
-        with cases_database().transaction() as session:
-            save_families(session, decisions, operator_actor().subject)
-    except ActionNotAllowed:
-        refuse([translate("links wait for `onehall upgrade finish`")], "changed")
+    with cases_database().transaction() as session:
+        save_families(session, decisions, operator_actor().subject)
     publish_links()

@@ -7,7 +7,7 @@ from typing import Final
 
 from pydantic import BaseModel, Field
 
-TASKS: Final = "what the applicant has to do, the most urgent first. It may be absent during an upgrade"
+TASKS: Final = "what the applicant has to do, the most urgent first"
 
 
 class Task(BaseModel):

@@ -59,9 +59,9 @@ async def decide_on_evidence(
     try:
         if decision.action == "consent":
             id_number = await id_number_of(services, actor)
-            # Version skew with 0.5: its `consent_to_evidence` takes no choice.
-            chosen = {"choice": decision.choice} if decision.choice else {}
-            state = await services.by(actor).call(cases.consent_to_evidence, number, document, id_number, **chosen)
+            state = await services.by(actor).call(
+                cases.consent_to_evidence, number, document, id_number, decision.choice
+            )
         elif decision.action == "correct":
             arguments = (number, document, decision.fields, parse_if_match(if_match))
             account = await account_of(services, actor)
@@ -72,7 +72,7 @@ async def decide_on_evidence(
     except ActionNotAllowed as refusal:
         if len(refusal.args) > 2:
             raise
-        # Version skew with 0.5: `cases` cannot name the possible actions for expired evidence (`with_allowed_actions`)
+        # Version skew with 0.6: its `cases` does not name the possible actions for expired evidence.
         found = await services.by(actor).call(cases.list_evidence, number, None)
         may: list[str] = next((each["may"] for each in found["items"] if each["document"] == document), [])
         raise ActionNotAllowed(*refusal.args, [each for each in may if each not in NEED_VALID]) from refusal

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
 from gateway.i18n import Catalogue
-from gateway.rpc import UnknownMethod
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
 from onehall.contracts.responses.document_figures import DocumentFigures
@@ -63,10 +61,8 @@ async def load(rpc: Rpc, filters: Mapping[str, str], *, with_documents: bool = F
     if with_documents and not counted["faults"]:
         period = {**filters, "since": counted["from"], "until": counted["until"]}
         named = {kind: sorted(codes[kind]) for kind in _NAMED}
-        # Version skew with 0.5: its services do not count documents.
-        with suppress(UnknownMethod):
-            documents = await rpc.call(cases.get_document_figures, period, counted["smallest_count"], named)
-            return PublicStatistics(counted, documents["names"], documents)
+        documents = await rpc.call(cases.get_document_figures, period, counted["smallest_count"], named)
+        return PublicStatistics(counted, documents["names"], documents)
     names = await rpc.call(cases.get_names, *(sorted(codes[kind]) for kind in _NAMED))
     return PublicStatistics(counted, names)
 

@@ -20,7 +20,6 @@ from gateway.web import edit_conflicts
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import expected_on
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.tasks import read_tasks
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 
 router = APIRouter(prefix="/joint")
@@ -43,7 +42,7 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
         status=status,
         joint=joint,
         wish=next(filter(None, wishes), None) if is_mine else None,
-        asked=[(part, task) for part in joint["parts"] for task in read_tasks(part)],
+        asked=[(part, task) for part in joint["parts"] for task in part["tasks"]],
         because={item: [parts[each]["item_name"] for each in part["because"]] for item, part in parts.items()},
         differing=[
             (each["title"], [parts[item]["item_name"] for item in each["parts"]]) for each in joint["differing"]

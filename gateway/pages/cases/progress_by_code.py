@@ -20,7 +20,6 @@ from gateway.rpc_methods import cases
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import svg_file
-from gateway.web.tasks import read_tasks
 from onehall.contracts.errors import NotFound, TooManyAttempts
 from onehall.contracts.typed import LONGEST_COPY
 
@@ -81,7 +80,7 @@ async def respond_to_code(page: Page, template: str = "cases/progress.html", for
         template,
         headers={"Cache-Control": "no-store"},
         case=progress,
-        tasks=read_tasks(progress),
+        tasks=progress["tasks"],
         stands=status_text.for_anybody(progress, page.translate),
         posted={name: value for name, value in again.items() if value},
     )

@@ -13,7 +13,6 @@ from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import days_left_in_words, expected_on
-from gateway.web.tasks import read_tasks
 from onehall.contracts.collection import NONE, NOTHING_TO_COLLECT, PAYMENT, UNANNOUNCED
 from onehall.contracts.responses.tasks import QUESTION, STEP
 
@@ -119,7 +118,7 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
     the response of `cases.get_progress`."""
     status = (progress["decision"] or _ENDED) if progress["status"] == _ENDED else progress["status"]
-    kinds = [task["kind"] for task in read_tasks(progress)]
+    kinds = [task["kind"] for task in progress["tasks"]]
     if STEP in kinds:
         status = "awaits_applicant"
     if status == "approved" and progress.get("collection") in NOTHING_TO_COLLECT:
@@ -129,10 +128,8 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)
     # the response has no type yet. It has the fields of a case that `_then` reads
     case = cast(CaseView, progress)
-    # Version skew with 0.5: its progress has no `day_unit`. Plain "days" claims no unit.
-    day_unit = progress.get("day_unit", "calendar")
     # leave out the applicant's last day: the page names it below, with what the applicant has to do
-    then = "" if progress["answer_by"] else _then(case, day_unit, translate)
+    then = "" if progress["answer_by"] else _then(case, progress.get("day_unit"), translate)
     return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
 
 
@@ -141,7 +138,7 @@ def for_callers(file: CaseFile, translate: Catalogue) -> str:
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
     of_item = {"department_name": _own_name(file), "day_unit": file["item"].get("day_unit")}
     status_sentence = for_anybody({**file["case"], **of_item}, translate)
-    if any(task["kind"] == QUESTION for task in read_tasks(file["case"])):
+    if any(task["kind"] == QUESTION for task in file["case"]["tasks"]):
         status_sentence = translate(
             "stands.sentences", first=translate("progress.question-open"), second=status_sentence
         )

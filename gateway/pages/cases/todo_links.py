@@ -12,7 +12,7 @@ from onehall.contracts.responses.tasks import QUESTION
 def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
     """Return the things that a person has to do, each with the URL (key `address`) of the page on which they can do
     it."""
-    return [each | {"address": base + _page_of(each)} for each in map(_with_kind, waiting)]
+    return [each | {"address": base + _page_of(each)} for each in waiting]
 
 
 def one_for_each_case(waiting: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -32,11 +32,6 @@ def without(waiting: list[dict[str, Any]], listed: FirstCases) -> FirstCases:
     """Return a list of cases without those that the page already shows as to-dos."""
     shown = {each.get("number") for each in waiting}
     return {"items": [case for case in listed["items"] if case["number"] not in shown], "has_more": listed["has_more"]}
-
-
-def _with_kind(each: dict[str, Any]) -> dict[str, Any]:
-    # Version skew with 0.5: its `cases` lists a step of the applicant as a correction.
-    return each | {"kind": "step"} if "step" in each else each
 
 
 def _page_of(each: dict[str, Any]) -> str:

@@ -30,11 +30,7 @@ async def record_call(page: ThisPage, number: str) -> Response:
     note = text_in(posted, FIELD) or None
     informed = _NOTED.get(about, "call.noted-informed")
     heading = page.translate("call.noted-attempted" if outcome == "attempted" else informed)
-    if about:
-        saving = page.call(cases.record_call, number, outcome, heading, note, about)
-    else:
-        # Version skew with 0.5: its `record_call` takes no further argument
-        saving = page.call(cases.record_call, number, outcome, heading, note)
+    saving = page.call(cases.record_call, number, outcome, heading, note, about or None)
     return await _respond(page, number, posted, saving, page.translate("call.attempts-needed"))
 
 

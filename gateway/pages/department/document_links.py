@@ -15,7 +15,7 @@ from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
+from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
 from onehall.contracts.questions.form import HOLDERS
 from onehall.contracts.responses.document_links import LINK_STATES, MAX_TYPE_NAME, LinkState
 
@@ -62,8 +62,6 @@ async def confirm_document_links(page: ThisPage, at: At) -> Response:
             return await _show_list(page, at, 422, page.translate("links.choose-row"))
     except NotFound:
         return await _show_list(page, at, 409, page.translate("links.changed"))
-    except ActionNotAllowed:
-        return await _show_list(page, at, 409)
     return await publish(page, at, _show_list)
 
 
@@ -103,8 +101,6 @@ async def save_document_link(page: ThisPage, at: At, row: SearchText = "") -> Re
         )
     except NotFound:
         return await _show_list(page, at, 409, page.translate("links.changed"))
-    except ActionNotAllowed:
-        return await _show_list(page, at, 409)
     return await publish(page, at, _show_list)
 
 

@@ -91,7 +91,7 @@ def _read_changes(posted: FormData) -> FamilyChanges:
 async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAllowed) -> Response:
     if isinstance(error, NotFound):
         return await _show_list(page, at, 409, page.translate("links.changed"))
-    return await _show_list(page, at, 409, page.translate("families.foreign") if "foreign-type" in error.args else "")
+    return await _show_list(page, at, 409, page.translate("families.foreign"))
 
 
 async def _show_list(page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "") -> Response:

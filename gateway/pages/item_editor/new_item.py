@@ -8,7 +8,6 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.problems import describe_error
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
@@ -30,7 +29,9 @@ async def begin_item(page: ThisPage, copy: SearchText = "") -> Response:
     if "audience" in posted:
         typed["audience"] = text_in(posted, "audience")
     try:
-        code = await _begin(page, typed, copy)
+        code = await page.call(
+            cases.begin_item_draft, typed["name"], typed["region"], typed["template"], copy, typed.get("audience")
+        )
     except InvalidInput as invalid:
         error = invalid.faults[0]
         is_full = error["rule"] == "maxDrafts"
@@ -39,15 +40,6 @@ async def begin_item(page: ThisPage, copy: SearchText = "") -> Response:
             message = page.translate("new-item.audience-missing")
         return await _show(page, copy, typed, {error["pointer"].lstrip("/"): message})
     return RedirectResponse(f"/department/items/{code}/{'parts' if typed['template'] == BUNDLE else 'service'}", 303)
-
-
-async def _begin(page: Page, typed: Mapping[str, str], copy: str) -> str:
-    arguments = (typed["name"], typed["region"], typed["template"], copy)
-    try:
-        return await page.call(cases.begin_item_draft, *arguments, typed.get("audience"))
-    except UnknownMethod:
-        # Version skew with 0.5: its `cases` takes no audience. The next page shows that none is chosen.
-        return await page.call(cases.begin_item_draft, *arguments)
 
 
 async def _show(page: Page, copy: str, typed: Mapping[str, str], errors: Mapping[str, str]) -> Response:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Annotated, Any, Final
+from typing import Annotated, Any
 
 from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
@@ -19,7 +19,6 @@ from onehall.contracts.responses.item_review import MAX_REASON, Comparison, Name
 router = APIRouter(prefix="/department/items/{code:code}/review")
 
 Number = Annotated[int, Query(ge=0, lt=2**31)]
-_FAULTS: Final = {"range": "review.day-range", "upgrade": "review.day-upgrade"}
 
 
 @router.get("")
@@ -40,7 +39,8 @@ async def review_item(page: ThisPage, code: str, revision: Number = 0) -> Respon
         return await _show(page, code, posted, 409, ("#changes", page.translate("review.changed")))
     except InvalidInput as invalid:
         fault = invalid.faults[0]
-        message = page.translate(_FAULTS.get(fault["rule"], "review.reason-needed"), most=MAX_REASON)
+        key = "review.day-range" if fault["rule"] == "range" else "review.reason-needed"
+        message = page.translate(key, most=MAX_REASON)
         return await _show(page, code, posted, 422, (fault["pointer"].replace("/", "#"), message))
     return RedirectResponse(here + ("?published=1" if (action, status) == ("approve", "unchanged") else ""), 303)
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from chassis.db import feature_gates
 from onehall.contracts import regions
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.errors import ActionNotAllowed, NotPermitted
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
@@ -23,7 +22,6 @@ def require_exportable(tx: Transaction, case: Case) -> None:
             raise NotPermitted(_EXPORT)
     if case.status not in states.ENDED:
         raise ActionNotAllowed(_EXPORT, case.status)
-    _require_upgraded(tx)
 
 
 def require_archivist(tx: Transaction) -> None:
@@ -31,14 +29,7 @@ def require_archivist(tx: Transaction) -> None:
     is_supervisor = roles.is_staff(actor) and actor.has_role(states.OFFICER) and actor.has_role(states.SUPERVISOR)
     if not actor.department or not (is_supervisor or _is_archive(actor)):
         raise NotPermitted("list_ended_cases")
-    _require_upgraded(tx)
 
 
 def _is_archive(actor: Actor) -> bool:
     return roles.is_api_client(actor) and actor.has_scope(ARCHIVE_SCOPE)
-
-
-def _require_upgraded(tx: Transaction) -> None:
-    # Version skew with 0.5: its replicas still delete records, and have no word for the entry in the access log.
-    if not feature_gates.is_finished(tx.session, "0.6.0"):
-        raise InvalidInput([Fault(pointer="", rule="returnAfterUpgrade", value=True)])

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from copy import deepcopy
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final
@@ -30,40 +29,12 @@ class NewKeys:
     """Keywords of any question: in the form, its rows, the record of a step, or what is granted."""
     formats: tuple[str, ...] = ()
     kinds: tuple[str, ...] = ()
-    counts_rows: bool = False
-    """Whether a formula may name a group, for its number of rows."""
     type_prefixes: tuple[str, ...] = ()
     """What the codes of new shipped document types begin with."""
 
 
-NEW_KEYS: Final = {
-    # Version skew with 0.5: its replicas refuse its own keys until an upgrade is finished, and cannot handle the newer
-    "0.5.0": NewKeys(
-        of_item=(
-            *("documents.for_each", "documents.only_within", "parts.documents"),
-            *("steps.form", "steps.files", "steps.min_days", "steps.another_officer"),
-        ),
-        of_question=("items", "x-kind", "x-list", "x-until", "x-required", "x-show-within"),
-        formats=("bank-card",),
-    ),
-    "0.6.0": NewKeys(
-        of_item=(
-            *("handling", "agents", "guide.audience", "steps.in_person"),
-            *("steps.only_if", "steps.only_within", "steps.only_any", "steps.not_passed"),
-            "automatic",
-            "documents.holder",
-            "documents.may_be_absent",
-            *("result.annex", "result.collection", "result.validity", "documents.only_any"),
-            "result.effect",
-            "retention",
-            "verified_identity",
-        ),
-        of_question=("x-convert-units", "x-identifies", "x-list-other", "x-reworded", "x-not-past", "x-show-any"),
-        type_prefixes=("cn-",),
-        kinds=("month",),
-        counts_rows=True,
-    ),
-}
+NEW_KEYS: Final[dict[str, NewKeys]] = {}
+"""The keys that the previous release cannot handle, by the release that has brought them."""
 
 
 def upgrade_errors(session: Session, descriptions: Iterable[Description]) -> list[ItemError]:
@@ -81,22 +52,6 @@ def upgrade_errors(session: Session, descriptions: Iterable[Description]) -> lis
 def require_upgraded(session: Session, descriptions: Iterable[Description]) -> None:
     if errors := upgrade_errors(session, descriptions):
         raise BrokenCatalogue(errors)
-
-
-def as_importable(session: Session, guides: Sequence[dict[str, Any]]) -> Sequence[dict[str, Any]]:
-    # Version skew with 0.5: imports go on during an upgrade, so they leave out the keys that would be refused.
-    if feature_gates.is_finished(session, "0.6.0"):
-        return guides
-    guides = deepcopy(guides)
-    for guide in guides:
-        guide.pop("handling", None)
-        guide.pop("agents", None)
-        if guide.get("guide", {}).pop("audience", None) and not guide["guide"]:
-            del guide["guide"]
-        for document in guide.get("documents", {}).values():
-            if isinstance(document, dict):
-                document.pop("may_be_absent", None)
-    return guides
 
 
 def array_warnings(session: Session, descriptions: Iterable[Description], now: datetime) -> list[ItemError]:
@@ -137,8 +92,6 @@ def _find_keys(description: Description, keys: NewKeys) -> Iterator[str]:
         yield from (f"{path}.{keyword}" for keyword in keys.of_question if keyword in question.schema)
         if question.schema.get("format") in keys.formats or question.kind in keys.kinds:
             yield path
-        if keys.counts_rows and question.computed and _arrays_of(description).intersection(question.computed[1]):
-            yield f"{path}.x-computed"
 
 
 def _find_key(part: object, names: list[str], path: str) -> Iterator[str]:

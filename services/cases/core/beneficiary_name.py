@@ -33,7 +33,7 @@ def named(case: str = "cases", owner: str = "") -> str:
     answer = f"coalesce(CAST(:named_by AS jsonb) ->> {case}.item, CAST(:named_by AS jsonb) ->> '*')"
     is_members = f"starts_with({owner or case}.applicant, '{COMPANY_PREFIX}') AND {answer} = 'full_name'"
     current = f"(SELECT name FROM companies WHERE account = {owner or case}.applicant)"  # noqa: S608
-    # Version skew with 0.5: its companies have no copy until the upgrade is finished, here and in `named_view`.
+    # Companies from release 0.5 have no copy until an upgrade is finished, here and in `named_view`.
     company = f"CASE WHEN {is_members} THEN coalesce({current}, nullif({case}.form ->> 'company_name', '')) END"
     return f"left(coalesce({company}, {case}.form ->> {answer}), {MAX_NAME_LENGTH})"
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import cache
 from typing import Final
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.item_editing import BUNDLE, NewItemChoices, Source, new_code
@@ -63,8 +62,7 @@ def begin_draft(
     original = _template(tx, template, own) if template else _copy(tx, copy_of, own) if copy_of else {}
     source = own | {key: value for key, value in original.items() if key not in (*own, *_NOT_COPIED)}
     commands.store_revision(tx, Draft(code, source, None, {}), with_proposal(tx, source))
-    # Version skew with 0.5: it would not find the bytes of a copied blank, and has no links.
-    if copy_of and not template and feature_gates.is_finished(tx.session, "0.6.0"):
+    if copy_of and not template:
         _copy_stored_parts(tx, copy_of, code)
     return code
 

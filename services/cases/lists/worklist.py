@@ -182,13 +182,9 @@ def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -
 def _extras_view(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> dict[str, Any]:
     """Return what the response has besides the list."""
     counts = {row["name"]: row["count"] for row in found["counts"]}
-    escalated = counts.pop(ESCALATED)
-    response = {"counts": counts, "colleagues": officers.views(found["officers"])}
-    if tx.actor.has_role(SUPERVISOR):
-        counts[ESCALATED] = escalated
-        # Version skew with 0.5: its gateways show the tab only if this key is there
-        response["escalated"] = escalated
-    return response
+    if not tx.actor.has_role(SUPERVISOR):
+        del counts[ESCALATED]
+    return {"counts": counts, "colleagues": officers.views(found["officers"])}
 
 
 def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple[list[str], str | None]:

@@ -32,13 +32,6 @@ CREATE FUNCTION drop_partner_delivery() RETURNS trigger
             RETURN NEW;
         END $$;
 
-CREATE FUNCTION fill_joint_item() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$ BEGIN
-                NEW.joint_item := (SELECT item FROM joint_cases WHERE number = NEW.joint);
-                RETURN NEW;
-            END $$;
-
 CREATE FUNCTION look_at_seal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -1427,7 +1420,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0123');
+INSERT INTO alembic_version VALUES ('0124');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2059,8 +2052,6 @@ CREATE TRIGGER case_file_changed AFTER UPDATE OF status, valid_until ON results 
 CREATE TRIGGER case_history_is_append_only BEFORE DELETE OR UPDATE ON case_history FOR EACH ROW EXECUTE FUNCTION refuse_change();
 
 CREATE TRIGGER count_anew AFTER UPDATE OF form ON cases FOR EACH ROW WHEN ((old.form IS DISTINCT FROM new.form)) EXECUTE FUNCTION count_anew();
-
-CREATE TRIGGER fill_joint_item BEFORE INSERT ON cases FOR EACH ROW WHEN (((new.joint IS NOT NULL) AND (new.joint_item IS NULL))) EXECUTE FUNCTION fill_joint_item();
 
 CREATE TRIGGER item_versions_stay BEFORE DELETE OR UPDATE ON item_versions FOR EACH ROW EXECUTE FUNCTION refuse_change_of_item();
 

@@ -23,19 +23,14 @@ from tests.support.servers.command_line import call_command
 ROWS = "asks: {家庭: {members: {title: 成员, rows: {name: 成员姓名}}}}"
 NEW_FEATURES = [
     ROWS,
-    "asks: {用途: {uses: {title: 用途, choices: [屋面, 电梯], several: true}}}",
-    "asks: {用途: {people: {title: 民族, list: ethnic-groups}}}",
-    "asks: {用途: {term: {title: 期限, kind: period}}}",
+    "asks: {用途: {since: {title: 起始月份, kind: month}}}",
     "asks: {用途: {card: {title: 卡号, kind: bank-card}}}",
-    "asks: {用途: {area: {title: 面积, kind: number}, plan: {title: 方案, if: {area: {from: 500}}}}}",
-    "asks: {用途: {area: {title: 面积, kind: number}}}\ndocuments: {plan: {name: 方案, if: {area: {from: 500}}}}",
-    "result: {name: 决定书, asks: {months: {title: 月数, kind: number}, paid: {title: 金额, product: [months, 50]}}}",
-    "steps: [初审, {name: 公示, min_days: 5}]",
-    "asks: {证件: {passport: {title: 护照, identifies: true}}}",
-    "asks: {户籍: {home: {title: 户籍, reworded: {户籍情况: 户籍}}}}",
-    "situations: [{code: first, name: 新办}, {code: again, name: 补领}]\nsituations_reworded: {补办: 补领}",
     "steps: [初审, {name: 复审, another_officer: true}]",
 ]
+NEW_KEYS = backward_compatibility.NewKeys(
+    of_item=("steps.another_officer",), of_question=("items",), formats=("bank-card",), kinds=("month",)
+)
+"""The tests pretend that this release has brought them."""
 SITUATION = (
     "asks: {情形: {why: {title: 情形, choices: [新办, 补办]}}}\ndocuments: {notice: {name: 声明, if: {why: 补办}}}"
 )
@@ -58,7 +53,8 @@ def onehall(cases_database, identity_database, monkeypatch):
 
 
 @pytest.fixture
-def unfinished(cases_database):
+def unfinished(cases_database, monkeypatch):
+    monkeypatch.setitem(backward_compatibility.NEW_KEYS, VERSION, NEW_KEYS)
     with cases_database.transaction() as session:
         session.execute(text("UPDATE finished_releases SET version = '0.4.0'"))
     yield
@@ -93,6 +89,11 @@ def test_new_features_wait_for_the_end_of_the_upgrade(onehall, unfinished, tmp_p
     assert "cannot roll back" in onehall("upgrade", "finish")[1]
     assert unfinished_upgrade.find() == []
     assert onehall("catalogue", "publish", *paths)[1].startswith(f"{len(paths)} new")
+
+
+def test_what_older_releases_have_brought_does_not_wait(onehall, unfinished, tmp_path):
+    path = write_source(tmp_path, "audience: any\nasks: {证件: {passport: {title: 护照, identifies: true}}}")
+    assert onehall("catalogue", "publish", path)[0] == 0
 
 
 def test_a_key_waits_only_for_its_own_release(onehall, monkeypatch, tmp_path):

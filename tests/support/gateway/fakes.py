@@ -101,6 +101,7 @@ CASE: SampleCase = {
     "filed_hall": None,
     "papers": None,
     "appointment_on": None,
+    "tasks": [],
     "form": {"full_name": "张三", "ground": "home"},
 }
 

@@ -22,6 +22,7 @@ PART = {
     "can_correct": False,
     "due": None,
     "answer_by": "2026-12-01",
+    "tasks": [{"kind": "correct", "due_on": "2026-12-01"}],
     "delivered_by": None,
     "updated_at": "2026-11-01T02:03:04+00:00",
 }
@@ -33,6 +34,7 @@ HELD = PART | {
     "because": ["residence-permit"],
     "can_correct": True,
     "answer_by": None,
+    "tasks": [],
     "before": [
         {
             "event": "part.corrected",

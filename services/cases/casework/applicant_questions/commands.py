@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from onehall.contracts.events import QuestionAnswered, QuestionAsked
 from onehall.contracts.files import ANSWER_PHOTO
@@ -42,9 +41,6 @@ def ask_applicant(tx: Transaction, number: str, text: object, idempotency_key: s
         return
     if sum(entry.event == QuestionAsked.type for entry in thread) >= MAX_QUESTIONS:
         raise _invalid("maxQuestions", MAX_QUESTIONS)
-    # Version skew with 0.5: its replicas keep this off until an upgrade is finished, so ours do, too
-    if not feature_gates.is_finished(tx.session, "0.5"):
-        raise _invalid("questionsAfterUpgrade", True)
     asked = replace(case, question=states.ASKED, call_task=None)
     add_history_entry(tx, asked, QuestionAsked, tx.actor.as_staff(role), question)
 

@@ -87,8 +87,8 @@ class Links:
 
     confirmed: Mapping[Target, Link] = field(default_factory=dict)
     own_types: Mapping[str, DocumentType] = field(default_factory=dict)
-    # Version skew with 0.5: it would announce a paper at the approval, whatever the item says.
     may_announce_collection: bool = False
+    """Only what a city publishes gets this default. Without its links, a source compiles to what it says."""
     results: Mapping[str, ResultLink] = field(default_factory=dict)
 
     @cached_property

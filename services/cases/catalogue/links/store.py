@@ -11,14 +11,12 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from onehall.contracts.release import release_of
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
 
 _LOAD: Final = text(
     """
     SELECT (SELECT json_agg(json_build_array(name, item, types, holder)) FROM document_links) AS links,
-        ARRAY(SELECT version FROM finished_releases) AS finished,
         (SELECT json_agg(linked) FROM (
             SELECT item, json_object_agg(situation, effect) AS effects, type, is_unlimited, is_handed_back
             FROM result_links GROUP BY item, type, is_unlimited, is_handed_back
@@ -57,7 +55,7 @@ def load(session: Session) -> Links:
     return Links(
         {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
         {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
-        may_announce_collection=any(release_of(version) >= release_of("0.6.0") for version in row.finished),
+        may_announce_collection=True,
         results={
             link["item"]: ResultLink(
                 tuple(sorted(link["effects"].items())), link["type"], link["is_unlimited"], link["is_handed_back"]

@@ -101,8 +101,6 @@ class Plan:
 def plan_import(database: Database, sources: Sequence[Source], progress: Progress | None = None) -> Plan:
     """Plan to publish imported guides. A new one is closed, and the others stay open or closed. Raise
     `BrokenCatalogue`."""
-    with database.transaction() as session:
-        sources = backward_compatibility.as_importable(session, sources)
     by_code = {code: source for source in sources for code in split_by_region(source)}
 
     def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:

@@ -39,7 +39,6 @@ def record(tx: Transaction, case: Case, code: str | None, *, notify: bool = True
     company = store.find_to_link(tx.session, code) if code else None
     account = company.account if company else None
     is_new = store.save_stated(tx.session, case.number, code, account)
-    # this needs no feature gate, because members are known only after the upgrade is finished
     if notify and is_new and company and company.is_outsider(case.applicant):
         event = CompanyStated(str(uuid.uuid4()), company.account, case.joint_item or case.item)
         outbox.add(tx.session, event, sequence=1, actor=SYSTEM)

@@ -20,7 +20,6 @@ def unknown_filer() -> Filer:
 def describe_filer(actor: Actor, account: Mapping[str, Any] | None, now: datetime) -> Filer:
     """`account` is the response of `identity.get_known_facts`. A machine client has none."""
     filer = unknown_filer()
-    # Version skew with 0.5: its `identity` sends no `verification`.
     if account is None or "verification" not in account:
         return filer
     filer["route"] = _route(actor)

@@ -10,7 +10,6 @@ from datetime import timedelta
 from functools import cached_property
 from typing import Any, Final
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from onehall.contracts import access as access_terms
 from onehall.contracts.questions import Document
@@ -65,9 +64,7 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     if not found:
         return {}
     access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DOCUMENT)
-    # Version skew with 0.5: its `begin_attachment` does not take `is_reused`.
-    is_marked = feature_gates.is_finished(tx.session, "0.6.0")
-    return {code: [file | {"is_reused": is_marked} for file in files] for code, files in found.items()}
+    return {code: [file | {"is_reused": True} for file in files] for code, files in found.items()}
 
 
 def is_same_document(filed: Document, wanted: Document) -> bool:

@@ -62,11 +62,9 @@ def with_allowed_actions(tx: Transaction, number: str, document: str) -> Iterato
         yield
     except ActionNotAllowed as refusal:
         act, status = refusal.args
-        if status == EXPIRED:
-            # Version skew with 0.5: its pages recognise this error by its missing third argument
-            raise
+        refused = (domain.USE, domain.CORRECT) if status == EXPIRED else (act,)
         may = {each["document"]: each["may"] for each in list_of_case(tx, number)}.get(document, ())
-        raise ActionNotAllowed(act, status, [each for each in may if each != act]) from refusal
+        raise ActionNotAllowed(act, status, [each for each in may if each not in refused]) from refusal
 
 
 def evidence_of(

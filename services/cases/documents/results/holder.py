@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any, Final, NotRequired, TypedDict
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import is_company
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -60,9 +59,6 @@ def find_person(tx: Transaction, item: ServiceItem, case: Case, answers: Mapping
     """Return `Content.person`."""
     if is_company(case.applicant) or not any(answers.get(question) for question in list_marked(item, _OF_COMPANY)):
         return None
-    # Version skew with 0.5: it could not read the result.
-    if not feature_gates.is_finished(tx.session, "0.6.0"):
-        return None
     return facts.find_answer(item.description["form"], answers, facts.NAME) or ""
 
 
@@ -77,15 +73,11 @@ def list_agent_fields(item: ServiceItem, *companies: HoldingCompany | None) -> s
     return list_marked(item, facts.OF_AGENT)
 
 
-def restate(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], company: HoldingCompany) -> dict[str, Any]:
+def restate(item: ServiceItem, answers: Mapping[str, Any], company: HoldingCompany) -> dict[str, Any]:
     """Return the answers with the company's current name, and without the member's identity."""
     personal = list_agent_fields(item, company)
     restated = {name: value for name, value in answers.items() if name not in personal}
-    names = list_marked(item, [facts.COMPANY_NAME])
-    # Version skew with 0.5: it prints only answers, and its document would name nobody.
-    if not feature_gates.is_finished(tx.session, "0.6.0"):
-        names |= list_marked(item, [facts.NAME]) & personal
-    restated |= dict.fromkeys(names, company["name"])
+    restated |= dict.fromkeys(list_marked(item, [facts.COMPANY_NAME]), company["name"])
     return restated | dict.fromkeys(list_marked(item, [facts.CREDIT_CODE]), company["credit_code"])
 
 

@@ -100,7 +100,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: D
         )
     company = holder.load_at_decision(tx, item, case)
     if company:
-        answers = holder.restate(tx, item, answers, company)
+        answers = holder.restate(item, answers, company)
     stated = stated_details.add_other_texts(item.form.questions, domain.stated(declared, answers), answers)
     period = validity.find_period(item, answers, decision_input.granted) if is_granted else validity.Period()
     decision_input = replace(decision_input, granted=period.add_to(decision_input.granted))

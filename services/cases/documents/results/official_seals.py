@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Final
 
-from chassis.db import feature_gates, rate_limits
+from chassis.db import rate_limits
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
@@ -157,9 +157,7 @@ def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, An
     if to_seal:
         official_seal_store.begin(tx.session, to_seal, tx.now)
     if ended:
-        # Version skew with 0.5: its worker removes the file of every seal that it withdraws.
-        if feature_gates.is_finished(tx.session, "0.6.0"):
-            withdrawn_seals.keep(tx.session, ended, tx.now)
+        withdrawn_seals.keep(tx.session, ended, tx.now)
         official_seal_store.mark_withdrawing(tx.session, ended)
     if done:
         official_seal_store.mark_idle(tx.session, done)

@@ -235,11 +235,7 @@ def insert(
 ) -> None:
     """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates
     (`certificate_replacement_rules`)."""
-    # Version skew with 0.5: it cannot read the newer keys, which only items with new keys fill.
-    written = {key: value for key, value in asdict(content).items() if value or key in ("code", "fields", "reason")}
-    if content.person is not None:
-        written["person"] = content.person
-    encrypted = cipher.encrypt(json.dumps(written, ensure_ascii=False).encode(), result.id.encode())
+    encrypted = cipher.encrypt(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}
     company = {"company": json.dumps(result.company) if result.company else None}

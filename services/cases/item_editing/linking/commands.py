@@ -10,10 +10,10 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from chassis.db import change_log, feature_gates
+from chassis.db import change_log
 from chassis.db.database import Database, Session
 from chassis.util import clock
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions.form import HOLDERS
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME, LinksPublished
 from services.cases.catalogue import store as catalogue_store
@@ -43,11 +43,6 @@ class Decision:
     new_types: Sequence[str] = ()
 
 
-def can_link(session: Session) -> bool:
-    # Version skew with 0.5: it knows neither holders nor the new types, and would publish items without their links
-    return feature_gates.is_finished(session, "0.6.0")
-
-
 def is_type_name(name: str) -> bool:
     """A sheet separates types with a bar."""
     return len(normalize(name)) > 1 and len(name) <= MAX_TYPE_NAME and name.isprintable() and "|" not in name
@@ -64,9 +59,7 @@ def find_or_make_type(links: Links, name: str) -> DocumentType:
 
 
 def save_links(session: Session, decisions: Sequence[Decision], author: str) -> None:
-    """Raise `InvalidInput`, or `ActionNotAllowed` during an upgrade."""
-    if not can_link(session):
-        raise ActionNotAllowed("link", "upgrade-unfinished")
+    """Raise `InvalidInput`."""
     catalogue_store.lock(session)
     links = store.load(session)
     changes: dict[Target, Link | None] = {}

@@ -8,14 +8,14 @@ from dataclasses import dataclass, replace
 from chassis.db import change_log
 from chassis.db.database import Session
 from chassis.util import clock
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME
 from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ResultLink, Target, normalize
 from services.cases.catalogue.links.proposals import Proposer
-from services.cases.item_editing.linking.commands import Decision, can_link, find_or_make_type, is_type_name, save_links
+from services.cases.item_editing.linking.commands import Decision, find_or_make_type, is_type_name, save_links
 from services.cases.item_editing.linking.family_rows import FamilyRow, Service, name_type
 from services.cases.item_editing.linking.materials import load_materials
 from services.cases.rules.validation import field_error
@@ -37,9 +37,7 @@ def accept_proposed(rows: Sequence[FamilyRow], links: Links, type_name: str) -> 
 
 
 def save_families(session: Session, decisions: Sequence[FamilyDecision], author: str) -> dict[str, ResultLink | None]:
-    """Return what has changed, by item. Raise `InvalidInput`, or `ActionNotAllowed` during an upgrade."""
-    if not can_link(session):
-        raise ActionNotAllowed("link", "upgrade-unfinished")
+    """Return what has changed, by item. Raise `InvalidInput`."""
     catalogue_store.lock(session)
     links = store.load(session)
     changes: dict[str, ResultLink | None] = {}

@@ -26,7 +26,6 @@ def is_own_item(tx: Transaction, code: str) -> bool:
 
 
 def require_listed_item(tx: Transaction, code: str) -> ServiceItem:
-    """The key `automatic` cannot be published before the upgrade is finished, so lists need no gate of their own."""
     require_editor(tx.actor)
     if not takes_lists(tx.catalogue, code) or not is_own_item(tx, code):
         raise NotFound("item", code)

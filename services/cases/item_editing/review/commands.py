@@ -11,7 +11,7 @@ from dataclasses import asdict, replace
 from datetime import date
 from typing import Final
 
-from chassis.db import change_log, feature_gates, job_scheduler
+from chassis.db import change_log, job_scheduler
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging import outbox
 from onehall.contracts import typed
@@ -36,9 +36,6 @@ from services.cases.item_editing.validation_errors import as_problems
 from services.cases.rules.validation import field_error, require_text
 
 PUBLISH: Final = "item.publish"
-# Version skew with 0.5: its replicas keep these notices off until an upgrade is finished, so ours do, too
-_RELEASE: Final = "0.5"
-"""The release that has brought `ItemReviewEnded`."""
 _STATUSES: Final = {"submit": ("draft",), "approve": ("submitted",)}
 
 
@@ -130,9 +127,7 @@ def _schedule(tx: Transaction, group: Sequence[Draft]) -> None:
     published = queries.published(tx, draft.code)
     if companions or published is None or bundle_reviews.awaited(tx, draft):
         return
-    # Version skew with 0.5: its replicas publish only drafts.
-    if feature_gates.is_finished(tx.session, "0.6.0"):
-        scheduled_changes.add(tx, draft, published)
+    scheduled_changes.add(tx, draft, published)
 
 
 def _publish(tx: Transaction, group: Sequence[Draft], plan: publishing.Plan) -> list[Problem]:
@@ -196,8 +191,7 @@ def _submit(tx: Transaction, draft: Draft, day: str) -> None:
     review = Review(draft.revision, checks.basis_of(tx, draft), tx.actor.subject, publish_on=day, problems=problems)
     review = replace(review, awaited=bundle_reviews.list_to_agree(tx, draft))
     drafts.set_status(tx.session, draft.code, "submitted" if plan else "draft", asdict(review))
-    # Version skew with 0.5: its `notify` cannot read the event.
-    if plan and feature_gates.is_finished(tx.session, "0.6.0"):
+    if plan:
         waiting = [companion for companion in bundle_reviews.companions(tx, draft) if companion.status == "submitted"]
         for submitted in (draft, *waiting):
             _notify_reviewers(tx, submitted)
@@ -239,11 +233,10 @@ def _end(tx: Transaction, draft: Draft, outcome: str, *, reason: str = "", probl
 
 
 def _notify(tx: Transaction, draft: Draft, review: Review, outcome: str) -> None:
-    if feature_gates.is_finished(tx.session, _RELEASE):
-        for account in dict.fromkeys([*draft.authors, review.submitted_by, review.approved_by]):
-            if account and account != tx.actor.subject:
-                event = ItemReviewEnded(str(uuid.uuid4()), account, draft.code, outcome)
-                outbox.add(tx.session, event, sequence=1, actor=tx.actor)
+    for account in dict.fromkeys([*draft.authors, review.submitted_by, review.approved_by]):
+        if account and account != tx.actor.subject:
+            event = ItemReviewEnded(str(uuid.uuid4()), account, draft.code, outcome)
+            outbox.add(tx.session, event, sequence=1, actor=tx.actor)
 
 
 def _require_day(tx: Transaction, written: str) -> str:
@@ -253,7 +246,4 @@ def _require_day(tx: Transaction, written: str) -> str:
     day, today = date.fromisoformat(typed.day(written) or "0001-01-01"), day_of(tx.now)
     if not 0 <= (day - today).days <= MAX_DAYS_AHEAD:
         raise InvalidInput([field_error("/day", "range", MAX_DAYS_AHEAD)])
-    if day > today and not feature_gates.is_finished(tx.session, _RELEASE):
-        # nobody could be notified if it failed on its day
-        raise InvalidInput([field_error("/day", "upgrade", _RELEASE)])
     return day.isoformat() if day > today else ""

@@ -14,7 +14,7 @@ down_revision = "0103"
 def upgrade() -> None:
     with op.get_context().autocommit_block():
         op.execute("ALTER TABLE cases ADD COLUMN IF NOT EXISTS joint_item text")
-        # Version skew with 0.5: it files parts without `joint_item`. Drop the trigger afterwards.
+        # Release 0.5 files parts without `joint_item`. Migration 0124 drops the trigger.
         op.execute(
             """
             CREATE OR REPLACE FUNCTION fill_joint_item() RETURNS trigger LANGUAGE plpgsql AS
@@ -56,6 +56,6 @@ def upgrade() -> None:
 
 
 def downgrade() -> None:
-    op.execute("DROP FUNCTION fill_joint_item CASCADE")
+    op.execute("DROP FUNCTION IF EXISTS fill_joint_item CASCADE")
     op.execute("DROP INDEX cases_of_agent, cases_of_stated_company")
     op.execute("ALTER TABLE cases DROP COLUMN joint_item")

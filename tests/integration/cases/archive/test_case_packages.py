@@ -19,7 +19,6 @@ import pytest
 from sqlalchemy import text
 from starlette.requests import Request
 
-from chassis.db import feature_gates
 from gateway.archive import package as packing
 from gateway.archive.download import Download
 from gateway.certificates import pdf
@@ -310,7 +309,7 @@ def test_500_mb_are_streamed(office, scan):
     assert max(memory for _, memory in samples) - before < 100_000_000
 
 
-def test_only_the_competent_department_gets_it_and_each_download_is_logged(office, monkeypatch):
+def test_only_the_competent_department_gets_it_and_each_download_is_logged(office):
     assert office.api(office.system, "GET", "package").status_code == 409
     assert "/package" not in office.page(office.dan).text
     office.act("withdraw", office.actor)
@@ -340,8 +339,6 @@ def test_only_the_competent_department_gets_it_and_each_download_is_logged(offic
     bodies = office.sql("SELECT body FROM outbox WHERE strpos(body, :number) > 0 AND strpos(body, 'case-file') > 0")
     logged = sorted((event["data"]["account"], event["data"]["role"]) for event in map(json.loads, bodies))
     assert logged == [(office.sub, "officer"), (office.sub, "program"), (office.sub, "program")]
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    assert "完成升级" in office.page(office.dan, "/package").text
 
 
 def test_a_part_has_only_the_files_that_it_asked_for(cases_database, office):
@@ -392,7 +389,7 @@ def test_a_supervisor_downloads_a_period_in_batches_without_their_own_case(offic
         assert office.client.get(f"/department/archive?{wrong}").status_code == 422
     with counting(office.database) as statements:
         assert office.list() == numbers[:2]
-    assert len([statement for statement in statements if "finished_releases" not in statement]) == 1
+    assert len(statements) == 1
     monkeypatch.setattr(ended_cases, "MAX_BYTES", 1)
     assert office.list() == numbers[:1]
 

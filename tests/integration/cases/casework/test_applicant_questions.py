@@ -3,7 +3,6 @@
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.filters import EventFilter, matches
 from services.cases.casework import case_file
@@ -46,8 +45,6 @@ class AskingOffice(Office):
 
 @pytest.fixture
 def office(cases_database):
-    with cases_database.transaction() as session:
-        feature_gates.add(session, "0.5.0")
     return AskingOffice(cases_database)
 
 
@@ -175,15 +172,6 @@ def test_the_applicant_reads_the_open_question_before_the_answered_ones(office):
     hers, theirs = office.page(office.actor).text, office.page(office.dan).text
     assert hers.index("几单元？") < hers.index("发送回复") < hers.index(QUESTION)
     assert theirs.index(QUESTION) < theirs.index("几单元？")
-
-
-def test_questions_wait_for_the_end_of_an_upgrade(office):
-    with office.database.transaction() as session:
-        session.execute(text("DELETE FROM finished_releases"))
-    shown = office.page(office.dan, "/actions", data={"_ask": "1", "note": QUESTION}).text
-    assert "完成升级后" in shown
-    assert QUESTION in shown
-    assert office.thread() == []
 
 
 @pytest.mark.parametrize(

@@ -748,14 +748,14 @@ def test_escalated_cases_are_on_the_worklist_of_the_handling_departments_supervi
     [due_on] = {case["due"]["on"] for case in listed(work, supervisor)["items"] if case["number"] == unassigned}
     ends = add_days(WEEKDAYS, date.fromisoformat(due_on), 1)
     work.pass_time(start_of(ends))
-    assert listed(work, supervisor, "escalated")["escalated"] == 0, (
+    assert listed(work, supervisor, "escalated")["counts"]["escalated"] == 0, (
         "officers have one more day before the case goes to supervisors"
     )
     work.pass_time(end_of(ends))
     for person, number in ((supervisor, unassigned), (theirs, passed)):
         page = listed(work, person, "escalated", at=end_of(ends))
-        assert ([case["number"] for case in page["items"]], page["escalated"]) == ([number], 1)
-    assert "escalated" not in listed(work, OFFICER), "only supervisors see this number"
+        assert ([case["number"] for case in page["items"]], page["counts"]["escalated"]) == ([number], 1)
+    assert "escalated" not in listed(work, OFFICER)["counts"], "only supervisors see this number"
     found = [
         json.loads(body)["data"] for _, body in work.outbox(passed) if json.loads(body)["type"] == "case.escalated"
     ]

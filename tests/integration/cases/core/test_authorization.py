@@ -202,7 +202,5 @@ def test_parts_of_release_0_5_get_the_item_of_their_bundle(old_database):
         session.execute(text(part), [{"number": "1", "joint": "9"}, {"number": "2", "joint": None}])
     migrate("cases")
     with old_database.transaction() as session:
-        # Version skew with 0.5: it goes on filing after the migration.
-        session.execute(text(part), {"number": "3", "joint": "9"})
         found = session.execute(text("SELECT joint_item FROM cases ORDER BY number")).scalars()
-        assert list(found) == ["birth", None, "birth"]
+        assert list(found) == ["birth", None]

@@ -149,14 +149,10 @@ def test_a_result_keeps_the_name_that_the_company_had_at_the_decision(hall, item
     assert hall.verify(result)["holder"] == NEW_NAME
 
 
-def test_a_filing_names_its_company_before_the_upgrade_is_finished(hall, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+def test_a_filing_names_its_company_before_it_is_announced(hall):
     number = hall.file(hall.member, "silent", hall.account())
     assert hall.parties(number)["applicant"]["state"] == "unknown"
     assert printed(hall.approve(number)) == [NAME, hall.code]
-    # release 0.5 does not read this column
-    hall.sql("UPDATE results SET company = NULL WHERE number = :number RETURNING 1", number=number)
-    assert printed(hall.do(OFFICER, get_result, number)) == [NAME]
 
 
 def test_a_correction_may_keep_the_former_name(hall):

@@ -191,15 +191,3 @@ def test_circles_and_dead_ends_are_published_and_reported(city):
     guides[0]["documents"]["needed"]["if"] = {"situation": ["usual"]}
     city.apply(publishing.plan_import(city.database, guides))
     assert city.call(OFFICER, "get_document_report")["circles"] == []
-
-
-def test_an_import_during_an_upgrade_leaves_the_new_key_to_the_next_one(city):
-    guides = read_guides("card,社保卡挂失,社会保障卡,")
-    city.execute("DELETE FROM finished_releases")
-    try:
-        city.publish(guides)
-    finally:
-        city.execute("INSERT INTO finished_releases (version) VALUES ('0.6.0')")
-    assert "may_be_absent" not in city.call(ANN, "get_item", "card")["documents"][0]
-    city.publish(guides)
-    assert city.file_without("card")

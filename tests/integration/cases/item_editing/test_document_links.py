@@ -6,7 +6,6 @@ import uuid
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceUnavailable
 from services.cases.catalogue import cache
@@ -139,13 +138,6 @@ def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path):
     listed = {entry["names"][0]: entry for entry in json.loads(city.run("--json")[1])}
     assert (listed["=船照"]["types"], listed["=船照"]["holder"]) == (["渔船证书"], "spouse")
     assert [entry["is_sure"] for entry in (listed["居民身份证"], *listed["居民身份证"]["exceptions"])] == [True, False]
-
-
-def test_links_wait_for_the_end_of_an_upgrade(city, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    assert "upgrade finish" in city.run("--confirm-sure")[2]
-    assert "upgrade finish" in city.post("", {"row": city.row("sure", "营业执照")}).text
-    assert "confirmed" not in city.call(OPERATOR, "list_document_links", "sure")["counts"]
 
 
 def test_an_editor_sees_the_link_and_can_name_another_holder(city):

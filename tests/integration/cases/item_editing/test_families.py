@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.linking import commands
@@ -102,7 +101,7 @@ def test_a_supervisor_decides_only_about_their_own_services_and_licences(city):
     assert list_rows(city, "unknown", "摊位") == stall
 
 
-def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path, monkeypatch):
+def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path):
     sheet = tmp_path / "families.csv"
     printed = city.run()[1].replace("养蜂证,注销,,,", "养蜂证,注销,,是,是")
     sheet.write_text(printed.replace("摊位登记,,决定,,,", "摊位登记,摊贩卡,核发|注销,,,是"))
@@ -110,8 +109,6 @@ def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path, monkeypatch):
     assert "effect" not in get_result(city, "end")
     assert "2 services updated" in city.run(str(sheet), "--add-type", "摊贩卡")[1]
     assert get_result(city, "end")["hand_back"]
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    assert "upgrade finish" in city.run("--confirm", "养蜂证")[2]
 
 
 def test_an_editor_previews_the_licence_and_can_state_another_effect(city):

@@ -11,7 +11,6 @@ from html import unescape
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from cli.doctor import unprovided_documents
@@ -167,7 +166,7 @@ def test_only_a_competent_officer_who_wrote_nothing_approves_what_they_have_read
     assert parks.item()["version"] == 2
 
 
-def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks, monkeypatch):
+def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks):
     parks.edit(promised_days=30)
     assert "改好这些问题才能提交" in parks.page("eve", do="submit")
     assert "没有执行" in parks.page("otto", status=409, do="approve")
@@ -175,9 +174,6 @@ def test_bad_input_changes_nothing_and_a_return_has_a_reason(parks, monkeypatch)
     parks.act("eve", "submit")
     for day in ("soon", in_days(-1), in_days(400)):
         assert "一年以内" in parks.page("otto", status=422, do="approve", publish_on=day)
-    with monkeypatch.context() as patch:
-        patch.setattr(feature_gates, "is_finished", lambda *_: False)
-        assert "升级完成后" in parks.page("otto", status=422, do="approve", publish_on=in_days(2))
     assert "请写明" in parks.page("otto", status=422, do="return", reason=" ")
     parks.page("otto", do="return", reason="两天办不完")
     parks.edit(promised_days=4)

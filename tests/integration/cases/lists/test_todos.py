@@ -6,7 +6,6 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import NotPermitted
 from services.cases.casework import case_actions, case_file
@@ -45,8 +44,6 @@ ACCOUNTANT = Actor("accountant", "web", scopes=("cases",))
 
 @pytest.fixture
 def do(cases_database):
-    with cases_database.transaction() as session:
-        feature_gates.add(session, "0.5.0")
 
     def run(actor, command, *args, **kwargs):
         with opened(cases_database, actor=actor, catalogue=CATALOGUE) as tx:

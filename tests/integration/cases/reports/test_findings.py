@@ -456,7 +456,7 @@ def test_only_supervisors_and_operators_read_findings_within_their_scope(office)
 def still_waiting(office, head, **slow):
     """Return the cases in the list to which the page of a head leads from a slow step."""
     finding = {"kind": "slow", "found": "x", "item": ITEM, "count": 10, "month_before": 0, "year_before": 0} | slow
-    finding |= {"days": 9, "allowed_days": 7}
+    finding |= {"days": 9, "allowed_days": 7, "day_unit": "working"}
     report = {"department": head.department, "region": head.region, "findings": [finding], "searches": []}
     [shown] = list_findings(report, None, CATALOGUES["en"], may_read=True)
     filters = dict(parse_qsl(urlsplit(shown.change.address).query))

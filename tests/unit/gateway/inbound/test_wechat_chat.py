@@ -16,6 +16,7 @@ CASE = {
     "decision": None,
     "awaited": "applicant",
     "answer_by": "2027-01-04",
+    "tasks": [{"kind": "correct", "due_on": "2027-01-04"}],
     "missing": [{"zh-Hans": "租赁合同"}],
     "due": {"on": None},
 }

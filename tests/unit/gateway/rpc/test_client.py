@@ -112,18 +112,6 @@ def test_unknown_remote_error_becomes_an_internal_error() -> None:
     assert not isinstance(raised.value, UnknownMethod)
 
 
-def test_malformed_request_is_an_unknown_method() -> None:
-    """Version skew with 0.5: this is its reply over HTTP to an unknown method or parameter."""
-    error = {
-        "exc_type": "MalformedRequest",
-        "exc_path": "nameko.exceptions.MalformedRequest",
-        "exc_args": [],
-        "value": "",
-    }
-    with pytest.raises(UnknownMethod):
-        result_of({"result": None, "error": error})
-
-
 def test_ready_if_either_transport_reaches_the_services() -> None:
     for connected, alive in ((True, False), (False, True), (False, False)):
         rpc = Rpc(FakeBroker(DONE, is_connected=connected), FakeDirect(DONE, is_connected=alive))  # type: ignore[arg-type]

@@ -167,7 +167,7 @@ def preview_successor(
     """Return what the successor would state before the officer has entered anything."""
     company = holder.load_at_decision(tx, item, case)
     if company:
-        answers = holder.restate(tx, item, answers, company)
+        answers = holder.restate(item, answers, company)
     own = add_other_texts(item.form.questions, domain.stated(item.description["result"], answers), answers)
     return _restate_company(_state_successor(load_stated(tx, licence), item, answers, own), company)
 

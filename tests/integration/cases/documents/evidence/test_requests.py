@@ -496,5 +496,8 @@ def test_the_expiry_date_is_stored_and_expired_evidence_cannot_be_used(hall):
     number, known = hall.asked()
     hall.answer(known, number, valid_until="2026-03-02")
     assert date.fromisoformat(hall.seen(number)["valid_until"]) == date(2026, 3, 2)
-    with pytest.raises(ActionNotAllowed):
-        hall.decide(number, "use", NOW + timedelta(days=1))
+    with hall.database.transaction() as session:
+        tx = transaction(session, hall.citizen)
+        with pytest.raises(ActionNotAllowed) as refusal, queries.with_allowed_actions(tx, number, DOCUMENT):
+            hall.decide(number, "use", NOW + timedelta(days=1))
+    assert refusal.value.args == ("use", "expired", ["decline", "withdraw"])

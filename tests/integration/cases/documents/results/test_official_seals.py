@@ -13,7 +13,6 @@ import pytest
 from pypdf import PdfReader
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.observability import dependency_health
 from cli.local.fakes import certificate_authority, pdf_signing, seal_service
 from gateway.files.store import FileStore
@@ -385,22 +384,20 @@ def test_a_revocation_ends_downloads_at_once_and_is_retried_until_confirmed(city
     assert not city.service.withdrawn
 
 
-@pytest.mark.parametrize("is_upgraded", [True, False])
-def test_the_sealed_file_of_a_changed_result_is_kept_once_the_upgrade_is_finished(city, monkeypatch, is_upgraded):
+def test_the_sealed_file_of_a_changed_result_is_kept(city):
     number = city.approve()
     city.later = SOON
     city.seal()
     seal = city.row(number)
     issued = city.sealed(number)
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: is_upgraded)
     extend = text("UPDATE results SET valid_until = '2040-01-31' WHERE number = :number")
     city.within(lambda tx: tx.session.execute(extend, {"number": number}))
     for _ in range(2):
         city.later += timedelta(seconds=10)
         city.seal()
     assert city.sealed(number) not in (None, issued)
-    assert city.store.read(seal.id, part_with(seal.sha256)) == (issued if is_upgraded else None)
-    assert bool(city.within(lambda tx: withdrawn_seals.load_digests(tx.session, [seal.id]))) == is_upgraded
+    assert city.store.read(seal.id, part_with(seal.sha256)) == issued
+    assert city.within(lambda tx: withdrawn_seals.load_digests(tx.session, [seal.id]))
 
 
 def test_a_worker_that_was_held_up_does_not_remove_the_kept_file(city):

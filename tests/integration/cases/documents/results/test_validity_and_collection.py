@@ -157,7 +157,7 @@ def test_a_decision_promises_only_what_its_service_offers(cases_database, result
     assert ("已经可以领取" in permit.page(permit.actor).text) == is_collected
 
 
-def test_a_guide_announces_collection_once_the_upgrade_is_finished(cases_database):
+def test_a_guide_that_a_city_publishes_announces_collection(cases_database):
     guide = {"code": "card", "name": "申领", "department": "police", "region": "511602", "generated": True}
     with cases_database.transaction() as session:
         links = link_store.load(session)

@@ -53,7 +53,7 @@ def test_what_several_parts_ask_for_is_handed_in_on_its_page() -> None:
     described = {"code": "cards", "name": NAME, "required": True, "source": "applicant", "items": parts}
     asked = documents_of({"code": "cards", "types": ["pdf"]}, missing=["cards"], until_acceptance=["cards"])
     documents = {"documents": asked, "asked_documents": [described]}
-    whole = JOINT | documents | {"parts": [PART | {"answer_by": None}, HELD]}
+    whole = JOINT | documents | {"parts": [PART | {"answer_by": None, "tasks": []}, HELD]}
     _, gateway = signed_in({"cases.get_joint_case": whole})
     page = gateway.get("/joint/OH-1", headers=EN).text
     assert "For: Residence permit, Card" in page
@@ -71,8 +71,22 @@ def test_staff_see_no_documents_of_the_whole() -> None:
 
 
 def test_refused_part_shows_its_reason_and_inaccessible_part_has_no_link() -> None:
-    seen = {"state": "refused", "answer_by": None, "reason": "insured already", "can_open": True, "has_result": True}
-    other = PART | {"item": "other", "number": "OH-3", "state": "approved", "answer_by": None, "can_open": False}
+    seen = {
+        "state": "refused",
+        "answer_by": None,
+        "tasks": [],
+        "reason": "insured already",
+        "can_open": True,
+        "has_result": True,
+    }
+    other = PART | {
+        "item": "other",
+        "number": "OH-3",
+        "state": "approved",
+        "answer_by": None,
+        "tasks": [],
+        "can_open": False,
+    }
     _, gateway = signed_in({"cases.get_joint_case": JOINT | {"parts": [PART | seen, other, HELD]}})
     page = gateway.get("/joint/OH-1", headers=EN).text
     assert "insured already" in page
@@ -114,7 +128,7 @@ def test_invalid_form_of_a_part_is_shown_with_its_errors() -> None:
 
 @pytest.mark.parametrize(("kind", "named"), [("unseen_evidence", "paper_name"), ("unsettled_evidence", "name")])
 def test_unseen_or_unfetched_evidence_is_a_task_for_the_applicant(kind: str, named: str) -> None:
-    quiet = JOINT | {"parts": [PART | {"answer_by": None}, HELD]}
+    quiet = JOINT | {"parts": [PART | {"answer_by": None, "tasks": []}, HELD]}
     _, gateway = signed_in(
         {"cases.get_joint_case": quiet | {kind: [{"number": "OH-2", "document": "permit", named: NAME}]}}
     )
@@ -128,7 +142,11 @@ def test_a_consent_that_could_not_be_used_is_explained_until_its_reason_has_ende
     filed = {"number": "OH-2", "sequence": 1, "event": "case.submitted", "item_name": NAME, "at": PART["updated_at"]}
     filed |= {"channel": "web", "actor": "citizen", "note": None, "details": {"unused_consents": {"permit": "not-own"}}}
     unsettled = [{"number": "OH-2", "document": "permit", "name": NAME}]
-    whole = JOINT | {"parts": [PART | {"answer_by": None}, HELD], "asked_documents": [described], "history": [filed]}
+    whole = JOINT | {
+        "parts": [PART | {"answer_by": None, "tasks": []}, HELD],
+        "asked_documents": [described],
+        "history": [filed],
+    }
     _, gateway = signed_in({"cases.get_joint_case": whole | {"unsettled_evidence": unsettled}})
     page = gateway.get("/joint/OH-1", headers=EN).text
     assert "or you have no citizen ID number." in page

@@ -25,6 +25,7 @@ PROGRESS = {
     "updated_at": "2026-11-01T02:03:04Z",
     "due": DUE,
     "answer_by": None,
+    "tasks": [],
     "awaited": "department",
     "missing": [],
     "history": [{"at": "2026-11-01T02:03:04Z", "event": "case.submitted"}],

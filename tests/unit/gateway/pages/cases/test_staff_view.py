@@ -252,7 +252,7 @@ def test_the_officer_is_asked_to_call_and_records_it() -> None:
     assert "0826-2222222" in page
     assert "&lt;b&gt;1 Long Road" in page
     assert gateway.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
-    assert rpc.of("cases.record_call") == [("OH-1", "informed", "The applicant was told what is missing.", None)]
+    assert rpc.of("cases.record_call") == [("OH-1", "informed", "The applicant was told what is missing.", None, None)]
     _, gateway = staff(file={"call": UNREACHED}, record_call=InvalidInput([{"pointer": "/note", "rule": "required"}]))
     refused = gateway.post("/cases/OH-1/call", data={"outcome": "attempted"}, headers=ENGLISH)
     assert refused.status_code == 422

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.pages.cases.status_text import for_anybody, for_applicant, for_callers
+from gateway.pages.cases.status_text import for_applicant, for_callers
 from services.cases.rules.workflow import states
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM
 
@@ -145,11 +145,6 @@ def test_the_days_after_a_pause_have_their_unit(status: str, unit: str, days: in
     file = FILE | {"item": ITEM | {"day_unit": unit}, "case": case}
     assert for_applicant(file, translate).endswith(f"within {limit}.")
     assert for_callers(file, translate).endswith(f"within {limit}.")
-
-
-def test_days_are_not_called_working_days_when_the_progress_from_0_5_has_no_unit() -> None:
-    due = DUE | {"state": "stopped", "on": None, "days_left": 17}
-    assert for_anybody(CASE | {"status": "suspended", "due": due}, translate).endswith("within 17 days.")
 
 
 def test_an_item_without_a_unit_counts_working_days() -> None:
