@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 
 ANY: Final = "*"
 

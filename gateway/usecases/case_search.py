@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import uuid
 
-from chassis.domain.case_responses import CasesOfPerson
+from chassis.domain.responses.cases import CasesOfPerson
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity
 from onehall.contracts.actors import Actor

@@ -6,7 +6,7 @@ import uuid
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, Final
 
-from chassis.domain.case_responses import CaseDetail
+from chassis.domain.responses.cases import CaseDetail
 from gateway import city
 from gateway.catalogue_cache import Items, ItemSearch
 from gateway.rpc.client import Rpc

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from chassis.domain.case_responses import DraftFile, SavedDraft
+from chassis.domain.responses.drafts import DraftFile, SavedDraft
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases

@@ -6,7 +6,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from chassis.domain.case_responses import CaseFile, HistoryEntry
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
 
 SUSPENDED: Final = "case.suspended"

@@ -6,7 +6,7 @@ import re
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from chassis.domain.case_responses import CaseView, DueView
+from chassis.domain.responses.cases import CaseView, DueView
 from chassis.domain.working_days import WORKING
 from gateway.i18n import Catalogue
 

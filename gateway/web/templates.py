@@ -15,7 +15,7 @@ from jinja2.lexer import Token, TokenStream
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
-from chassis.domain.case_responses import HistoryEntry
+from chassis.domain.responses.cases import HistoryEntry
 from chassis.util.linkify import linkify
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL

@@ -12,7 +12,7 @@ from uuid import UUID
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from services.notify.deliveries import has_left_digest

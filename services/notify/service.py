@@ -10,8 +10,8 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.calendars import MAINLAND, published
-from chassis.domain.case_responses import CaseView
 from chassis.domain.city_replica_sync import CityFollower
+from chassis.domain.responses.cases import CaseView
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer

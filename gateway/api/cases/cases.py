@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from fastapi import Header, Query, Request
 from starlette.responses import JSONResponse, Response, StreamingResponse
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 from fastapi import Header, HTTPException
 from starlette.responses import JSONResponse, Response
 
-from chassis.domain.case_responses import DraftSummary
+from chassis.domain.responses.drafts import DraftSummary
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import Case

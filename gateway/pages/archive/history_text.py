@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final, cast
 
 from chassis.domain.case_record import Entry
-from chassis.domain.case_responses import HistoryEntry
+from chassis.domain.responses.cases import HistoryEntry
 from gateway.pages.archive.wording import Wording, join_lines
 from gateway.pages.cases.action_forms import checks_in_words
 from gateway.web.appointment_text import event_of, in_one_line

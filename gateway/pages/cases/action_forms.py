@@ -8,7 +8,8 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import CaseFile, HistoryEntry
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, certificate_conflict
 from gateway.pages.documents.attachments import HANDED_IN

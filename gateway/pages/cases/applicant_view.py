@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import CaseView, HistoryEntry
 from chassis.util import clock
 from gateway.pages.cases import live_updates, status_text, workflow_steps
 from gateway.pages.cases.approval_banner import approval_banner_of

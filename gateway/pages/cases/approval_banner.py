@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from chassis.util import clock
 from gateway.i18n import Catalogue
 from gateway.pages.cases.next_step import is_replaced

@@ -9,7 +9,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain import shared_option_lists
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.certificates.template_context import granted_in_words
 from gateway.i18n import Catalogue
 from gateway.pages.forms.field_names import question_name

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
-from chassis.domain.case_responses import CaseList, CaseRow
+from chassis.domain.responses.cases import CaseList, CaseRow
 from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL

@@ -12,7 +12,8 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile, DraftConflict
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases import action_forms
 from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import unicodedata
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from onehall.contracts.identity_verification import Party
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.certificates.template_context import answer_in_words, in_words
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error

@@ -12,7 +12,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from chassis.util import readable_codes
 from gateway.pages.cases import status_text
 from gateway.pages.ratings import rate_by_code

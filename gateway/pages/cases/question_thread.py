@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.documents.attachments import describe_file
 from gateway.web.page import Page, text_in
 from onehall.contracts.files import ANSWER_PHOTO, PICTURES, accepted

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.held_licence import describe_restored

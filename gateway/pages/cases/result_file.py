@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.documents.attachments import save_uploads, upload_error_text
 from gateway.web.page import Page
 from onehall.contracts.files import MAX_BYTES, RESULT_DOCUMENT, RESULT_TYPES, accepted

@@ -13,7 +13,7 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 from stdnum import luhn
 
-from chassis.domain.case_responses import CasesOfPerson
+from chassis.domain.responses.cases import CasesOfPerson
 from gateway.usecases import case_search
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed

@@ -9,7 +9,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final, cast
 
-from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import CaseView, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import days_left_in_words, expected_on

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from chassis.domain.case_responses import CaseFile, StepRecordView
+from chassis.domain.responses.case_file import CaseFile, StepRecordView
 from gateway.pages.documents.attachments import describe_file
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.page import Page

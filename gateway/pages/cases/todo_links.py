@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from chassis.domain.case_responses import FirstCases
+from chassis.domain.responses.cases import FirstCases
 from onehall.contracts.responses.tasks import QUESTION
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from chassis.domain.case_responses import CaseRow
+from chassis.domain.responses.cases import CaseRow
 from chassis.domain.working_days import WORKING
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.web.dates import days_in_words

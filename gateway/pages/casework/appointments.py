@@ -10,7 +10,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
 from gateway.problems import describe_error

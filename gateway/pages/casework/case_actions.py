@@ -9,7 +9,8 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile, CaseView
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,

@@ -8,7 +8,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.cases import workflow_steps
 from gateway.pages.cases.step_records import Record, records_of

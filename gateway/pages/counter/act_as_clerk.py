@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import HALL_CHANNEL
 from gateway.auth.sessions import CLERK, Visitor, WebSessions
 from gateway.rpc_methods import cases

@@ -7,7 +7,7 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE

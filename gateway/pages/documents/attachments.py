@@ -13,7 +13,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import AttachmentView, DocumentsView, DocumentView
+from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from chassis.domain.case_responses import CaseFile, DocumentView
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.documents import DocumentView
 from onehall.contracts.questions import conditional_documents
 
 

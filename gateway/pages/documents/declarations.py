@@ -9,7 +9,8 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import CaseFile, DocumentsView
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.documents import DocumentsView
 from gateway.i18n import Catalogue
 from gateway.pages.documents.attachments import OPEN, document_names
 from gateway.web.page import Page

@@ -12,7 +12,9 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile, ChoiceView, DocumentsView, HistoryEntry, Way
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import HistoryEntry
+from chassis.domain.responses.documents import ChoiceView, DocumentsView, Way
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier, mask
 from gateway.pages.documents import evidence_comparison

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import JSONResponse, RedirectResponse, Response
 
-from chassis.domain.case_responses import SavedDraft
+from chassis.domain.responses.drafts import SavedDraft
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.field_names import CHANGED, html_name, question_name

@@ -12,7 +12,8 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import BY_UPLOAD, DraftFile, OfferView
+from chassis.domain.responses.documents import BY_UPLOAD, OfferView
+from chassis.domain.responses.drafts import DraftFile
 from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, source_of
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of

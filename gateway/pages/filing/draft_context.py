@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.case_responses import DraftFile, DraftView
+from chassis.domain.responses.drafts import DraftFile, DraftView
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.filing.earlier_answers import word_earlier_answers

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from chassis.domain.case_responses import DraftFile
+from chassis.domain.responses.drafts import DraftFile
 from gateway.pages.forms.fields import build_field
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.page import Page

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.domain.case_responses import DraftRow
+from chassis.domain.responses.drafts import DraftRow
 from gateway.pages.forms.fields import Field, build_field
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases

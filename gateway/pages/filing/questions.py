@@ -10,7 +10,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import DraftFile, SavedDraft
+from chassis.domain.responses.drafts import DraftFile, SavedDraft
 from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,

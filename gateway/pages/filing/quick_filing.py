@@ -17,7 +17,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import SavedDraft
+from chassis.domain.responses.drafts import SavedDraft
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
 from gateway.pages.filing.autosave import revision_in, save_draft

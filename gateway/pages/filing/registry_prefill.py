@@ -12,7 +12,7 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import DraftFile
+from chassis.domain.responses.drafts import DraftFile
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.evidence import CONSENT, contents_of, names_of, source_of, titles_of

@@ -10,7 +10,7 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import DraftView
+from chassis.domain.responses.drafts import DraftView
 from gateway.pages.filing.draft_context import DONE, OPTIONAL, DraftContext, Task, open_draft
 from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.filing.quick_filing import is_confirmable

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby, takewhile
 from typing import Any
 
-from chassis.domain.case_responses import DraftConflict
+from chassis.domain.responses.drafts import DraftConflict
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
 from gateway.pages.forms.field_names import posted_answers

@@ -13,7 +13,7 @@ from fastapi.exceptions import RequestValidationError
 from pydantic import Field, TypeAdapter, ValidationError
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import Overview
+from chassis.domain.responses.cases import Overview
 from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.pages.cases import company_todos, todo_links

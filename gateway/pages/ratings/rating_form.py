@@ -11,7 +11,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.auth.sessions import CLERK
 from gateway.input_limits import MAX_COMMENT, MAX_WINDOW

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.db import feature_gates
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from onehall.contracts.questions import held_licence
 from services.cases.casework import dependent_parts

@@ -6,18 +6,9 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any, TypedDict
 
 from chassis.db.database import Session
-from chassis.domain.case_responses import (
-    AttachmentView,
-    CaseDetail,
-    CaseFile,
-    DocumentsView,
-    History,
-    HistoryEntry,
-    QuestionThread,
-    StaffFields,
-    StepRecordList,
-    StepsView,
-)
+from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
+from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
+from chassis.domain.responses.documents import AttachmentView, DocumentsView
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts

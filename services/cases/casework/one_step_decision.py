@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core import store

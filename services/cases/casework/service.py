@@ -8,7 +8,8 @@ from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import deadline_recalculation
 from chassis.domain.calendars import published
-from chassis.domain.case_responses import CaseDetail, CaseFile, CaseView
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import CaseDetail, CaseView
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer

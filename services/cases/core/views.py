@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 from types import MappingProxyType
 from typing import Any, TypedDict
 
-from chassis.domain.case_responses import CaseView, DueView, HistoryEntry
+from chassis.domain.responses.cases import CaseView, DueView, HistoryEntry
 from chassis.domain.working_days import Calendar
 from onehall.contracts.actors import Actor
 from onehall.contracts.encounters import tells_opinion

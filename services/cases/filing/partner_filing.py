@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import Fault, FilingNotAgreed, InvalidInput
 from services.cases.core import store as cases
 from services.cases.core.external_references import store as references

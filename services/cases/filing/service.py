@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from chassis.runtime.rpc import rpc
 from chassis.util import clock
 from onehall.contracts.errors import InvalidInput, ItemVersionOutdated

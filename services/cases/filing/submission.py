@@ -6,7 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import conditional_documents
 from services.cases.core import draft_access, store

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final, NotRequired, TypedDict
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.responses.item_editing import Problem, Source
 from services.cases.casework import case_file

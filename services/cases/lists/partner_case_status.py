@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.domain.case_responses import CaseList
+from chassis.domain.responses.cases import CaseList
 from onehall.contracts import access
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem

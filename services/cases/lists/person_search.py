@@ -7,8 +7,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.domain.case_responses import CaseRow, CasesOfPerson
 from chassis.domain.department_filter import department_values, in_department
+from chassis.domain.responses.cases import CaseRow, CasesOfPerson
 from chassis.util.pagination import MAX_LIMIT
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput, NotPermitted

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from rapidfuzz import fuzz, process
 
-from chassis.domain.case_responses import CaseList, CaseRow
+from chassis.domain.responses.cases import CaseList, CaseRow
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.domain.case_responses import CasesOfPerson
+from chassis.domain.responses.cases import CasesOfPerson
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from services.cases.casework.progress.codes import ProgressKeys

@@ -10,8 +10,8 @@ from functools import cache
 from typing import Any, Final
 
 from chassis.db.prepared_statements import CombinedQuery, Prepared
-from chassis.domain.case_responses import CaseRow
 from chassis.domain.department_filter import Competence, in_inherited
+from chassis.domain.responses.cases import CaseRow
 from chassis.domain.working_days import count_days, day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor

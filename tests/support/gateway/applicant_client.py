@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from html.parser import HTMLParser
 from typing import Any
 
-from chassis.domain.case_responses import DraftView
+from chassis.domain.responses.drafts import DraftView
 from services.cases.rules import validation
 from tests.support.gateway.fakes import CASE, ITEM, NAME, GatewayClient, documents_of
 

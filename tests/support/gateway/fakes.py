@@ -16,7 +16,9 @@ from fastapi import FastAPI
 from joserfc import jwt
 from joserfc.jwk import ECKey, KeySet
 
-from chassis.domain.case_responses import CaseDetail, CaseFile, CaseRow, DocumentsView, HistoryEntry
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import CaseDetail, CaseRow, HistoryEntry
+from chassis.domain.responses.documents import DocumentsView
 from chassis.webhooks.ssrf_guard import HostNotFound
 from gateway.app import create_app
 from gateway.http.head_requests import require_read_only

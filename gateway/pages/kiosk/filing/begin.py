@@ -10,7 +10,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import DraftSummary
+from chassis.domain.responses.drafts import DraftSummary
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.pages.filing.draft_context import draft_url

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.cases.corrections import corrected_form, correction_page, show_over
 from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import Field

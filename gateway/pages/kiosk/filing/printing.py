@@ -11,7 +11,8 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.case_responses import CaseFile, CaseView
+from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.cases import CaseView
 from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
 from gateway.certificates.template_context import qr, script_of
 from gateway.pages.cases import status_text

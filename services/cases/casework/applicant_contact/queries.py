@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from chassis.domain.audit_log import DataAccess, Viewer, record_all
-from chassis.domain.case_responses import CallView
+from chassis.domain.responses.case_file import CallView
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from chassis.domain.case_responses import HistoryEntry, QuestionThread
+from chassis.domain.responses.case_file import QuestionThread
+from chassis.domain.responses.cases import HistoryEntry
 from onehall.contracts.actors import Actor
 from onehall.contracts.events import QuestionAnswered, QuestionAsked
 from onehall.contracts.files import ANSWER_PHOTO

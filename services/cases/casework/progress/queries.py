@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from chassis.db import rate_limits
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts import typed
 from onehall.contracts.actors import OWN_CLIENTS, Actor, is_company
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts

@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import Any, TypeVar
 
 from chassis.db import rate_limits
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from onehall.contracts.errors import ServiceError

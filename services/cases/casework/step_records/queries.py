@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from chassis.domain.case_responses import StepRecordView
+from chassis.domain.responses.case_file import StepRecordView
 from services.cases.casework.step_records import store
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from chassis.domain.working_days import add_days, count_days, day_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from chassis.domain.case_responses import HistoryEntry
+from chassis.domain.responses.cases import HistoryEntry
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.rules.workflow.case import Case
 

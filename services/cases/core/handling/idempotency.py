@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import Final
 
 from chassis.db import cooldown_keys
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import IdempotencyKeyReused
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from services.cases.core.handling.staff_version_conflicts import last_readable
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import time_view

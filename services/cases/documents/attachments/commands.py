@@ -12,7 +12,7 @@ from typing import Any
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
-from chassis.domain.case_responses import AttachmentView
+from chassis.domain.responses.documents import AttachmentView
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import (
     ActionNotAllowed,

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from chassis.domain.case_responses import AttachmentView
+from chassis.domain.responses.documents import AttachmentView
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from onehall.contracts.events import CaseDocumentMoved

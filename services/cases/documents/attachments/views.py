@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.domain.case_responses import AttachmentView
+from chassis.domain.responses.documents import AttachmentView
 from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES
 from services.cases.core.views import time_view
 from services.cases.documents.attachments import domain

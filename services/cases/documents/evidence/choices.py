@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from chassis.domain.case_responses import ChoiceView, Way
+from chassis.domain.responses.documents import ChoiceView, Way
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.registry_kinds import is_single, list_holder_keys

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from chassis.domain.case_responses import Way
+from chassis.domain.responses.documents import Way
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.evidence_kinds import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

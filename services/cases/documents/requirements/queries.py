@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from chassis.domain.case_responses import DocumentsView
+from chassis.domain.responses.documents import DocumentsView
 from onehall.contracts import access as access_terms
 from onehall.contracts.errors import NotFound
 from onehall.contracts.files import ANSWER_PHOTO_RULES

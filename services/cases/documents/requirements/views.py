@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from chassis.domain.case_responses import DocumentsView, DocumentView
+from chassis.domain.responses.documents import DocumentsView, DocumentView
 from onehall.contracts.questions import ApplicableDocument, Document, conditional_documents
 from services.cases.documents.absences.domain import list_excusable
 from services.cases.documents.attachments import domain

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput

@@ -12,7 +12,7 @@ from typing import Any
 from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from chassis.domain.case_responses import DraftView, SavedDraft
+from chassis.domain.responses.drafts import DraftView, SavedDraft
 from chassis.messaging import outbox
 from onehall.contracts import access
 from onehall.contracts.actors import SYSTEM, Actor

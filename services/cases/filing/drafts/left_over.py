@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from chassis.domain.case_responses import EarlierAnswer
+from chassis.domain.responses.drafts import EarlierAnswer
 from onehall.contracts.questions.form import Row
 from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.in_memory import ServiceItem

@@ -12,7 +12,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from chassis.domain.case_responses import BY_UPLOAD, DocumentsView, OfferView
+from chassis.domain.responses.documents import BY_UPLOAD, DocumentsView, OfferView
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.errors import Fault, InvalidInput

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.domain.case_responses import SavedDraft
+from chassis.domain.responses.drafts import SavedDraft
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.domain import USED, Content
 from services.cases.filing.drafts import commands as drafts

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from functools import cache, partial
 
-from chassis.domain.case_responses import DocumentsView, DraftFile, DraftList, DraftRow
+from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.drafts import DraftFile, DraftList, DraftRow
 from onehall.contracts import access
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotFound

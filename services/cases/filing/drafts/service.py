@@ -6,7 +6,8 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
-from chassis.domain.case_responses import DocumentsView, SavedDraft
+from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.drafts import SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer

@@ -9,7 +9,7 @@ import uuid
 from dataclasses import replace
 from typing import Any, Final
 
-from chassis.domain.case_responses import CaseView
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts import access
 from onehall.contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
 from services.cases.casework import one_step_decision

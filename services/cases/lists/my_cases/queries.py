@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
-from chassis.domain.case_responses import CaseRow, CasesByState, FirstCases, Overview
+from chassis.domain.responses.cases import CaseRow, CasesByState, FirstCases, Overview
 from chassis.domain.working_days import day_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
-from chassis.domain.case_responses import FindingDetails
+from chassis.domain.responses.cases import FindingDetails
 from chassis.domain.working_days import day_of
 from onehall.contracts.events import (
     CaseAccepted,

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from chassis.domain.case_responses import CaseFile
+from chassis.domain.responses.case_file import CaseFile
 from onehall.contracts.authorization import may_file
 from onehall.contracts.questions import held_licence
 from onehall.contracts.responses.licences import CaseLicence

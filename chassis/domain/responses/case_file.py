@@ -1,0 +1,125 @@
+"""What a page about a case shows besides the case: its steps, its questions, and the fields for staff."""
+
+from typing import Any, NotRequired, TypedDict
+
+from chassis.domain.responses.cases import CaseDetail, HistoryEntry
+from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
+from onehall.contracts.identity_verification import FiledBy, Party
+from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
+from onehall.contracts.responses.licences import CaseLicence
+from onehall.contracts.responses.offers import CaseOffer
+
+
+class StepRecordView(TypedDict):
+    """The answers and files of one pass through a step. While it `is_incomplete`, the step cannot end."""
+
+    step: str
+    form: dict[str, Any] | None
+    revision: int
+    saved_at: str | None
+    author_name: str | None
+    files: list[AttachmentView]
+    removable: list[str]
+    may_change: bool
+    is_incomplete: bool
+    has_passed: NotRequired[bool | None]
+    answers_since: NotRequired[AnswersSince | None]
+
+
+class StepRecordList(TypedDict):
+    """The response of `get_step_records`."""
+
+    items: list[StepRecordView]
+
+
+class StepsView(TypedDict):
+    """The `current` step of a case, whether it `is_awaited` from the applicant now, and all steps `of_applicant` in
+    which a case waits. Only items with rules for steps have the rest; `is_barred` is about the reader."""
+
+    current: str
+    is_awaited: bool
+    of_applicant: list[str]
+    then_awaited: NotRequired[str]
+    skipped: NotRequired[list[str]]
+    records: NotRequired[list[StepRecordView]]
+    is_too_early: NotRequired[bool]
+    is_barred: NotRequired[bool]
+
+
+class CallView(TypedDict):
+    """What staff need to reach an applicant. `reach` is one of `workflow.undelivered_request_hold.HELD`. `about` is
+    `question` or `decision`, and absent for a request with a deadline."""
+
+    reach: str
+    about: NotRequired[str]
+    phone: str
+    postal_address: str
+
+
+class StaffFields(TypedDict):
+    """The fields of a `CaseFile` that are empty or absent for readers who are not staff."""
+
+    referral_reasons: NotRequired[list[str]]
+    choices: dict[str, Any]
+    notes: list[dict[str, Any]]
+    assigned: str | None
+    assigned_name: str | None
+    repeats: list[dict[str, Any]]
+    differs_from_account: list[str]
+    filed_by: NotRequired[FiledBy]
+    parties: NotRequired[list[Party]]
+    applicant_label: NotRequired[str | None]
+    unanswered: list[str]
+    decisions: list[str]
+    texts: NotRequired[list[dict[str, Any]]]
+    system: NotRequired[dict[str, Any]]
+    looked_at_by: NotRequired[str | None]
+    """The name of a colleague who is viewing the case now."""
+    may_ask_for_opinion: NotRequired[bool]
+    list_offer: NotRequired[CaseOffer | None]
+    call: NotRequired[CallView | None]
+
+
+class QuestionEntry(HistoryEntry):
+    photos: list[AttachmentView]
+
+
+class QuestionThread(TypedDict):
+    """The questions to a case's applicant and the answers, the oldest first."""
+
+    items: list[QuestionEntry]
+    unsent_photos: list[AttachmentView]
+    may_ask: bool
+    may_answer: bool
+
+
+class CaseFile(StaffFields):
+    """Everything that a page about a case shows: the response of `get_case_file`."""
+
+    case: CaseDetail
+    history: list[HistoryEntry]
+    item: dict[str, Any]
+    documents: DocumentsView
+    result: dict[str, Any] | None
+    actions: list[str]
+    joint: dict[str, Any] | None
+    crossing: dict[str, Any] | None
+    contacts: dict[str, Any]
+    evidence: list[dict[str, Any]]
+    steps: NotRequired[StepsView]
+    questions: NotRequired[QuestionThread]
+    opinions: NotRequired[list[dict[str, Any]]]
+    answer_changes: NotRequired[list[AnswerChange]]
+    may_export: NotRequired[bool]
+    moves_files: NotRequired[bool]
+    undoable: NotRequired[int]
+    declaration_check: NotRequired[dict[str, Any]]
+    second_officer: NotRequired[dict[str, Any]]
+    uploads_by_rule: NotRequired[list[DocumentView]]
+    """While a correction may change which documents apply: each unresolved one, with the files of all its rows."""
+    outstanding: NotRequired[list[str]]
+    again: NotRequired[list[dict[str, Any]]]
+    unseen: NotRequired[list[str]]
+    result_file: NotRequired[AttachmentView]
+    licence: NotRequired[CaseLicence]
+    granted_before: NotRequired[dict[str, Any]]
