@@ -1,7 +1,8 @@
 """The content of a case's package. The JSON Schema of `case.json` is generated from these types and their docstrings,
 so they are public: within a `SCHEMA_VERSION`, only add to them."""
 
-from typing import Any, Final, Literal
+from datetime import datetime
+from typing import Annotated, Any, Final, Literal
 
 # pydantic cannot read the class of Python 3.11
 from typing_extensions import TypedDict
@@ -279,23 +280,26 @@ class Export(TypedDict):
 
 
 class EndedCase(TypedDict):
-    """`bytes` estimates the size of its package."""
-
     number: str
     item: str
     item_name: Texts
     outcome: str
-    ended_at: str
+    """`approved`, `refused`, `not_accepted`, `withdrawn` or `lapsed`"""
+    ended_at: Annotated[str, datetime]
     retention: Retention | None
+    """in years; null if the service states none"""
     bytes: int
+    """an estimate of the package's size"""
 
 
 class EndedCases(TypedDict):
-    """One batch. `withheld` counts the cases in its range in which the caller has a conflict of interest. `last` is
-    the cursor of its end, and `next_changed_since` is for the next run."""
+    """One batch."""
 
     items: list[EndedCase]
     withheld: int
+    """how many cases are left out for a supervisor's conflict of interest"""
     last: str | None
+    """the end of this batch, for its download"""
     next: str | None
-    next_changed_since: str
+    next_changed_since: Annotated[str, datetime]
+    """keep that of a run's first page for the next run"""

@@ -7,7 +7,8 @@ from typing import Any, Literal
 from pydantic import BaseModel, Field
 
 from chassis.domain.case_record import Retention
-from gateway.api.schemas import LanguageText
+from chassis.domain.responses import LanguageText, documents
+from gateway.api.response_models import describes
 from onehall.contracts.actors import CHANNELS
 
 
@@ -22,11 +23,8 @@ class Fee(BaseModel):
     per: Literal["once", "month", "year", "piece"] | None = Field(default=None, description="what the amount is for")
 
 
-class FormFile(BaseModel):
-    name: str
-    media_type: str
-    length: int
-    path: str = Field(description="where on this server to download it. No token is needed")
+@describes(documents.FormFile)
+class FormFile(BaseModel): ...
 
 
 class ItemDocument(BaseModel):

@@ -21,7 +21,6 @@ from pydantic import (
 )
 from pydantic.config import JsonDict
 from pydantic_core import PydanticCustomError
-from typing_extensions import TypeAliasType
 
 from gateway.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
 from onehall.contracts import typed
@@ -110,9 +109,6 @@ Id = Annotated[str, AS_ID]
 Ids = list[Annotated[Code, AS_ID]]
 Pictures = Annotated[Ids, Field(max_length=MAX_PICTURES)]
 Language = Literal["zh-Hans", "zh-Hant", "en"]
-LanguageText = TypeAliasType("LanguageText", dict[str, str])
-"""A text in several languages, by language. The type has a name in the OpenAPI document, so that generators of clients
-make one class for all members of this type."""
 
 
 def values_of(values: list[str] | None) -> tuple[str, ...] | None:

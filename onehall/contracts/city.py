@@ -174,12 +174,16 @@ class Usage(TypedDict):
 
 
 class Unstaffed(TypedDict):
-    """The `items` of an office that are open or have open `cases`, and on which no officer can work."""
+    """The `items` of an office on which no officer can work."""
 
     department: str
+    """the code of the department"""
     region: str
+    """the code of the region"""
     items: list[str]
+    """the codes of the services that are open or have open cases"""
     cases: int
+    """the number of their open cases"""
 
 
 class InUse(TypedDict):

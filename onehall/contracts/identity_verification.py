@@ -4,7 +4,8 @@ An identity is verified if a register, an external login, a clerk or a partner h
 factor has not: it raises the level of assurance (`acr`), but everybody can add one to an account with a false name.
 """
 
-from typing import Final, Literal, NotRequired, TypedDict
+from datetime import datetime
+from typing import Annotated, Final, Literal, NotRequired, TypedDict
 
 Status = Literal["verified", "unverified", "not-recorded"]
 Comparison = Literal["same", "differs", "not-compared"]
@@ -16,45 +17,46 @@ REQUIREMENTS: Final[tuple[Requirement, ...]] = ("required", "optional")
 
 
 class Verification(TypedDict):
-    """`method` says who has confirmed the identity, such as `registry`, `upstream`, `counter` or `partner`."""
-
     method: str
-    at: str
+    """who has confirmed it"""
+    at: Annotated[str, datetime]
 
 
 class Person(TypedDict):
-    """Without a `verification`, the `name` is only what the person has stated."""
-
     name: str
+    """the name of the account. Without `verification`, nobody has confirmed it"""
     verification: Verification | None
 
 
 class Filer(TypedDict):
-    """The applicant is a `person` or has the name `company`. `agent` is the guardian, the agent or the company's member
-    who has filed for them. `identity` is `verified` if it is for each of these people."""
-
     identity: Status
+    """`verified` only if that is true of `person` and of `agent`"""
     route: Route | None
+    """how it was filed, or null if that was not recorded"""
     person: Person | None
+    """the applicant, unless that is a company"""
     company: str | None
-    agent: Person | None
+    """the name of the company that applies"""
     company_verification: NotRequired[Verification]
+    """how and when the company's business licence was verified"""
+    agent: Person | None
+    """the guardian, agent or company's member who has filed it"""
 
 
 class FiledBy(Filer):
-    """`comparisons` has an outcome for each answer that is about the applicant."""
-
     comparisons: dict[str, Comparison]
+    """the answers about the applicant, by field, compared with what the account has confirmed"""
 
 
 class Party(TypedDict):
-    """A person has their name at the filing, and a company its current one. `is_member` says whether the applicant
-    belongs to a stated company now, or the account of a company's agent to that company. None is unknown."""
-
     role: PartyRole
+    """`stated-company`: a person has typed its code. The case is still the person's"""
     kind: Literal["person", "company"]
     name: str | None
+    """a person's at the filing, a company's now. Null if it was not recorded"""
     credit_code: NotRequired[str | None]
     former_names: NotRequired[list[str]]
     state: NotRequired[CompanyState]
+    """of a company. `unknown`: it is not confirmed here"""
     is_member: NotRequired[bool | None]
+    """whether the applicant belongs to the stated company now, or the agent to theirs. Null if unknown"""

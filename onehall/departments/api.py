@@ -504,9 +504,39 @@ class Due(TypedDict):
     """where applicants read it: the last working day within the promised limit"""
 
 
+class UnusedConsent(TypedDict):
+    """A document that the applicant has to hand in, because the platform cannot use the consent to get it from
+    its issuer."""
+
+    number: str
+    """the number of the case; in a joint case, that of the part, or of the first part if no part needs the
+    document"""
+    document: str
+    reason: str
+    """`not-fetched`: the platform does not get this document for the item; `no-agreement`: its issuer may not be
+    asked now; `not-own`: the document is found by the applicant's confirmed ID number, and the form has
+    another one; `asked-too-often`; `answers-changed`: it was looked up for the draft with other answers;
+    `later-part`: only a part of the joint case that has not begun needs it"""
+    detail: LanguageText
+    """the reason in words, and what the applicant can do"""
+
+
 class JointName(TypedDict):
     number: str
     item_name: LanguageText
+
+
+class StillMissing(TypedDict):
+    """Something that the applicant still has to add to the case."""
+
+    document: str | None
+    """the code of a document of the item: upload a file for it"""
+    field: str | None
+    """a field or cell of the form: send the whole form again"""
+    name: LanguageText | None
+    """the name of the document or field"""
+    text: str | None
+    """what staff have written about it"""
 
 
 class Repeat(TypedDict):
@@ -599,36 +629,6 @@ class Doubt(TypedDict):
     """what the other field tells, such as the date of birth in an ID number, or empty"""
 
 
-class UnusedConsent(TypedDict):
-    """A document that the applicant has to hand in, because the platform cannot use the consent to get it from
-    its issuer."""
-
-    number: str
-    """the number of the case; in a joint case, that of the part, or of the first part if no part needs the
-    document"""
-    document: str
-    reason: str
-    """`not-fetched`: the platform does not get this document for the item; `no-agreement`: its issuer may not be
-    asked now; `not-own`: the document is found by the applicant's confirmed ID number, and the form has
-    another one; `asked-too-often`; `answers-changed`: it was looked up for the draft with other answers;
-    `later-part`: only a part of the joint case that has not begun needs it"""
-    detail: LanguageText
-    """the reason in words, and what the applicant can do"""
-
-
-class StillMissing(TypedDict):
-    """Something that the applicant still has to add to the case."""
-
-    document: str | None
-    """the code of a document of the item: upload a file for it"""
-    field: str | None
-    """a field or cell of the form: send the whole form again"""
-    name: LanguageText | None
-    """the name of the document or field"""
-    text: str | None
-    """what staff have written about it"""
-
-
 class CaseReference(TypedDict):
     """A number that a department's own system or a partner has for the case."""
 
@@ -690,8 +690,6 @@ class Case(TypedDict):
     """the day of the appointment for which the case is suspended"""
     joint: str | None
     """the number of the joint case that it is a part of"""
-    joint_case: NotRequired[JointName | None]
-    """the joint case with its name, in lists"""
     applicant: str
     """the account that the case is for"""
     item_version: int
@@ -699,14 +697,26 @@ class Case(TypedDict):
     assigned: NotRequired[Literal["nobody", "me", "colleague"] | None]
     """who works on the case; in lists, for staff and for departments' case systems. For staff, a system is a
     `colleague`"""
+    named: NotRequired[str | None]
+    """whom or what the application is about, such as the name of the child: parents apply for each of their
+    children. Lists of staff and their API clients name nobody"""
+    unused_consents: NotRequired[list[UnusedConsent] | None]
+    """in the response to a filing: consents that cannot be used. The case is filed all the same"""
+    progress_code: NotRequired[str | None]
+    """for the applicant: with this code, anybody can see the progress without signing in"""
+    photo: NotRequired[Literal["missing", "requested", "arrived"] | None]
+    """for departments' case systems, if the case is open and its certificate shows a photo: whether the photo is
+    there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to `GET
+    /cases/{number}` and `ask_for_photo`"""
+    joint_case: NotRequired[JointName | None]
+    """the joint case with its name, in lists"""
     assigned_name: NotRequired[str | None]
     """the name of the colleague or the system, for staff of the same department, if it is known"""
     finding: NotRequired[dict[str, Any] | None]
     """for staff, in the list of a monthly finding: `step_name`, `days`, `day_unit`, `officer` (as `assigned`)
     and `officer_name`"""
-    named: NotRequired[str | None]
-    """whom or what the application is about, such as the name of the child: parents apply for each of their
-    children. Lists of staff and their API clients name nobody"""
+    missing: NotRequired[list[StillMissing] | None]
+    """for partners, in lists: what must still be handed in"""
     form: NotRequired[dict[str, Any] | None]
     repeats: NotRequired[list[Repeat] | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the
@@ -719,20 +729,10 @@ class Case(TypedDict):
     doubts: NotRequired[list[Doubt] | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that cannot
     be true. Look at them before you decide"""
-    unused_consents: NotRequired[list[UnusedConsent] | None]
-    """in the response to a filing: consents that cannot be used. The case is filed all the same"""
-    progress_code: NotRequired[str | None]
-    """for the applicant: with this code, anybody can see the progress without signing in"""
-    progress_page: NotRequired[str | None]
-    """for partners, in the response to a filing: a link for the applicant, which shows the progress for 90 days"""
-    missing: NotRequired[list[StillMissing] | None]
-    """for partners, in lists: what must still be handed in"""
-    photo: NotRequired[Literal["missing", "requested", "arrived"] | None]
-    """for departments' case systems, if the case is open and its certificate shows a photo: whether the photo is
-    there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to `GET
-    /cases/{number}` and `ask_for_photo`"""
     references: NotRequired[list[CaseReference] | None]
     """in the response to `GET /cases/{number}`: the numbers that others have for the case"""
+    progress_page: NotRequired[str | None]
+    """for partners, in the response to a filing: a link for the applicant, which shows the progress for 90 days"""
 
 
 class HistoryEntry(TypedDict):

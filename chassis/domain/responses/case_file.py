@@ -1,6 +1,7 @@
 """What a page about a case shows besides the case: its steps, its questions, and the fields for staff."""
 
-from typing import Any, NotRequired, TypedDict
+from datetime import datetime
+from typing import Annotated, Any, NotRequired, TypedDict
 
 from chassis.domain.responses.cases import CaseDetail, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
@@ -11,19 +12,23 @@ from onehall.contracts.responses.offers import CaseOffer
 
 
 class StepRecordView(TypedDict):
-    """The answers and files of one pass through a step. While it `is_incomplete`, the step cannot end."""
+    """The answers and files of one pass through a step."""
 
     step: str
     form: dict[str, Any] | None
     revision: int
-    saved_at: str | None
+    saved_at: Annotated[str, datetime] | None
     author_name: str | None
+    """the colleague's name, if it is somebody of your own department"""
     files: list[AttachmentView]
-    removable: list[str]
+    answers_since: NotRequired[AnswersSince | None]
+    """null while the record is empty"""
+    has_passed: NotRequired[bool | None]
+    """null unless the step has `not_passed` and a record"""
     may_change: bool
     is_incomplete: bool
-    has_passed: NotRequired[bool | None]
-    answers_since: NotRequired[AnswersSince | None]
+    """the case is in this step, which cannot end yet for lack of these"""
+    removable: list[str]
 
 
 class StepRecordList(TypedDict):
@@ -89,6 +94,7 @@ class QuestionThread(TypedDict):
 
     items: list[QuestionEntry]
     unsent_photos: list[AttachmentView]
+    """for the applicant: the photos that the next answer will have"""
     may_ask: bool
     may_answer: bool
 

@@ -1,21 +1,40 @@
 """A case, the rows of its lists, and its history."""
 
-from typing import Any, NotRequired, TypedDict
+from datetime import date, datetime
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
+from chassis.domain.responses import LanguageText
+from onehall.contracts.actors import CHANNELS
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.bookings import OwnBooking
 from onehall.contracts.responses.tasks import CompanyTasks, Task
 
+CaseStatus = Literal[
+    "submitted",
+    "accepted",
+    "provisionally_accepted",
+    "correction_requested",
+    "suspended",
+    "not_accepted",
+    "withdrawn",
+    "lapsed",
+    "closed",
+]
+Decision = Literal["approved", "refused"]
+Channel = Literal[CHANNELS]  # type: ignore[valid-type]
+
 
 class DueView(TypedDict):
-    """The deadline of a case. `answer_on` is the day by which the applicant can expect an answer."""
+    """The deadline of a case."""
 
-    state: str
-    on: str | None
-    statutory_on: str | None
+    state: Annotated[str, Literal["none", "stopped", "running", "due_soon", "overdue", "escalated"]]
+    on: Annotated[str, date] | None
+    statutory_on: Annotated[str, date] | None
     days_left: int | None
     is_tentative: bool
-    answer_on: NotRequired[str | None]
+    """true while the public holidays of that year are not published"""
+    answer_on: NotRequired[Annotated[str, date] | None]
+    """where applicants read it: the last working day within the promised limit"""
 
 
 class CaseView(TypedDict):
@@ -23,53 +42,85 @@ class CaseView(TypedDict):
 
     number: str
     item: str
-    item_name: dict[str, str]
-    item_version: int
+    item_name: LanguageText
     department: str
     region: str
     kind: str
-    applicant: str
-    status: str
-    decision: str | None
-    channel: str
-    submitted_at: str
-    updated_at: str
+    status: Annotated[str, CaseStatus]
+    decision: Annotated[str, Decision] | None
+    channel: Annotated[str, Channel]
+    submitted_at: Annotated[str, datetime]
+    updated_at: Annotated[str, datetime]
     sequence: int
+    """the number of the last entry in the history; also the version of the case, as in its `ETag`"""
     step: str | None
-    handled_by: str
-    answer_by: str | None
-    delivered_by: str | None
-    due: DueView
-    joint: str | None
-    filed_hall: str | None
-    papers: str | None
-    appointment_on: str | None
-    tasks: list[Task]
-    awaits_applicant: NotRequired[bool]
+    """the current step of the item's procedure"""
+    step_ends_from: NotRequired[Annotated[str, date]]
+    """the first day on which a step with `min_days` may end"""
     question: NotRequired[str]
-    step_ends_from: NotRequired[str]
-    collection: NotRequired[str]
+    """`asked` while a question to the applicant is open, `answered` until staff next work on the case"""
+    tasks: list[Task]
+    """what the applicant has to do, the most urgent first"""
+    awaits_applicant: NotRequired[bool]
+    """the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"""
+    handled_by: Annotated[str, str | None]
+    """the department that handles it now"""
+    answer_by: Annotated[str, date] | None
+    """the last day on which the applicant can answer"""
+    delivered_by: str | None
     is_automatic: NotRequired[bool]
-    # whom the case is about
+    """true if its approval was automatic, so that no person has decided it"""
+    collection: NotRequired[str]
+    """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment` if there
+    is no paper. Without it, the result is ready at the approval"""
+    due: DueView
+    filed_hall: str | None
+    """the hall where it was filed, if that is in another region"""
+    papers: str | None
+    """where the documents are now that were handed in there on paper"""
+    appointment_on: Annotated[str, date] | None
+    """the day of the appointment for which the case is suspended"""
+    joint: str | None
+    """the number of the joint case that it is a part of"""
+    applicant: str
+    """the account that the case is for"""
+    item_version: int
+    """the version of the item under which the case was filed, which stays valid for it"""
+    assigned: NotRequired[Annotated[str, Literal["nobody", "me", "colleague"]]]
+    """who works on the case; in lists, for staff and for departments' case systems. For staff, a system is a
+    `colleague`"""
     named: NotRequired[str | None]
-    # for staff and departments' systems
-    assigned: NotRequired[str]
-    photo: NotRequired[str | None]
-    # for whoever has filed it
-    progress_code: NotRequired[str]
-    progress_link: NotRequired[str | None]
+    """whom or what the application is about, such as the name of the child: parents apply for each of their children.
+    Lists of staff and their API clients name nobody"""
     unused_consents: NotRequired[list[dict[str, Any]]]
+    """in the response to a filing: consents that cannot be used. The case is filed all the same"""
+    progress_code: NotRequired[str]
+    """for the applicant: with this code, anybody can see the progress without signing in"""
+    photo: NotRequired[Annotated[str, Literal["missing", "requested", "arrived"]] | None]
+    """for departments' case systems, if the case is open and its certificate shows a photo: whether the photo is there.
+    Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to `GET /cases/{number}`
+    and `ask_for_photo`"""
+    # for whoever has filed it
+    progress_link: NotRequired[str | None]
 
 
 class CaseDetail(CaseView):
     """A case with its form: the response of `get_case`."""
 
     form: dict[str, Any]
-    references: NotRequired[list[dict[str, str]]]
     repeats: NotRequired[list[dict[str, Any]]]
-    filed_by: NotRequired[FiledBy]
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the same
+    answers, by whomever. Look at them before you decide"""
     parties: NotRequired[list[Party]]
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: the applicant, then who has
+    filed for them, and a company that the form states"""
+    filed_by: NotRequired[FiledBy]
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`"""
     doubts: NotRequired[list[dict[str, str]]]
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that cannot be
+    true. Look at them before you decide"""
+    references: NotRequired[list[dict[str, str]]]
+    """in the response to `GET /cases/{number}`: the numbers that others have for the case"""
 
 
 class FindingDetails(TypedDict):
@@ -86,13 +137,16 @@ class CaseRow(CaseView):
     """A row of a list of cases. Each list adds some of these fields."""
 
     joint_case: NotRequired[dict[str, Any] | None]
+    """the joint case with its name, in lists"""
     assigned_name: NotRequired[str | None]
+    """the name of the colleague or the system, for staff of the same department, if it is known"""
+    finding: NotRequired[Annotated[FindingDetails, dict[str, Any]]]
+    """for staff, in the list of a monthly finding: `step_name`, `days`, `day_unit`, `officer` (as `assigned`) and
+    `officer_name`"""
+    missing: NotRequired[list[dict[str, Any]]]
+    """for partners, in lists: what must still be handed in"""
     # the applicant's finished cases
     result: NotRequired[dict[str, Any] | None]
-    # the cases of a monthly finding
-    finding: NotRequired[FindingDetails]
-    # a partner's list
-    missing: NotRequired[list[dict[str, Any]]]
     # the worklists of the department's own cases
     applicant_label: NotRequired[str | None]
     # the worklist of open cases
@@ -121,6 +175,7 @@ class CasesOfPerson(TypedDict):
 
     items: list[CaseRow]
     is_whole: bool
+    """false if there are older cases"""
 
 
 class Overview(TypedDict):
@@ -148,16 +203,21 @@ class HistoryEntry(TypedDict):
     """An entry of a case's history. `actor` is a role, and the keys of `details` depend on the `event`."""
 
     sequence: int
-    at: str
+    """if you act for the applicant, numbers are missing: entries about ratings are personal"""
+    at: Annotated[str, datetime]
     event: str
     channel: str
     actor: str
     note: str | None
     details: NotRequired[dict[str, Any]]
     hall: NotRequired[str]
+    """the hall at whose counter it was"""
     actor_name: NotRequired[str]
+    """for staff: the name of the colleague in their department"""
     asked_by_name: NotRequired[str]
+    """for staff: the colleague who asked for this, if it needed two officers"""
     program_name: NotRequired[str]
+    """for staff: the department's own system, if the colleague did this there"""
     agent: NotRequired[str]
     is_undone: NotRequired[bool]
 
@@ -166,4 +226,4 @@ class History(TypedDict):
     """The response of `get_history`."""
 
     items: list[HistoryEntry]
-    next: None
+    next: str | None

@@ -1,37 +1,49 @@
 """The documents of a draft or a case, and their files."""
 
-from typing import Any, Final, Literal, NotRequired, TypedDict
+from datetime import datetime
+from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
+from uuid import UUID
+
+from chassis.domain.responses import LanguageText
 
 
 class AttachmentView(TypedDict):
     """An uploaded file. `fault` is the reason why it was refused."""
 
-    id: str
+    id: Annotated[str, UUID]
     document: str
     name: str
     length: int
     received: int
     status: str
+    """`uploading`, `received` (not checked yet, and nobody can read it), `clean` or `refused`"""
     fault: str | None
     media_type: str | None
+    """the type of the file as it is kept, like `length` and `sha256`"""
     sha256: str | None
     channel: str
     is_submitted: bool
+    """false for a file of a draft, and for one of an answer that was not submitted yet (by the action `correct` or
+    `supply`). Only the applicant sees such a file, and can delete it"""
     is_withheld: NotRequired[bool]
+    """true for the ID document of another member of the company. It has no name, and does not open"""
     is_reused: NotRequired[bool]
-    created_at: str
-    expires_at: str | None
+    """true for the copy of a file from an earlier case"""
+    created_at: Annotated[str, datetime]
+    expires_at: Annotated[str, datetime] | None
 
 
 class DocumentView(TypedDict):
-    """A document that an item asks for, with its files. `most` is their maximum number, and `most_bytes` the maximum
-    size of each."""
+    """A document that an item asks for, with its files. `most` is their maximum number."""
 
     code: str
     types: list[str]
+    """the types in which files are kept. If these include jpeg or png, pictures in other formats are converted"""
     legacy_types: list[str]
+    """further types for a form: `doc` (also .wps) and `xls` (also .et)"""
     most: int
     most_bytes: int
+    """the most bytes of a file as it is kept. You may send a larger picture"""
     files: list[AttachmentView]
 
 
@@ -41,26 +53,27 @@ BY_UPLOAD: Final = "upload"
 
 
 class ChoiceView(TypedDict):
-    """One way to provide a document without an upload. `fields` are what a held certificate states."""
-
     id: str
     way: Way
     is_best: bool
+    """false for all choices if the applicant holds several certificates"""
     paper: str
-    paper_name: dict[str, str]
+    paper_name: LanguageText
     source: str
-    source_name: dict[str, str] | None
+    source_name: LanguageText | None
     fields: dict[str, Any]
+    """what a held certificate states"""
     labels: dict[str, Any]
 
 
 class OfferView(TypedDict):
-    """`evidence` has come of the applicant's last choice. If the document `is_settled`, it needs no upload."""
-
     document: str
     is_settled: bool
+    """true if it needs no upload any more"""
     choices: list[ChoiceView]
+    """the best first"""
     evidence: dict[str, Any] | None
+    """what has come of the last choice. Show it before you file"""
 
 
 class DocumentsView(TypedDict):
@@ -68,14 +81,35 @@ class DocumentsView(TypedDict):
 
     asked: list[DocumentView]
     missing: list[str]
-    may_follow: list[str]
+    """documents that the applicant must still hand in"""
     until_acceptance: list[str]
+    """the documents in `missing` that may follow after the filing. The department needs them before it accepts the
+    case"""
+    may_follow: list[str]
+    """the documents in `missing` that may even follow after a provisional acceptance"""
     declared: list[dict[str, Any]]
+    """documents that the applicant has declared instead of handing them in"""
     declarable: list[str]
+    """documents that the applicant can still declare while the case is open"""
     seen: list[str]
-    fetched: list[str]
-    waived: NotRequired[list[str]]
+    """documents whose originals staff have seen, so that no file is needed"""
     may_be_absent: NotRequired[list[str]]
+    """documents for which a draft takes a reason instead of a file"""
     absent: NotRequired[dict[str, str]]
-    """The applicant's reasons for not having documents."""
+    """why the applicant does not have documents, by their codes. Staff can still request them"""
+    waived: NotRequired[list[str]]
+    """documents that are not needed: one's own ID card at level 3, and a company's own business licence"""
     offers: NotRequired[list[OfferView]]
+    """of a draft: the linked documents that can be provided without an upload"""
+    fetched: list[str]
+    """documents that came from their issuer, so that no file is needed"""
+
+
+class FormFile(TypedDict):
+    """The blank or the sample of an office's form."""
+
+    name: str
+    media_type: str
+    length: int
+    path: str
+    """where on this server to download it. No token is needed"""

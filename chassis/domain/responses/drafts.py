@@ -1,40 +1,51 @@
 """A draft, and what the pages of a filing show with it."""
 
 from collections.abc import Sequence
-from typing import Any, NotRequired, TypedDict
+from datetime import datetime
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
+from uuid import UUID
 
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses.cases import Channel
 from chassis.domain.responses.documents import DocumentsView
 from onehall.contracts.errors import Fault
+
+Source = Literal["account", "register", "certificate", "case"]
 
 
 class DraftSummary(TypedDict):
     """What every response about a draft has."""
 
-    id: str
+    id: Annotated[str, UUID]
     item: str
-    item_name: dict[str, str]
+    item_name: LanguageText
     item_version: int
     revision: int
-    channel: str
-    created_at: str
-    updated_at: str
-    expires_at: str
+    channel: Annotated[str, Channel]
+    created_at: Annotated[str, datetime]
+    updated_at: Annotated[str, datetime]
+    expires_at: Annotated[str, datetime]
     filed_as: str | None
+    """the newest case, or joint case, that the applicant has filed for this item since the draft was begun. Say so
+    before they continue: the draft may be forgotten, or for somebody else, such as another child"""
     is_outdated: bool
+    """whether a newer version of the item is published"""
     is_withdrawn: NotRequired[bool]
+    """whether its item was closed or withdrawn. Then it can be neither renewed nor filed"""
 
 
 class DraftRow(DraftSummary):
-    """A row of the list of drafts. `named` is whom the draft is about."""
+    """A row of the list of drafts."""
 
     named: str | None
+    """in lists: whom or what the application is about, if that was answered already"""
 
 
 class DraftList(TypedDict):
     """The response of `list_drafts`."""
 
     items: list[DraftRow]
-    next: None
+    next: str | None
 
 
 class NewerVersion(TypedDict):
@@ -43,34 +54,44 @@ class NewerVersion(TypedDict):
     version: int
     fits: list[str]
     left_over: list[str]
+    """answered fields that the newer form lacks, or asks with another meaning"""
 
 
 class DraftView(DraftSummary):
     """A draft with its answers."""
 
     form: dict[str, Any]
-    sources: dict[str, str]
     left_over: dict[str, Any]
+    """answers to an older form that do not hold in this one as a whole"""
+    sources: dict[str, Annotated[str, Source]]
+    """field -> the source of its answer. Answers that a person has typed or changed are not listed"""
     is_lost: bool
+    """true if the saved answers can no longer be read, so that the form is empty"""
     newer: NewerVersion | None
 
 
 class DraftConflict(TypedDict):
-    """An answer that was not saved (`refused`), because another one (`stands`) was saved at `channel` concurrently."""
+    """An answer that was not saved, because another one was saved concurrently."""
 
     field: str
+    """the key of a field, a cell or a row"""
     stands: Any
+    """the value that is saved"""
     refused: Any
+    """the value that you sent and that was not saved. To save it, send it again with the new `base`"""
     channel: str
+    """the channel through which the saved value came"""
 
 
 class SavedDraft(DraftSummary):
     """The response of `save_draft` and `begin_draft`."""
 
     form: dict[str, Any]
-    sources: dict[str, str]
+    sources: dict[str, Annotated[str, Source]]
+    """field -> the source of its answer. Answers that a person has typed or changed are not listed"""
     conflicts: list[DraftConflict]
     changed: dict[str, Any]
+    """everything that was changed since `base`, by you or others, cell by cell"""
 
 
 class EarlierAnswer(TypedDict):

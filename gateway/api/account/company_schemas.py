@@ -2,56 +2,32 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
 from pydantic import BaseModel, Field
 
 from gateway.api.account.mandate_schemas import Who
+from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Text
+from onehall.contracts.responses import companies
 from onehall.contracts.responses.companies import MAX_ADDRESS, MAX_ITEMS, MAX_NAME
 
-Role = Literal["representative", "manager", "handler"]
+
+@describes(companies.Membership)
+class Membership(BaseModel): ...
 
 
-class Membership(BaseModel):
-    id: UUID
-    company: str = Field(description="the company's `sub`, which is the `applicant` of its cases")
-    name: str
-    credit_code: str
-    role: Role
-    items: list[str] = Field(description="the service items that the member may handle; empty for all")
-    is_invitation: bool
-    needs_review: bool = Field(description="whether a new representative has yet to look at the members")
-    is_deregistered: bool
+@describes(companies.Memberships)
+class Memberships(BaseModel): ...
 
 
-class Memberships(BaseModel):
-    memberships: list[Membership]
-    is_enabled: bool = Field(description="always true")
-    has_register: bool
+@describes(companies.Member)
+class CompanyMember(BaseModel): ...
 
 
-class CompanyMember(BaseModel):
-    id: UUID
-    name: str = Field(description="until the person has accepted, this is the invited number, masked")
-    role: Role
-    items: list[str]
-    is_invitation: bool
-    since: datetime
-    can_remove: bool
-
-
-class Company(BaseModel):
-    name: str
-    credit_code: str
-    address: str
-    representative: str | None
-    is_deregistered: bool
-    own: Membership
-    members: list[CompanyMember]
-    can_invite: list[Role]
+@describes(companies.CompanyView)
+class Company(BaseModel): ...
 
 
 class MemberInvitation(Body):
@@ -70,6 +46,5 @@ class BusinessLicence(Body):
     address: Annotated[Text, Field(max_length=MAX_ADDRESS)]
 
 
-class ConfirmedCompany(BaseModel):
-    membership: UUID | None = Field(description="null while a second clerk has yet to confirm")
-    name: str
+@describes(companies.Confirmation, without={"changes"})
+class ConfirmedCompany(BaseModel): ...

@@ -8,7 +8,8 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from gateway.api.schemas import Body, Code, Language, LanguageText
+from chassis.domain.responses import LanguageText
+from gateway.api.schemas import Body, Code, Language
 
 
 class QuietHours(Body):

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from pydantic import AnyUrl, BaseModel, Field
 
-from gateway.api.schemas import LanguageText
+from chassis.domain.responses import LanguageText
 
 BulletinKind = Literal["policy", "procedure", "news", "notice", "change"]
 

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Annotated, Any, Final
 
 from fastapi import Depends, Query, Request, Security
-from pydantic import BaseModel, Field
+from pydantic import BaseModel
 from starlette.responses import JSONResponse, Response
 
-from chassis.domain.case_record import EndedCases, Retention
+from chassis.domain import case_record
+from chassis.domain.case_record import EndedCases
 from gateway.api.authentication import Services, get_archivist
+from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, Language, Text
 from gateway.archive.download import Download
@@ -27,22 +28,12 @@ _ZIP: Final[dict[int | str, dict[str, Any]]] = {
 }
 
 
-class EndedCase(BaseModel):
-    number: str
-    item: str
-    item_name: dict[str, str]
-    outcome: str = Field(description="`approved`, `refused`, `not_accepted`, `withdrawn` or `lapsed`")
-    ended_at: datetime
-    retention: Retention | None = Field(description="in years; null if the service states none")
-    bytes: int = Field(description="an estimate of the package's size")
+@describes(case_record.EndedCase)
+class EndedCase(BaseModel): ...
 
 
-class EndedCaseList(BaseModel):
-    items: list[EndedCase]
-    withheld: int = Field(description="how many cases are left out for a supervisor's conflict of interest")
-    last: str | None = Field(description="the end of this batch, for its download")
-    next: str | None
-    next_changed_since: datetime = Field(description="keep that of a run's first page for the next run")
+@describes(EndedCases)
+class EndedCaseList(BaseModel): ...
 
 
 async def _find_batch(

@@ -3,29 +3,22 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Final, Literal
 
 from pydantic import BaseModel, Field
 
-from gateway.api.cases.filer_schemas import FiledBy, Party
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses import cases as responses
+from chassis.domain.responses.cases import CaseStatus, Decision
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
-from gateway.api.cases.task_schemas import TASKS, Task
 from gateway.api.counter.presence_schemas import NewPerson
-from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, LanguageText, Note, Text, Version
-from onehall.contracts.actors import CHANNELS
+from gateway.api.response_models import describes
+from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, Note, Text, Version
+from onehall.contracts import identity_verification
+from onehall.contracts.responses import tasks
 
-CaseStatus = Literal[
-    "submitted",
-    "accepted",
-    "provisionally_accepted",
-    "correction_requested",
-    "suspended",
-    "not_accepted",
-    "withdrawn",
-    "lapsed",
-    "closed",
-]
-Decision = Literal["approved", "refused"]
+TASKS: Final = "what the applicant has to do, the most urgent first"
+UNPUBLISHED_IN_HISTORY: Final = {"agent", "is_undone"}
 
 
 class CaseFiling(Body):
@@ -206,18 +199,10 @@ class CaseAction(Body):
         return details or None
 
 
+@describes(responses.DueView)
 class Due(BaseModel):
     """The time limit of a case. `on` is the last day of the promised limit, and `statutory_on` that of the statutory
     one. `days_left` is only set while the time limit is paused (`stopped`)."""
-
-    state: Literal["none", "stopped", "running", "due_soon", "overdue", "escalated"]
-    on: date | None
-    statutory_on: date | None
-    days_left: int | None
-    is_tentative: bool = Field(description="true while the public holidays of that year are not published")
-    answer_on: date | None = Field(
-        default=None, description="where applicants read it: the last working day within the promised limit"
-    )
 
 
 class JointName(BaseModel):
@@ -298,124 +283,64 @@ class Doubt(BaseModel):
     value: str = Field(description="what the other field tells, such as the date of birth in an ID number, or empty")
 
 
+@describes(tasks.Task)
+class Task(BaseModel):
+    kind: str = Field(examples=["correct", "supply", "step", "question"])
+
+
+@describes(identity_verification.Verification)
+class IdentityVerification(BaseModel):
+    method: str = Field(examples=["registry", "upstream", "counter", "partner"])
+
+
+@describes(identity_verification.Person)
+class FilingPerson(BaseModel): ...
+
+
+@describes(identity_verification.FiledBy)
+class FiledBy(BaseModel): ...
+
+
+@describes(identity_verification.Party)
+class Party(BaseModel): ...
+
+
+_UNPUBLISHED_IN_CASE: Final = {
+    "progress_link",
+    "result",
+    "applicant_label",
+    "lacking",
+    "working_days_left",
+    "needs_call",
+    "referral_reasons",
+}
+
+
+@describes(
+    responses.CaseView,
+    responses.CaseRow,
+    responses.CaseDetail,
+    without=_UNPUBLISHED_IN_CASE,
+    optional={"tasks", "appointment_on"},
+)
 class Case(BaseModel):
-    number: str
-    item: str
-    item_name: LanguageText
-    department: str
-    region: str
-    kind: str
-    status: CaseStatus
-    decision: Decision | None
-    channel: Literal[CHANNELS]  # type: ignore[valid-type]
-    submitted_at: datetime
-    updated_at: datetime
-    sequence: int = Field(
-        description="the number of the last entry in the history; also the version of the case, as in its `ETag`"
-    )
-    step: str | None = Field(description="the current step of the item's procedure")
-    step_ends_from: date | None = Field(
-        default=None, description="the first day on which a step with `min_days` may end"
-    )
-    question: str | None = Field(
-        default=None,
-        description="`asked` while a question to the applicant is open, `answered` until staff next work on the case",
-    )
-    tasks: list[Task] | None = Field(default=None, description=TASKS)
-    awaits_applicant: bool = Field(
-        default=False, description="the clock has stopped until the applicant's `step` is confirmed (`finish_step`)"
-    )
-    handled_by: str | None = Field(description="the department that handles it now")
-    answer_by: date | None = Field(description="the last day on which the applicant can answer")
-    delivered_by: str | None
-    is_automatic: bool | None = Field(
-        default=None, description="true if its approval was automatic, so that no person has decided it"
-    )
-    collection: str | None = Field(
-        default=None,
-        description="of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or"
-        " `payment` if there is no paper. Without it, the result is ready at the approval",
-    )
-    due: Due
-    filed_hall: str | None = Field(description="the hall where it was filed, if that is in another region")
-    papers: str | None = Field(description="where the documents are now that were handed in there on paper")
-    appointment_on: date | None = Field(
-        default=None, description="the day of the appointment for which the case is suspended"
-    )
-    joint: str | None = Field(description="the number of the joint case that it is a part of")
-    joint_case: JointName | None = Field(default=None, description="the joint case with its name, in lists")
-    applicant: str = Field(description="the account that the case is for")
-    item_version: int = Field(
-        description="the version of the item under which the case was filed, which stays valid for it"
-    )
-    assigned: Literal["nobody", "me", "colleague"] | None = Field(
-        default=None,
-        description="who works on the case; in lists, for staff and for departments' case systems. For staff, a system"
-        " is a `colleague`",
-    )
-    assigned_name: str | None = Field(
-        default=None,
-        description="the name of the colleague or the system, for staff of the same department, if it is known",
-    )
-    finding: dict[str, Any] | None = Field(
-        default=None,
-        description="for staff, in the list of a monthly finding: `step_name`, `days`, `day_unit`, `officer` (as"
-        " `assigned`) and `officer_name`",
-    )
-    named: str | None = Field(
-        default=None,
-        description="whom or what the application is about, such as the name of the child: parents apply for each of"
-        " their children. Lists of staff and their API clients name nobody",
-    )
-    form: dict[str, Any] | None = None
-    repeats: list[Repeat] | None = Field(
-        default=None,
-        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases"
-        " with the same answers, by whomever. Look at them before you decide",
-    )
-    parties: list[Party] | None = Field(
-        default=None,
-        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: the"
-        " applicant, then who has filed for them, and a company that the form states",
-    )
-    filed_by: FiledBy | None = Field(
-        default=None,
-        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`",
-    )
-    doubts: list[Doubt] | None = Field(
-        default=None,
-        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that"
-        " cannot be true. Look at them before you decide",
-    )
-    unused_consents: list[UnusedConsent] | None = Field(
-        default=None,
-        description="in the response to a filing: consents that cannot be used. The case is filed all the same",
-    )
-    progress_code: str | None = Field(
-        default=None, description="for the applicant: with this code, anybody can see the progress without signing in"
-    )
+    awaits_applicant: bool = False
+    # the service has these as untyped dictionaries
+    joint_case: JointName | None = None
+    missing: list[StillMissing] | None = None
+    repeats: list[Repeat] | None = None
+    doubts: list[Doubt] | None = None
+    references: list[CaseReference] | None = None
+    unused_consents: list[UnusedConsent] | None = None
     progress_page: str | None = Field(
         default=None,
         description="for partners, in the response to a filing: a link for the applicant, which shows the progress for"
         " 90 days",
     )
-    missing: list[StillMissing] | None = Field(
-        default=None, description="for partners, in lists: what must still be handed in"
-    )
-    photo: Literal["missing", "requested", "arrived"] | None = Field(
-        default=None,
-        description="for departments' case systems, if the case is open and its certificate shows a photo: whether the"
-        " photo is there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to"
-        " `GET /cases/{number}` and `ask_for_photo`",
-    )
-    references: list[CaseReference] | None = Field(
-        default=None, description="in the response to `GET /cases/{number}`: the numbers that others have for the case"
-    )
 
 
-class CaseList(BaseModel):
-    items: list[Case]
-    next: str | None
+@describes(responses.CaseList)
+class CaseList(BaseModel): ...
 
 
 class ReadCase(Body):
@@ -455,31 +380,13 @@ class NextCase(BaseModel):
     number: str | None = Field(description="null if no case waits")
 
 
-class PersonCases(BaseModel):
-    items: list[Case]
-    is_whole: bool = Field(description="false if there are older cases")
+@describes(responses.CasesOfPerson)
+class PersonCases(BaseModel): ...
 
 
-class HistoryEntry(BaseModel):
-    sequence: int = Field(
-        description="if you act for the applicant, numbers are missing: entries about ratings are personal"
-    )
-    at: datetime
-    event: str
-    channel: str
-    actor: str
-    note: str | None
-    details: dict[str, Any] | None = None
-    hall: str | None = Field(default=None, description="the hall at whose counter it was")
-    actor_name: str | None = Field(default=None, description="for staff: the name of the colleague in their department")
-    asked_by_name: str | None = Field(
-        default=None, description="for staff: the colleague who asked for this, if it needed two officers"
-    )
-    program_name: str | None = Field(
-        default=None, description="for staff: the department's own system, if the colleague did this there"
-    )
+@describes(responses.HistoryEntry, without=UNPUBLISHED_IN_HISTORY)
+class HistoryEntry(BaseModel): ...
 
 
-class History(BaseModel):
-    items: list[HistoryEntry]
-    next: str | None
+@describes(responses.History)
+class History(BaseModel): ...

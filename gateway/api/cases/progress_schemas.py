@@ -7,9 +7,8 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from gateway.api.cases.case_schemas import Due
-from gateway.api.cases.task_schemas import TASKS, Task
-from gateway.api.schemas import LanguageText
+from chassis.domain.responses import LanguageText
+from gateway.api.cases.case_schemas import TASKS, Due, Task
 
 
 class ProgressEntry(BaseModel):

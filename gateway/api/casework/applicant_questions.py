@@ -6,12 +6,14 @@ from fastapi import Request
 from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse, Response
 
+from chassis.domain.responses import case_file
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
-from gateway.api.cases.case_schemas import HistoryEntry
+from gateway.api.cases.case_schemas import UNPUBLISHED_IN_HISTORY
 from gateway.api.cases.cases import Purpose
 from gateway.api.cases.official_schemas import OFFICIAL, Official
 from gateway.api.documents.document_schemas import File
+from gateway.api.response_models import describes
 from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, IdempotencyKeyHeader, Text
@@ -35,15 +37,13 @@ class ApplicantAnswer(Body):
     official: Official | None = Field(default=None, description=OFFICIAL)
 
 
-class QuestionEntry(HistoryEntry):
+@describes(case_file.QuestionEntry, without=UNPUBLISHED_IN_HISTORY)
+class QuestionEntry(BaseModel):
     """A question (`question.asked`) or an answer (`question.answered`). Its text is `note`."""
 
-    photos: list[File]
 
-
-class QuestionThread(BaseModel):
-    items: list[QuestionEntry]
-    unsent_photos: list[File] = Field(description="for the applicant: the photos that the next answer will have")
+@describes(case_file.QuestionThread, without={"may_ask", "may_answer"})
+class QuestionThread(BaseModel): ...
 
 
 @router.get("/{number:code}/questions", response_model=QuestionThread)

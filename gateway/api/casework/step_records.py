@@ -2,23 +2,23 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-from typing import Any, Literal
-
 from fastapi import Request
 from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse, Response
 
+from chassis.domain.responses.case_file import StepRecordList, StepRecordView
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official
 from gateway.api.cases.cases import Purpose
 from gateway.api.cases.official_schemas import OFFICIAL, Official
 from gateway.api.documents.document_schemas import File
+from gateway.api.response_models import describes
 from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, Form
 from gateway.files.multipart import FileForm
 from gateway.rpc_methods import cases
+from onehall.contracts.responses import form_versions
 
 router = make_router("cases", "/cases")
 
@@ -31,32 +31,18 @@ class StepAnswers(Body):
     official: Official | None = Field(default=None, description=OFFICIAL)
 
 
+@describes(form_versions.AnswersSince)
 class AnswersSince(BaseModel):
     """Whether the applicant's answers are still those that a record was about."""
 
-    outcome: Literal["same", "changed", "unknown"] = Field(
-        description="`unknown`: a later correction was not recorded, so more may have changed"
-    )
-    changed: list[str] = Field(description="the fields and cells that are known to have changed")
 
-
+@describes(StepRecordView, without={"removable"})
 class StepRecord(BaseModel):
     """The answers and files of one pass through a step."""
 
-    step: str
-    form: dict[str, Any] | None
-    revision: int
-    saved_at: datetime | None
-    author_name: str | None = Field(description="the colleague's name, if it is somebody of your own department")
-    files: list[File]
-    answers_since: AnswersSince | None = Field(default=None, description="null while the record is empty")
-    has_passed: bool | None = Field(default=None, description="null unless the step has `not_passed` and a record")
-    may_change: bool
-    is_incomplete: bool = Field(description="the case is in this step, which cannot end yet for lack of these")
 
-
-class StepRecords(BaseModel):
-    items: list[StepRecord]
+@describes(StepRecordList)
+class StepRecords(BaseModel): ...
 
 
 @router.get("/{number:code}/steps", response_model=StepRecords)

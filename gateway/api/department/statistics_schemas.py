@@ -6,7 +6,7 @@ from datetime import datetime
 
 from pydantic import BaseModel, Field
 
-from gateway.api.schemas import LanguageText
+from chassis.domain.responses import LanguageText
 
 
 class Counts(BaseModel):

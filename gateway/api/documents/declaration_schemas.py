@@ -7,7 +7,8 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from gateway.api.schemas import Body, Code, LanguageText, Note
+from chassis.domain.responses import LanguageText
+from gateway.api.schemas import Body, Code, Note
 
 
 class Declaring(Body):

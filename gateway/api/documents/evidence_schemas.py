@@ -8,8 +8,11 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses.documents import ChoiceView
 from gateway.api.item_schemas import NamedItem
-from gateway.api.schemas import DAY_FORMAT, TIME_FORMAT, Body, Code, Form, LanguageText, Text
+from gateway.api.response_models import describes
+from gateway.api.schemas import DAY_FORMAT, TIME_FORMAT, Body, Code, Form, Text
 
 EvidenceStatus = Literal[
     "wanted", "asked", "provided", "used", "declined", "not-found", "needs-citizen", "overdue", "ended"
@@ -106,25 +109,9 @@ class Evidence(BaseModel):
     is_lost: bool = Field(description="true if the contents can no longer be read")
 
 
+@describes(ChoiceView)
 class DocumentChoice(BaseModel):
     """One way to provide a document without an upload."""
-
-    id: str
-    way: Literal["certificate", "register", "request"]
-    is_best: bool = Field(description="false for all choices if the applicant holds several certificates")
-    paper: str
-    paper_name: LanguageText
-    source: str
-    source_name: LanguageText | None
-    fields: dict[str, Any] = Field(description="what a held certificate states")
-    labels: dict[str, Any]
-
-
-class DocumentOffer(BaseModel):
-    document: str
-    is_settled: bool = Field(description="true if it needs no upload any more")
-    choices: list[DocumentChoice] = Field(description="the best first")
-    evidence: Evidence | None = Field(description="what has come of the last choice. Show it before you file")
 
 
 class ChosenDocuments(Body):

@@ -7,7 +7,8 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
-from gateway.api.schemas import Body, CaseNumber, Code, LanguageText, Pictures, Text
+from chassis.domain.responses import LanguageText
+from gateway.api.schemas import Body, CaseNumber, Code, Pictures, Text
 from gateway.input_limits import MAX_MESSAGE
 
 MessageKind = Literal["question", "help", "complaint", "report", "suggestion", "praise"]

@@ -2,27 +2,23 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-from typing import Annotated, Any, Literal
-from uuid import UUID
+from typing import Annotated, Any
 
 from pydantic import BaseModel, Field
 
-from gateway.api.schemas import Body, Code, Form, LanguageText
-from onehall.contracts.actors import CHANNELS
+from chassis.domain.responses import drafts as responses
+from gateway.api.response_models import describes
+from gateway.api.schemas import Body, Code, Form
 
 Revision = Annotated[int, Field(ge=0, le=2**31 - 1)]
 SaveId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}(\.[0-9]{1,15})?$")]
 
-Sources = Annotated[
-    dict[str, Literal["account", "register", "certificate", "case"]],
-    Field(description="field -> the source of its answer. Answers that a person has typed or changed are not listed"),
-]
-
 
 class KnownAnswers(BaseModel):
     answers: dict[str, Any] = Field(description="field of the form -> its value, in the format of the form")
-    sources: Sources
+    sources: dict[str, responses.Source] = Field(
+        description="field -> the source of its answer. Answers that a person has typed or changed are not listed"
+    )
 
 
 class DraftBeginning(Body):
@@ -68,61 +64,25 @@ class DraftSubmission(Body):
     )
 
 
-class NewerForm(BaseModel):
-    version: int
-    fits: list[str]
-    left_over: list[str] = Field(description="answered fields that the newer form lacks, or asks with another meaning")
+@describes(responses.NewerVersion)
+class NewerForm(BaseModel): ...
 
 
-class ListedDraft(BaseModel):
-    id: UUID
-    item: str
-    item_name: LanguageText
-    item_version: int
-    revision: int
-    channel: Literal[CHANNELS]  # type: ignore[valid-type]
-    created_at: datetime
-    updated_at: datetime
-    expires_at: datetime
-    filed_as: str | None = Field(
-        description="the newest case, or joint case, that the applicant has filed for this item since the draft was"
-        " begun. Say so before they continue: the draft may be forgotten, or for somebody else, such as another child"
-    )
-    named: str | None = Field(
-        default=None, description="in lists: whom or what the application is about, if that was answered already"
-    )
-    is_outdated: bool = Field(description="whether a newer version of the item is published")
-    is_withdrawn: bool | None = Field(
-        default=None, description="whether its item was closed or withdrawn. Then it can be neither renewed nor filed"
-    )
+@describes(responses.DraftSummary, responses.DraftRow)
+class ListedDraft(BaseModel): ...
 
 
-class DraftList(BaseModel):
-    items: list[ListedDraft]
-    next: str | None
+@describes(responses.DraftList)
+class DraftList(BaseModel): ...
 
 
-class Draft(ListedDraft):
-    form: dict[str, Any]
-    left_over: dict[str, Any] = Field(description="answers to an older form that do not hold in this one as a whole")
-    sources: Sources
-    is_lost: bool = Field(description="true if the saved answers can no longer be read, so that the form is empty")
-    newer: NewerForm | None
+@describes(responses.DraftView)
+class Draft(ListedDraft): ...
 
 
-class DraftConflict(BaseModel):
-    field: str = Field(description="the key of a field, a cell or a row")
-    stands: Any = Field(description="the value that is saved")
-    refused: Any = Field(
-        description="the value that you sent and that was not saved. To save it, send it again with the new `base`"
-    )
-    channel: str = Field(description="the channel through which the saved value came")
+@describes(responses.DraftConflict)
+class DraftConflict(BaseModel): ...
 
 
-class SavedDraft(ListedDraft):
-    form: dict[str, Any]
-    sources: Sources
-    conflicts: list[DraftConflict]
-    changed: dict[str, Any] = Field(
-        description="everything that was changed since `base`, by you or others, cell by cell"
-    )
+@describes(responses.SavedDraft)
+class SavedDraft(ListedDraft): ...

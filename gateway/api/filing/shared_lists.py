@@ -5,9 +5,9 @@ from __future__ import annotations
 from pydantic import BaseModel, Field
 
 from chassis.domain import shared_option_lists
+from chassis.domain.responses import LanguageText
 from gateway import city
 from gateway.api.router_factory import make_router
-from gateway.api.schemas import LanguageText
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 router = make_router("items", "/lists")

@@ -7,11 +7,11 @@ from datetime import datetime
 from pydantic import BaseModel, Field
 
 from chassis.domain.places import contact_of
+from chassis.domain.responses import LanguageText
 from gateway import city
 from gateway.api.authentication import Services
 from gateway.api.item_schemas import HallContact
 from gateway.api.router_factory import make_router
-from gateway.api.schemas import LanguageText
 from gateway.usecases.halls import HallCalendars, calendars_of, departments_at, find_hall, map_url_of
 from onehall.contracts import city as directory
 

@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Annotated, Literal
-from uuid import UUID
 
 from fastapi import Header, Path, Query, Request, Security
 from pydantic import BaseModel, ConfigDict, Field
 
+from chassis.domain.responses import LanguageText
 from gateway.api.authentication import Services, get_actor
+from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
-from gateway.api.schemas import DAY_FORMAT, LanguageText, Text
+from gateway.api.schemas import DAY_FORMAT, Text
 from gateway.rpc_methods import cases
 from onehall.contracts.actors import TICKETS_SCOPE, Actor
+from onehall.contracts.responses import hall_board
 from onehall.contracts.responses.queue_tickets import TicketView
 
 router = make_router("halls", "/halls")
@@ -22,37 +23,26 @@ Machine = Annotated[Actor, Security(get_actor, scopes=[TICKETS_SCOPE])]
 _KEY = r"^[A-Za-z0-9_-]{1,64}$"
 # The pattern of 0.5 comes first, so that the compatibility test can see that it still holds.
 _NUMBER = "^[A-Z][0-9]{3}$|^[A-Z]{0,3}[0-9]{1,5}$"
-_OUTLOOK = (
-    "`open`; `unstaffed` if no counter is open, so that `minutes` is a guess; `full` if the call would come after "
-    "closing time; `closed` if the line issues no numbers now"
-)
 _LABEL = "what the counter's sign says, such as `A3`, if it is not just its number"
 
 
+@describes(hall_board.LineWait, optional={"outlook"})
 class HallLine(BaseModel):
-    letter: str
     name: LanguageText
-    waiting: int
-    minutes: int = Field(description="the estimated wait of somebody who takes a number now")
-    outlook: str | None = Field(None, description=_OUTLOOK)
 
 
 class HallLineList(BaseModel):
     items: list[HallLine]
 
 
-class TicketCall(BaseModel):
-    number: str
-    counter: int
-    counter_label: str | None = Field(None, description=_LABEL)
-    calls: int
+@describes(hall_board.BoardCall, optional={"counter_label"})
+class TicketCall(BaseModel): ...
 
 
+@describes(hall_board.Board, without={"is_closed"})
 class HallBoard(BaseModel):
-    calls: list[TicketCall] = Field(description="the latest first")
-    lines: list[HallLine]
-    upcoming: list[str] = Field([], description="the numbers that will probably be called next")
-    missed: list[str] = Field([], description="the latest numbers that have missed their call")
+    upcoming: list[str] = []
+    missed: list[str] = []
 
 
 class TicketRequest(BaseModel):
@@ -75,17 +65,9 @@ class TicketReport(BaseModel):
     revision: int = Field(ge=1, le=1_000_000)
 
 
+@describes(TicketView, without={"hall"}, optional={"counter_label", "starts_at", "outlook"})
 class Ticket(BaseModel):
-    id: UUID
-    line: str
     number: str
-    state: str
-    counter: int | None
-    counter_label: str | None = Field(None, description=_LABEL)
-    starts_at: datetime | None = Field(None, description="the booked time, unless its holder came too late")
-    ahead: int
-    minutes: int
-    outlook: str | None = Field(None, description=_OUTLOOK)
     url: str = Field(description="the ticket's page, to be printed as a QR code")
 
 
@@ -93,10 +75,8 @@ class ArrivalList(BaseModel):
     items: list[Ticket]
 
 
-class BookedTime(BaseModel):
-    line: str
-    starts_at: datetime
-    count: int
+@describes(hall_board.BookedTime)
+class BookedTime(BaseModel): ...
 
 
 class BookedTimeList(BaseModel):

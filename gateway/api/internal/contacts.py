@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from pydantic import BaseModel, Field
+from pydantic import BaseModel
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import ContactsActor, Services
@@ -21,10 +21,12 @@ from gateway.api.internal.contact_schemas import (
     StandingQuestion,
     UnreachableMails,
 )
+from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.rpc_methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate
 from onehall.contracts.authorization import Target, is_represented_by
+from onehall.contracts.city import Unstaffed
 
 router = make_router("contacts")
 
@@ -119,13 +121,9 @@ async def take_reply(services: Services, _: ContactsActor, said: PhoneReply) -> 
     return Response(status_code=204)
 
 
+@describes(Unstaffed)
 class UnstaffedOffice(BaseModel):
     """An office that has work and no officer."""
-
-    department: str = Field(description="the code of the department")
-    region: str = Field(description="the code of the region")
-    items: list[str] = Field(description="the codes of the services that are open or have open cases")
-    cases: int = Field(description="the number of their open cases")
 
 
 @router.post("/contacts/unstaffed", response_model=list[UnstaffedOffice])

@@ -7,11 +7,12 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from gateway.api.cases.case_schemas import CaseStatus, Decision, Due, HistoryEntry, UnusedConsent
-from gateway.api.cases.task_schemas import TASKS, Task
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses.cases import CaseStatus, Decision
+from gateway.api.cases.case_schemas import TASKS, Due, HistoryEntry, Task, UnusedConsent
 from gateway.api.documents.document_schemas import Documents
 from gateway.api.item_schemas import ItemDocument, NamedItem
-from gateway.api.schemas import Body, Code, Form, Ids, LanguageText
+from gateway.api.schemas import Body, Code, Form, Ids
 
 
 class JointFiling(Body):
@@ -92,7 +93,7 @@ class PartEntry(HistoryEntry):
     sequence: int | None = Field(
         description="the number of the entry in the history of the part's case; null for entries from before the part"
         " began"
-    )  # type: ignore[assignment]
+    )
 
 
 class JointPart(_Part):

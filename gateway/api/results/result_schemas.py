@@ -7,9 +7,12 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.responses import LanguageText
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.item_schemas import HallContact
-from gateway.api.schemas import Body, Code, LanguageText, Note
+from gateway.api.response_models import describes
+from gateway.api.schemas import Body, Code, Note
+from onehall.contracts.responses import licences
 
 
 class StatedField(BaseModel):
@@ -75,15 +78,13 @@ class Certificate(_Result):
     reason: str | None = Field(default=None, description="the reason for the decision")
 
 
+@describes(licences.LicenceChoice)
 class LicenceChoice(BaseModel):
-    number: str
-    label: LanguageText = Field(description="what tells it from the others")
-    issued_on: date
-    valid_until: date | None
+    label: LanguageText
 
 
-class LicenceChoices(BaseModel):
-    items: list[LicenceChoice]
+@describes(licences.LicenceChoices)
+class LicenceChoices(BaseModel): ...
 
 
 class ToFetch(BaseModel):

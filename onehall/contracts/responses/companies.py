@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Final, Literal, TypedDict
+from datetime import datetime
+from typing import Annotated, Final, Literal, TypedDict
+from uuid import UUID
 
 REPRESENTATIVE: Final = "representative"
 MANAGER: Final = "manager"
 HANDLER: Final = "handler"
+_Role = Annotated[str, Literal["representative", "manager", "handler"]]
 
 MAX_MEMBERS: Final = 50
 MAX_MANAGERS: Final = 5
@@ -29,46 +32,50 @@ class CompanyFacts(TypedDict):
 
 
 class Membership(TypedDict):
-    """A person's place in a company, or an invitation to it. `id` is what they act for the company with, and `company`
-    is its subject. No `items` means all. With `needs_review`, a new representative has not seen the members yet."""
+    """A person's place in a company, or an invitation to it. `id` is what they act for the company with."""
 
-    id: str
+    id: Annotated[str, UUID]
     company: str
+    """the company's `sub`, which is the `applicant` of its cases"""
     name: str
     credit_code: str
-    role: str
+    role: _Role
     items: list[str]
+    """the service items that the member may handle; empty for all"""
     is_invitation: bool
     needs_review: bool
+    """whether a new representative has yet to look at the members"""
     is_deregistered: bool
 
 
 class Memberships(TypedDict):
-    """`is_enabled` is always true; the API has published it. `has_register`: a company register is connected."""
+    """`has_register`: a company register is connected."""
 
     memberships: list[Membership]
     is_enabled: bool
+    """always true"""
     has_register: bool
 
 
 class Member(TypedDict):
-    """A member as the company sees them. Until an invitation is accepted, `name` is the masked number that it names."""
+    """A member as the company sees them."""
 
-    id: str
+    id: Annotated[str, UUID]
     name: str
-    role: str
+    """until the person has accepted, this is the invited number, masked"""
+    role: _Role
     items: list[str]
     is_invitation: bool
-    since: str
+    since: Annotated[str, datetime]
     can_remove: bool
 
 
 class CompanyView(CompanyFacts):
-    """A company as the member `own` sees it. A handler sees no other handlers. `can_invite` lists roles."""
+    """A company as the member `own` sees it. A handler sees no other handlers."""
 
     own: Membership
     members: list[Member]
-    can_invite: list[str]
+    can_invite: list[_Role]
 
 
 class LicenceChange(TypedDict):
@@ -78,8 +85,9 @@ class LicenceChange(TypedDict):
 
 
 class Confirmation(TypedDict):
-    """The result of a clerk's confirmation. `membership` is None while a second clerk has yet to confirm."""
+    """The result of a clerk's confirmation."""
 
-    membership: str | None
+    membership: Annotated[str, UUID] | None
+    """null while a second clerk has yet to confirm"""
     name: str
     changes: list[LicenceChange]

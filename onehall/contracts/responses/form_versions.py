@@ -1,18 +1,22 @@
 """What corrections have done to the answers of a case. Lists of strings have the keys of questions and cells."""
 
-from typing import Any, Literal, TypedDict
+from datetime import datetime
+from typing import Annotated, Any, Literal, TypedDict
 
 
 class AnswerChange(TypedDict):
-    """One correction, with the whole form `before` and `after` it. What was not recorded is None, and so are forms
-    whose key is lost. A part of a joint case that was still waiting had no `sequence`."""
+    """One correction, with the whole form `before` and `after` it."""
 
     sequence: int | None
-    at: str
+    """its entry in the history; null while a part of a joint case waited"""
+    at: Annotated[str, datetime]
     event: str
     changed: list[str] | None
+    """the changed fields and cells; null if that was not recorded"""
     unrequested: list[str] | None
+    """those of them that staff had not named in their request"""
     before: dict[str, Any] | None
+    """the whole form; null if it was not recorded or its key is lost"""
     after: dict[str, Any] | None
 
 
@@ -23,8 +27,9 @@ class AnswerChangeList(TypedDict):
 
 
 class AnswersSince(TypedDict):
-    """Whether the answers are still those that a record or an opinion was about. If that is `unknown`, more may have
-    changed than `changed` names."""
+    """Whether the answers are still those that a record or an opinion was about."""
 
     outcome: Literal["same", "changed", "unknown"]
+    """`unknown`: a later correction was not recorded, so more may have changed"""
     changed: list[str]
+    """the fields and cells that are known to have changed"""

@@ -1,6 +1,7 @@
 """What boards, kiosks and queue machines learn of a hall's lines. None of it names a person."""
 
-from typing import TypedDict
+from datetime import datetime
+from typing import Annotated, TypedDict
 
 from onehall.contracts.responses.queue_tickets import Outlook
 
@@ -9,6 +10,7 @@ class BoardCall(TypedDict):
     number: str
     counter: int
     counter_label: str | None
+    """what the counter's sign says, such as `A3`, if it is not just its number"""
     calls: int
 
 
@@ -17,16 +19,22 @@ class LineWait(TypedDict):
     name: dict[str, str]
     waiting: int
     minutes: int
-    outlook: Outlook
+    """the estimated wait of somebody who takes a number now"""
+    outlook: Annotated[Outlook, str]
+    """`open`; `unstaffed` if no counter is open, so that `minutes` is a guess; `full` if the call would come after
+    closing time; `closed` if the line issues no numbers now"""
 
 
 class Board(TypedDict):
-    """`calls` has the latest call first, and those who are being served last."""
+    """`calls` ends with those who are being served."""
 
     calls: list[BoardCall]
+    """the latest first"""
     lines: list[LineWait]
     upcoming: list[str]
+    """the numbers that will probably be called next"""
     missed: list[str]
+    """the latest numbers that have missed their call"""
     is_closed: bool
 
 
@@ -51,7 +59,7 @@ class LongWaits(TypedDict):
 
 class BookedTime(TypedDict):
     line: str
-    starts_at: str
+    starts_at: Annotated[str, datetime]
     count: int
 
 

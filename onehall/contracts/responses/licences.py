@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any, TypedDict
+from datetime import date
+from typing import Annotated, Any, TypedDict
 
 from onehall.contracts.errors import Fault
 
@@ -18,8 +19,9 @@ class FamilyService(TypedDict):
 class LicenceChoice(TypedDict):
     number: str
     label: dict[str, str]
-    issued_on: str
-    valid_until: str | None
+    """what tells it from the others"""
+    issued_on: Annotated[str, date]
+    valid_until: Annotated[str, date] | None
 
 
 class LicenceChoices(TypedDict):

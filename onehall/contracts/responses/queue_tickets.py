@@ -1,6 +1,8 @@
 """The responses and limits of the queue in a hall."""
 
-from typing import Final, Literal, TypedDict
+from datetime import datetime
+from typing import Annotated, Final, Literal, TypedDict
+from uuid import UUID
 
 from onehall.contracts.city import Text
 
@@ -15,17 +17,21 @@ Outlook = Literal["open", "unstaffed", "full", "closed"]
 class TicketView(TypedDict):
     """Has nothing about the person. `ahead` and the estimated `minutes` are 0 unless the ticket is waiting."""
 
-    id: str
-    hall: str
+    id: Annotated[str, UUID]
     line: str
     number: str | None
     state: str
     counter: int | None
+    counter_label: str | None
+    """what the counter's sign says, such as `A3`, if it is not just its number"""
+    starts_at: Annotated[str, datetime] | None
+    """the booked time, unless its holder came too late"""
     ahead: int
     minutes: int
-    outlook: Outlook
-    counter_label: str | None
-    starts_at: str | None
+    outlook: Annotated[Outlook, str]
+    """`open`; `unstaffed` if no counter is open, so that `minutes` is a guess; `full` if the call would come after
+    closing time; `closed` if the line issues no numbers now"""
+    hall: str
 
 
 class QueuedTicket(TypedDict):

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any, Final, TypedDict
+from datetime import date
+from typing import Annotated, Any, Final, TypedDict
 
 CORRECT: Final = "correct"
 """An office has requested something that is missing or wrong, and the case waits for it."""
@@ -18,7 +19,9 @@ class Task(TypedDict):
     """A task has no text and names nobody, so whoever may see the status of its case may see it."""
 
     kind: str
-    due_on: str | None
+    """later releases may add kinds"""
+    due_on: Annotated[str, date] | None
+    """the last day, if the task has one"""
 
 
 class MemberScope(TypedDict):

@@ -3,23 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypedDict
+from typing import Any
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.responses.documents import FormFile
 
 _ATTACHED = text(
     "SELECT item, document, kind, name, media_type, length FROM blank_forms"
     " WHERE discard_at IS NULL AND item = coalesce(:item, item)"
 )
-
-
-class FormFile(TypedDict):
-    name: str
-    media_type: str
-    length: int
-    path: str
 
 
 BlankForms = Mapping[tuple[str, str], Mapping[str, FormFile]]
