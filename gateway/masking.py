@@ -7,6 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.question_kinds import get_field_kind
 from onehall.contracts.questions import kind_of
 
 _SHOWN = ((12, 4, 4), (10, 3, 4), (8, 1, 3))
@@ -24,7 +25,8 @@ def is_identifier(name: str, schema: Mapping[str, Any]) -> bool:
     if _ID_TITLE.search(schema.get("x-title", {}).get("zh-Hans", "")) and kind_of(schema) in ("text", "code"):
         return True
     is_named_phone = name.replace("-", "_").split("_")[-1] in ("telephone", "phone", "mobile")
-    return is_named_phone or ("format" in schema and kind_of(schema) in ("id-number", "email", "phone", "bank-card"))
+    # without these keywords, the kind is only guessed from a title
+    return is_named_phone or (("format" in schema or "x-kind" in schema) and get_field_kind(schema).is_personal)
 
 
 def mask_name(name: str) -> str:

@@ -12,6 +12,7 @@ import segno
 from chassis.domain import site_colour
 from gateway.branding.colours import PALE, main_colour
 from gateway.i18n import Catalogue
+from gateway.questions.presentations import get_presentation
 from onehall.contracts.collection import NONE, PAYMENT, UNANNOUNCED
 from onehall.contracts.questions import decimals
 
@@ -201,8 +202,8 @@ def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
         return translate("form.yes" if value else "form.no")
     if str(value) in field["labels"]:
         return translate.pick(field["labels"][str(value)])
-    if field["format"] in ("date", "day-time", "month"):
-        return translate.typed_day(str(value))
+    if display := get_presentation(field["format"]).display:
+        return display(translate, str(value))
     return decimals.with_unit(value, translate.pick(field.get("unit")))
 
 

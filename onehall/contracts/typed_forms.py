@@ -32,8 +32,9 @@ def _telephone(text: str) -> str | None:
 
 
 _SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const", "anyOf", "oneOf", "allOf"))
+_Parsers = Mapping[str, Callable[[str], str | None]]
 TIME_PARSERS = {"day-time": typed.day_time, "month": typed.month}
-_FORMATS: Final[Mapping[str, Callable[[str], str | None]]] = {
+_FORMATS: Final[_Parsers] = {
     "bank-card": typed.possible_bank_card,
     "date": typed.day,
     "email": typed.mail_address,
@@ -56,9 +57,9 @@ _MAX_DIGITS: Final = 15
 (RFC 8259, section 6)."""
 
 
-def as_meant(schema: Any, answer: Any) -> Any:
+def as_meant(schema: Any, answer: Any, parsers: _Parsers = TIME_PARSERS) -> Any:
     """Return the answers to a form in the spelling that the person probably meant. `schema` is that of the form, and
-    `answer` is what was filled in. This also works for a single field.
+    `answer` is what was filled in. This also works for a single field. `parsers` has the parser of each `x-kind`.
 
     A text that can mean nothing in its field stays as it was typed, so that the schema refuses it.
     """
@@ -66,14 +67,14 @@ def as_meant(schema: Any, answer: Any) -> Any:
         return answer
     match answer:
         case str():
-            return _text_as_meant(schema, answer)
+            return _text_as_meant(schema, answer, parsers)
         case int() if schema.get("x-kind") in DECIMALS and not isinstance(answer, bool):
-            return _text_as_meant(schema, str(answer))
+            return _text_as_meant(schema, str(answer), parsers)
         case dict():
             fields, others = schema.get("properties", {}), schema.get("additionalProperties")
-            return {name: as_meant(fields.get(name, others), part) for name, part in answer.items()}
+            return {name: as_meant(fields.get(name, others), part, parsers) for name, part in answer.items()}
         case list():
-            return [as_meant(schema.get("items"), part) for part in answer]
+            return [as_meant(schema.get("items"), part, parsers) for part in answer]
     return answer
 
 
@@ -105,13 +106,13 @@ def is_one_line(schema: Mapping[str, Any]) -> bool:
     return int(schema.get("maxLength", ONE_LINE + 1)) <= ONE_LINE
 
 
-def _text_as_meant(schema: Mapping[str, Any], answer: str) -> Any:
+def _text_as_meant(schema: Mapping[str, Any], answer: str, parsers: _Parsers) -> Any:
     plain = typed.text(answer.replace("\t", " ") if is_one_line(schema) else answer)
     if schema.get("type") in ("integer", "number"):
         return _number(plain, is_whole=schema["type"] == "integer")
     if schema.get("x-kind") in DECIMALS:
         return plain if (number := decimals.parse(plain, schema)) is None else decimals.canonical(number, schema)
-    if parse := TIME_PARSERS.get(schema.get("x-kind", "")):
+    if parse := parsers.get(schema.get("x-kind", "")):
         return parse(plain) or plain
     if _SPELLING_KEYWORDS.isdisjoint(schema) or accepts(schema, plain) or len(plain) > typed.LONGEST:
         return plain

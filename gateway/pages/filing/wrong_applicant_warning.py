@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.question_kinds import as_meant
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.forms.plausibility import checksum_of
 from gateway.web.page import Page
-from onehall.contracts import typed_forms
 from onehall.contracts.identity_documents import recognized
 
 
@@ -25,7 +25,7 @@ def id_number_warnings(
         if field.get("x-known") != "id-number" or not isinstance(answers.get(name), str):
             continue
         # a text that is no document's number is refused at the field anyway
-        document = recognized(typed_forms.as_meant(field, answers[name]))
+        document = recognized(as_meant(field, answers[name]))
         if document and document[1] not in own:
             warnings[name] = page.translate("authority.other-number"), checksum_of(name, "other-number", document[1])
     return warnings

@@ -10,14 +10,15 @@ from types import MappingProxyType
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
+from chassis.domain.question_kinds import as_meant, get_kind
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier
 from gateway.pages.forms import field_names
 from gateway.pages.forms.formulas import Formula
+from gateway.questions.presentations import Presentation, get_presentation
 from onehall.contracts.questions import Kind, decimals, held_licence, kind_of
 from onehall.contracts.questions.conditions import Condition
-from onehall.contracts.questions.question import DECIMALS, ONE_LINE
-from onehall.contracts.typed_forms import as_meant
+from onehall.contracts.questions.question import ONE_LINE
 
 LIST_FROM = 8
 """The number of choices from which on a field is a drop-down list. With fewer choices, all are shown at once."""
@@ -27,14 +28,12 @@ SEARCH_FROM: Final = 60
 
 _MAX_PROPOSALS: Final = 200
 """Enough for the counties of any province."""
-_TYPED_MONTH: Final = 12
 _TRUE, _FALSE = "true", "false"
 _DIGITS: Final = r"\d|\\d|\[(?:\d-\d|\d)+\]|\{\d+(?:,\d*)?\}|[*+?|)]|\((?:\?:)?"
 _ONLY_DIGITS: Final = re.compile(rf"\^(?:{_DIGITS})+\$")
 _ONLY_AMOUNTS: Final = re.compile(rf"\^(?:{_DIGITS}|\\\.|\[(?:\d-\d|\d)*\.(?:\d-\d|\d)*\])+\$")
 """Match the patterns (`pattern` in JSON Schema) of texts that have nothing but digits, and perhaps a decimal point.
 Amounts of money are such texts, since numbers would be rounded."""
-_INPUT_TYPES = {"email": "email", "date": "date", "day-time": "datetime-local", "uri": "url"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,6 +101,10 @@ class Field:
     """If the question is asked again, the sentence with the earlier answer. The hint begins with it."""
     is_requested: bool = False
     """Whether staff have asked to correct the answer."""
+
+    @property
+    def presentation(self) -> Presentation:
+        return get_presentation(self.kind)
 
     @property
     def html_name(self) -> str:
@@ -218,24 +221,24 @@ def build_field(
         # this is the public item, which does not know the applicant's licences
         schema = schema | {"enum": [*filter(None, [held_licence.find_number({name: value})]), held_licence.PAPER]}
     kind = kind_of(schema)
+    presentation = get_presentation(kind)
     choices = _choices(schema, translate, value)
     return Field(
         name=name,
         label=translate.pick(schema.get("x-title")) or name,
-        hint=translate.pick(schema.get("x-hint")) or (translate("form.month-hint") if kind == "month" else ""),
+        hint=translate.pick(schema.get("x-hint")) or (translate(presentation.hint) if presentation.hint else ""),
         kind=kind,
         schema=schema,
         unit=translate.pick(decimals.units_of(schema)),
-        control=_control(kind, schema, choices),
-        input_type=_INPUT_TYPES.get(schema.get("format", kind), "text"),
+        control=presentation.control or _control(kind, schema, choices),
+        input_type="url" if schema.get("format") == "uri" else presentation.input_type,
         # a field with a default always has an answer, so do not mark it as optional
         is_required=is_required or "default" in schema or "x-computed" in schema,
-        # 2025年12月 is longer than its stored spelling
-        max_length=_TYPED_MONTH if kind == "month" else schema.get("maxLength"),
+        max_length=presentation.max_length or schema.get("maxLength"),
         choices=choices,
         value=as_posted(value),
         preset=as_posted(schema.get("default")),
-        input_mode=_input_mode(kind, schema),
+        input_mode=presentation.input_mode or _input_mode(kind, schema),
         show_within=schema.get("x-show-within", {}),
         show_if={other: posted_values(values) for other, values in schema.get("x-show-if", {}).items()},
         show_any=tuple(
@@ -276,12 +279,8 @@ def _choices(schema: Mapping[str, Any], translate: Catalogue, chosen: object = N
 
 
 def _control(kind: Kind, schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:
-    if kind == "rows":
-        return "rows"
     if "x-computed" in schema:
         return "computed"
-    if kind == "choices":
-        return "checkboxes"
     if choices:
         # a list is enough if there is a default, since people seldom change it
         return "select" if len(choices) >= LIST_FROM or "default" in schema else "radios"
@@ -296,9 +295,9 @@ def _input_mode(kind: Kind, schema: Mapping[str, Any]) -> str:
     # the kind may follow from a title such as 联系人及电话, whose answer has letters, too
     if schema.get("x-known") == "phone" or schema.get("format") == "telephone":
         return "tel"
-    if kind in DECIMALS:
+    if get_kind(kind).is_decimal:
         return "" if schema.get("x-minimum", "").startswith("-") else "decimal"
-    if kind == "bank-card" or _ONLY_DIGITS.fullmatch(schema.get("pattern", "")):
+    if _ONLY_DIGITS.fullmatch(schema.get("pattern", "")):
         return "numeric"
     if _ONLY_AMOUNTS.fullmatch(schema.get("pattern", "")):
         return "decimal"

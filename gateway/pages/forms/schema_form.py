@@ -361,8 +361,8 @@ class FilledForm:
             return self.translate("rows.count", number=len(field.value))
         if field.kind == "list":
             return field.entries.label(str(field.value), self.translate.language)
-        if field.kind in ("date", "day-time", "month"):
-            return self.translate.typed_day(str(field.value))
+        if display := field.presentation.display:
+            return display(self.translate, str(field.value))
         return field.shown(field.value, self.translate("list.comma"))
 
     def overseen(self, field: Field) -> str:

@@ -7,16 +7,14 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any, Final
 
+from chassis.domain.question_kinds import KINDS, OPERATIONS
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 from onehall.contracts.questions import conditional_documents
 from onehall.contracts.questions.conditions import ANY_OF
 
 Questions = dict[str, dict[str, Any]]
 
-OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
-PERIODS: Final = {"period": "date", "time-period": "day-time", "month-period": "month"}
-"""Each with the kind of its two answers."""
-NUMBERS: Final = ("number", "amount", "decimal", *OPERATIONS)
+NUMBERS: Final = (*(name for name, kind in KINDS.items() if kind.is_number), *OPERATIONS)
 
 
 def kind_of(question: Mapping[str, Any]) -> str:

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_kind
 from gateway.i18n import DEFAULT, LANGUAGES, Catalogue
 from onehall.contracts.actors import IN_PERSON
 from onehall.contracts.questions import Document, Form, Question
@@ -110,7 +111,7 @@ def list_new_data(before: Description, after: Description) -> list[tuple[Mapping
         if asked.schema.get("x-identifies")
     }
     return [
-        (name, key[1] in ("id-number", "bank-card", "phone", "email") or key[0] in marked)
+        (name, get_kind(key[1]).is_personal or key[0] in marked)
         for key, name, is_required in _asked(after)
         if key not in old or is_required > old[key]
     ]
@@ -217,7 +218,7 @@ class _Words:
                 "name": each.title,
                 "default": _label(each, each.schema.get("default")),
                 # "month" is the word for a monthly fee
-                "kind": self.translate.word("item-value", each.kind.replace("month", "year-month")),
+                "kind": self.translate.word("item-value", "year-month" if each.kind == "month" else each.kind),
                 "required": each.is_required or bool(each.asked_if and each.requirements),
                 "if": self._condition(each.asked_if, form),
                 "needed-if": self._condition(each.needed_if, form),

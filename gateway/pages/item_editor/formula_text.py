@@ -5,8 +5,9 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import Any, Final
 
+from chassis.domain.question_kinds import OPERATIONS, get_kind
 from gateway.i18n import DEFAULT
-from gateway.pages.item_editor.conditions import OPERATIONS, Questions, kind_of
+from gateway.pages.item_editor.conditions import Questions, kind_of
 from gateway.pages.item_editor.fields import Editing, chinese
 from onehall.contracts.questions import Form, decimals, unit_conversion
 
@@ -82,7 +83,7 @@ def _describe_number(question: dict[str, Any], earlier: Questions) -> dict[str, 
             field = _describe_number(first, _siblings(operand, earlier))
             break
     field["x-title"] = {DEFAULT: chinese(question.get("title"))}
-    if question.get("kind") in ("amount", "decimal"):
+    if get_kind(question.get("kind")).is_decimal:
         field["x-kind"] = question["kind"]
     if unit := chinese(question.get("unit", "%" if "share" in question else "")):
         field["x-unit"] = {DEFAULT: unit}

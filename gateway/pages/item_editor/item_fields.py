@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_kind
 from gateway.pages.item_editor import conditions
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
 from onehall.contracts.questions.company import company_answers
@@ -55,7 +56,7 @@ def sections_of_answers(e: Editing) -> dict[str, str]:
         code + end: title
         for title in e.get(("asks",), ())
         for code, question in conditions.questions_at(e, ("asks", title)).items()
-        for end in (("_from", "_to") if conditions.kind_of(question) in conditions.PERIODS else ("",))
+        for end in (("_from", "_to") if get_kind(conditions.kind_of(question)).ends else ("",))
     }
 
 
@@ -75,9 +76,9 @@ def answers(e: Editing, kind: str = "") -> dict[str, str]:
             found[code] = e.t.word("item-answer", code), "date" if code == "birth_date" else "text"
     for code, question in conditions.all_questions(e).items():
         title, own = chinese(question.get("title")), conditions.kind_of(question)
-        if own in conditions.PERIODS:
+        if ends := get_kind(own).ends:
             for end in ("from", "to"):
-                found[f"{code}_{end}"] = e.t(f"item-answer.{end}", title=title), conditions.PERIODS[own]
+                found[f"{code}_{end}"] = e.t(f"item-answer.{end}", title=title), ends
         elif own != "rows":
             found[code] = title, own
     return {code: title for code, (title, own) in found.items() if kind in ("", own)}
@@ -90,7 +91,7 @@ def columns(e: Editing) -> dict[str, str]:
         for code, group in conditions.questions_at(e, ("asks", section)).items():
             for name, column in conditions.questions_at(e, ("asks", section, code, "rows")).items():
                 title = f"{chinese(group.get('title'))} › {chinese(column.get('title'))}"
-                if conditions.kind_of(column) in conditions.PERIODS:
+                if get_kind(conditions.kind_of(column)).ends:
                     found |= {f"{code}.{name}_{end}": e.t(f"item-answer.{end}", title=title) for end in ("from", "to")}
                 else:
                     found[f"{code}.{name}"] = title

@@ -7,25 +7,16 @@ from functools import partial
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
+from chassis.domain.question_kinds import OPERATIONS, get_kind
 from gateway.pages.item_editor import conditions, paste_parser, safeguards
 from gateway.pages.item_editor.changed_texts import QuestionTexts
-from gateway.pages.item_editor.conditions import NUMBERS, OPERATIONS, Questions, choices_of, kind_of
+from gateway.pages.item_editor.conditions import NUMBERS, Questions, choices_of, kind_of
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese
+from gateway.questions.presentations import PRESENTATIONS
 
 KINDS: Final = {
-    **dict.fromkeys(("text", "long-text"), "min max"),
-    "yes-no": "",
-    "choice": "choices other",
-    "several": "choices other min max",
-    "rows": "rows row min max",
-    "number": "unit min max",
-    **dict.fromkeys(("amount", "decimal"), "unit min max decimals"),
-    **dict.fromkeys(("date", "period", "month", "month-period"), "not_after not_past"),
-    **dict.fromkeys(("day-time", "time-period"), "not_past"),
-    **dict.fromkeys(("phone", "id-number", "credit-code", "email", "postal-code"), ""),
-    **dict.fromkeys(("bank-card", "bank-account", "ethnicity"), ""),
-    "code": "length letters",
-    "list": "list other",
+    # sources call it `several`
+    **{name: presentation.editor_keys for name, presentation in PRESENTATIONS.items() if name != "choices"},
     **{each: f"{each} unit convert_units min max decimals" for each in OPERATIONS},
 }
 """Each kind with the keys that it has fields for."""
@@ -83,7 +74,9 @@ def _fields_of_kind(e: Editing, path: Path, question: dict[str, Any], earlier: Q
     for key in KINDS.get(kind, "").split():
         at, write = (*path, key), partial(_set_rule, e, path, key)
         if key in _INPUTS:
-            of = "" if key not in ("min", "max") or kind in NUMBERS else "-text" if "text" in kind else "-entries"
+            of = ""
+            if key in ("min", "max") and kind not in NUMBERS:
+                of = "-entries" if get_kind(kind).is_array else "-text"
             yield Field(at, t(f"editor.label-{key}{of}"), _INPUTS[key], is_rare=key in _RARE, write=write)
         elif key == "choices":
             labels = list(choices_of(question).values())

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any, Final
 
+from chassis.domain.question_kinds import KINDS
 from gateway.pages.item_editor.conditions import kind_of, questions_at
 from gateway.pages.item_editor.fields import Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import answers, field, options
@@ -75,8 +76,8 @@ def _set_months(e: Editing, months: int | None) -> None:
 
 
 def _list_days(e: Editing) -> dict[str, str]:
-    days = answers(e, "date") | answers(e, "day-time") | answers(e, "month")
-    return {code: title for code, title in days.items() if code != "birth_date"}
+    dated = sorted(name for name, kind in KINDS.items() if kind.is_dated)
+    return {code: title for kind in dated for code, title in answers(e, kind).items() if code != "birth_date"}
 
 
 def _propose_answers(e: Editing) -> dict[str, str]:

@@ -9,17 +9,14 @@ from collections.abc import Collection, Iterator
 from functools import partial
 from typing import Any, Final
 
-from gateway.pages.item_editor.conditions import PERIODS, all_questions, kind_of, questions_at
+from chassis.domain.question_kinds import get_kind
+from gateway.pages.item_editor.conditions import all_questions, kind_of, questions_at
 from gateway.pages.item_editor.fields import Editing, Field, Path, Refused
+from gateway.questions.presentations import get_presentation
 
 MAX_COUNTED: Final = 5
 _COUNTS_ONCE: Final = ("counts_once",)
 UNIQUE: Final = "x-unique"
-_UNIQUE_KINDS: Final = (
-    *("text", "code", "number", "phone", "email", "id-number", "credit-code", "bank-card", "bank-account"),
-)
-"""The kinds whose granted values results are found by. Amounts, dates and choices repeat by nature."""
-_ALWAYS_MASKED: Final = ("id-number", "phone", "email", "bank-card")
 
 
 def fields(e: Editing, path: Path, question: dict[str, Any]) -> Iterator[Field]:
@@ -32,13 +29,13 @@ def fields(e: Editing, path: Path, question: dict[str, Any]) -> Iterator[Field]:
     hint = e.t("editor.counts-once-combined" if is_combined else "editor.counts-once-hint")
     write = partial(set_counts_once, e, path)
     yield Field((*path, "counts_once"), e.t("editor.counts-once"), "flag", hint, value=bool(entries), write=write)
-    if kind_of(question) not in _ALWAYS_MASKED or "identifies" in question:
+    if not get_kind(kind_of(question)).is_personal or "identifies" in question:
         yield Field((*path, "identifies"), e.t("editor.identifies"), "flag", e.t("editor.identifies-hint"))
 
 
 def _granted_fields(e: Editing, path: Path, question: dict[str, Any]) -> Iterator[Field]:
     is_unique = bool(e.get((*path, "schema", UNIQUE)))
-    if is_unique or kind_of(question) in _UNIQUE_KINDS:
+    if is_unique or get_presentation(kind_of(question)).may_be_unique:
         hint = e.t("editor.counts-once-granted")
         write = partial(_set_unique, e, path)
         yield Field((*path, "counts_once"), e.t("editor.counts-once"), "flag", hint, value=is_unique, write=write)
@@ -100,6 +97,6 @@ def _name_answers(e: Editing, path: Path) -> list[str]:
 
 
 def _expand(name: str, question: dict[str, Any]) -> list[str]:
-    if kind_of(question) in PERIODS:
+    if get_kind(kind_of(question)).ends:
         return [f"{name}_from", f"{name}_to"]
     return [] if kind_of(question) == "rows" else [name]

@@ -11,19 +11,18 @@ import unicodedata
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_kind
 from onehall.contracts.questions import Form, Question, decimals
-from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.shipped_rewordings import SHIPPED_REWORDINGS
 
 REWORDED: Final = "x-reworded"
 """Maps each earlier title or label of a question to the one that has replaced it with the same meaning."""
 
-_CHOSEN: Final = ("choice", "choices")
-
 
 def asks_the_same(old: Question, new: Question) -> bool:
     """Compare titles and units, but neither choices nor columns."""
-    if old.kind in DECIMALS and new.kind in DECIMALS and decimals.unit_of(old.schema) != decimals.unit_of(new.schema):
+    are_decimals = get_kind(old.kind).is_decimal and get_kind(new.kind).is_decimal
+    if are_decimals and decimals.unit_of(old.schema) != decimals.unit_of(new.schema):
         return False
     return _title_with_unit(new) in _later_wordings(_title_with_unit(old), new, with_notes=True)
 
@@ -79,7 +78,7 @@ def carry_answer(value: Any, old: Question | None, new: Question | None) -> Any:
     because people are told of them when they file."""
     if old is None or new is None or new.computed or new.columns or old.columns or not asks_the_same(old, new):
         return None
-    if old.kind in _CHOSEN or new.kind in _CHOSEN:
+    if get_kind(old.kind).has_own_choices or get_kind(new.kind).has_own_choices:
         return _carry_choices(value, old, new)
     if new.kind == "yes-no" or isinstance(value, bool):
         return value if new.kind == "yes-no" and isinstance(value, bool) else None
@@ -91,16 +90,16 @@ def _carry_choices(value: Any, old: Question, new: Question) -> Any:
     ticks = value if isinstance(value, list) else [value]
     # a draft may hold any JSON
     kept = [matched[tick] for tick in ticks if isinstance(tick, str | int) and tick in matched]
-    if new.kind == "choices":
+    if get_kind(new.kind).is_array:
         return list(dict.fromkeys(kept)) or None
     return kept[0] if len(ticks) == len(kept) == 1 else None
 
 
 def _carry_typed(value: Any, new: Question) -> Any:
     number = decimals.number_of(value)
-    if number is not None and new.kind in DECIMALS:
+    if number is not None and get_kind(new.kind).is_decimal:
         return decimals.canonical(number, new.schema)
-    if number is not None and new.kind == "number":
+    if number is not None and get_kind(new.kind).is_number:
         return int(number) if number == int(number) else None
     return value if isinstance(value, str) else None
 
@@ -113,7 +112,7 @@ def _title_with_unit(question: Question) -> str:
 
 
 def _labels(question: Question) -> dict[Any, str]:
-    if question.kind not in _CHOSEN:
+    if not get_kind(question.kind).has_own_choices:
         return {}
     labels = question.schema.get("x-labels", {})
     return {code: _normalize(labels.get(str(code), {}).get("zh-Hans", str(code))) for code in question.choices}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_field_kind
 from onehall.contracts.questions import kind_of
 from onehall.contracts.validity_titles import find_bound
 
@@ -43,7 +44,7 @@ def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
 
 def is_free_entry(field: Mapping[str, Any]) -> bool:
     """Return whether the field takes a text or a number, as opposed to a choice or a date."""
-    return kind_of(field) not in ("yes-no", "choice", "choices", "list", "date", "day-time", "month", "rows")
+    return get_field_kind(field).is_free_entry
 
 
 def known_in(description: Mapping[str, Any]) -> Fields:
@@ -70,7 +71,7 @@ def names_in(description: Mapping[str, Any]) -> Iterator[str]:
     answers = description.get("form", {}).get("properties", {})
     for name in description.get("result", {}).get("fields", ()):
         field = answers.get(name)
-        is_text = field and kind_of(field) in ("text", "long-text", "code") and not field.keys() & {"const", "format"}
+        is_text = field and get_field_kind(field).is_text and not field.keys() & {"const", "format"}
         if not is_text or field.get("x-identifies"):
             continue
         fact = field.get("x-known", "name")

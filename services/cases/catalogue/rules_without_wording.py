@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_kind
 from onehall.contracts.questions.decimals import unit_of
-from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.question_meaning import REWORDED
 
 _LANGUAGES: Final = frozenset({"zh-Hans", "zh-Hant", "en"})
@@ -63,7 +63,7 @@ def without_words(content: Any) -> Any:
         if _is_text(content):
             return None
         # 5 in a draft must not turn from 元 into 万元
-        unit = {"x-unit": unit_of(content)} if content.get("x-kind") in DECIMALS else {}
+        unit = {"x-unit": unit_of(content)} if get_kind(content.get("x-kind")).is_decimal else {}
         return {name: without_words(inner) for name, inner in content.items() if name != REWORDED} | unit
     return [without_words(inner) for inner in content] if isinstance(content, list) else content
 

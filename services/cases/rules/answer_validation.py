@@ -3,17 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from decimal import Decimal
 from typing import Any, TypeGuard
 
-from chassis.domain import shared_option_lists
+from chassis.domain import question_kinds, shared_option_lists
 from chassis.util import clock
 from onehall.contracts import typed
 from onehall.contracts.identity_documents import ID_NUMBER, KINDS, spelled
-from onehall.contracts.questions import ROW_ID, Answer, decimals
+from onehall.contracts.questions import ROW_ID, Answer, Question
 from onehall.contracts.questions.arithmetic import Gap
-from onehall.contracts.questions.question import DECIMALS
-from onehall.contracts.typed_forms import TIME_PARSERS
 from services.cases.rules.case_number import filing_day
 
 NOT_ASKED = "x-show-if"
@@ -22,6 +19,7 @@ NOT_PAST = "x-not-past"
 DOCUMENT = "x-document"
 TODAY = "today"
 NOT_COMPUTABLE = "computable"
+_DATED_PARSERS = [kind.parse for kind in question_kinds.KINDS.values() if kind.is_dated and kind.parse]
 _ABOUT_OTHER_FIELDS = (
     NOT_ASKED,
     "x-show-within",
@@ -66,7 +64,7 @@ def broken_rules(answer: Answer, siblings: Mapping[str, Any]) -> Iterator[tuple[
         yield [name], "x-computed", answer.value
     elif question.columns and isinstance(given, list):
         yield from (([name, index, "id"], rule, value) for index, rule, value in wrong_row_ids(given))
-    elif broken := _broken_by_value(field, given, siblings):
+    elif broken := _broken_by_value(question, field, given, siblings):
         yield [name], *broken
     elif (
         (end := field.get("x-until")) and _is_moment(given) and _is_moment(siblings.get(end)) and siblings[end] < given
@@ -108,7 +106,9 @@ def wrong_row_ids(rows: list[Any]) -> Iterator[tuple[int, str, Any]]:
             seen.add(str(row["id"]))
 
 
-def _broken_by_value(field: Mapping[str, Any], given: Any, siblings: Mapping[str, Any]) -> tuple[str, Any] | None:
+def _broken_by_value(
+    question: Question, field: Mapping[str, Any], given: Any, siblings: Mapping[str, Any]
+) -> tuple[str, Any] | None:
     if (last := _last_day(field, siblings)) and _is_moment(given) and given[: len(last)] > last:
         return NOT_AFTER, last
     if (kind := _kind_of_document(field, siblings)) and spelled(kind, str(given)) != given:
@@ -117,23 +117,11 @@ def _broken_by_value(field: Mapping[str, Any], given: Any, siblings: Mapping[str
         return None
     if "x-list" in field and given not in shared_option_lists.of_field(field):
         return "x-list", field["x-list"]
-    if (parse := TIME_PARSERS.get(field.get("x-kind", ""))) and parse(given) != given:
-        return "format", field["x-kind"]
-    return _broken_by_decimal(field, given) if field.get("x-kind") in DECIMALS else None
-
-
-def _broken_by_decimal(field: Mapping[str, Any], given: str) -> tuple[str, Any] | None:
-    if (number := decimals.number_of(given)) is None:
-        return "format", "decimal"
-    if decimals.rounded(number, field) != number:
-        return "x-decimals", decimals.places_of(field)
-    if number < Decimal(field.get("x-minimum", number)):
-        return "minimum", field["x-minimum"]
-    return ("maximum", field["x-maximum"]) if number > Decimal(field.get("x-maximum", number)) else None
+    return question_kinds.get_kind(question.kind).find_broken_rule(field, given)
 
 
 def _is_moment(value: object) -> TypeGuard[str]:
-    return isinstance(value, str) and (is_day(value) or value in (typed.day_time(value), typed.month(value)))
+    return isinstance(value, str) and any(parse(value) == value for parse in _DATED_PARSERS)
 
 
 def _kind_of_document(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:

@@ -8,9 +8,9 @@ import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_kind
 from onehall.contracts.questions import Form
 from onehall.contracts.questions.decimals import EXACT, number_of
-from onehall.contracts.questions.question import DECIMALS
 
 COUNTS_ONCE: Final = "countsOnce"
 _AROUND_NUMBER: Final = re.compile(
@@ -54,7 +54,7 @@ def _are_split_differently(one: object, other: object) -> bool:
 
 
 def normalize_counted(answer: object, field: Mapping[str, Any]) -> str:
-    if field.get("x-kind") in DECIMALS and (number := number_of(answer)) is not None:
+    if get_kind(field.get("x-kind")).is_decimal and (number := number_of(answer)) is not None:
         return f"{number.normalize(EXACT):f}"
     return normalize_answer(sorted(answer, key=str) if isinstance(answer, list) else answer)
 

@@ -6,21 +6,18 @@ import json
 import math
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from jsonschema import Draft202012Validator, FormatChecker
 from jsonschema.exceptions import ValidationError
 from jsonschema.validators import extend
 
+from chassis.domain.question_kinds import as_meant
 from onehall.contracts import typed, typed_forms
-from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.id_numbers import is_id_number
-from onehall.contracts.identity_documents import recognized
 from onehall.contracts.questions import MAX_ROWS, Answer, Form, with_row_ids
 from onehall.contracts.questions.form import FiledApplication
-from onehall.contracts.telephones import telephone
 from services.cases.rules.answer_validation import (
     NOT_COMPUTABLE,
     NOT_PAST,
@@ -49,43 +46,13 @@ _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
 FORMATS = FormatChecker([])
 
 
-@FORMATS.checks("date")
-def is_iso_day(value: object) -> bool:
-    """Return whether this is a date in the stored format and in a plausible year: `49` typed into a browser arrives
-    as 0049."""
-    return not isinstance(value, str) or typed.day(value) == value
+def _has_format(name: str, value: object) -> bool:
+    """Return whether a text is in the spelling that its parser stores. Other types are left to `type`."""
+    return not isinstance(value, str) or typed_forms.accepts({"format": name}, value)
 
 
-@FORMATS.checks("email")
-def is_mail_address(value: object) -> bool:
-    return not isinstance(value, str) or typed.mail_address(value) == value
-
-
-@FORMATS.checks("citizen-id")
-def is_citizen_id(value: object) -> bool:
-    return not isinstance(value, str) or is_id_number(value)
-
-
-@FORMATS.checks("credit-code")
-def is_credit_code(value: object) -> bool:
-    return not isinstance(value, str) or credit_code(value) == value
-
-
-@FORMATS.checks("identity-document")
-def is_identity_document(value: object) -> bool:
-    """Return whether this is the number of any kind of identity document, in its stored spelling."""
-    found = recognized(value) if isinstance(value, str) else None
-    return not isinstance(value, str) or (found is not None and found[1] == value)
-
-
-@FORMATS.checks("telephone")
-def is_telephone(value: object) -> bool:
-    return not isinstance(value, str) or str(telephone(value)) == value
-
-
-@FORMATS.checks("bank-card")
-def is_bank_card(value: object) -> bool:
-    return not isinstance(value, str) or typed.possible_bank_card(value) == value
+for _name in ("date", "email", "citizen-id", "credit-code", "identity-document", "telephone", "bank-card"):
+    FORMATS.checks(_name)(partial(_has_format, _name))
 
 
 def _matches(_: object, pattern: str, value: object, __: object) -> Iterator[ValidationError]:
@@ -242,7 +209,7 @@ def normalize(form: object, validator: FormValidator) -> Any:
 
     Checks, storage, comparisons and prints use this spelling for all channels.
     """
-    return typed_forms.as_meant(validator.schema, form)
+    return as_meant(validator.schema, form)
 
 
 def as_filed(form: object, validator: FormValidator) -> Any:

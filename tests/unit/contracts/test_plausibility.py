@@ -9,7 +9,7 @@ from onehall.contracts.doubts import find_doubts
 from onehall.contracts.doubts.words import is_name
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.rules.validation import is_bank_card
+from services.cases.rules.validation import FORMATS
 
 CATALOGUE = shipped()
 
@@ -212,6 +212,6 @@ def test_a_unionpay_number_with_a_wrong_check_digit_is_only_doubted():
     item = {"form": {"properties": {"card": {"type": "string", "format": "bank-card"}}}}
     number = "6222020200112233445"
     assert typed.bank_card(number) is None
-    assert is_bank_card(number)
+    assert FORMATS.conforms(number, "bank-card")
     assert [doubt.rule for doubt in find_doubts(item, {"card": number})] == ["check-digit"]
     assert find_doubts(item, {"card": "4111111111111111"}) == []

@@ -10,25 +10,20 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final
 
+from chassis.domain.question_kinds import KINDS, get_kind
 from onehall.contracts.questions import Form, Question
 from onehall.contracts.questions.conditions import ANY_OF
-from onehall.contracts.questions.question import DECIMALS, questions_of
+from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue.in_memory import LANGUAGES, WITHDRAWN
 from services.cases.catalogue.source.compiler import Description, Source, compile_item
 from services.cases.catalogue.source.file_validation import is_well_formed
 from services.cases.catalogue.source.merge_patch import patch_between, record_spelling, restore_spelling
-from services.cases.catalogue.source.question_compiler import KEYWORDS, compile_questions, defaults
+from services.cases.catalogue.source.question_compiler import KEYWORDS, compile_questions
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, compile_steps
 from services.cases.catalogue.source.translations import in_all_languages, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
 
 _OF_EVERY_FORM: Final = ("$schema", "type", "additionalProperties", "required", "properties", "x-order")
-_LIMITS: Final = {
-    **dict.fromkeys(("text", "long-text", "code"), ("minLength", "maxLength")),
-    **dict.fromkeys(("choices", "rows"), ("minItems", "maxItems")),
-    **dict.fromkeys(DECIMALS, ("x-minimum", "x-maximum")),
-    "number": ("minimum", "maximum"),
-}
 _DERIVED: Final = ("level", "department_name", "provisional_acceptance", "commitment")
 """They are left out where the compiler says the same, so that they follow what they are derived from."""
 
@@ -115,7 +110,7 @@ def _question(question: Question, example: Any, *, is_required: bool = False) ->
     )
     if not (is_required or question.is_required or question.computed):
         short["optional"] = True
-    for key, keyword in zip(("min", "max"), _LIMITS.get(short.get("kind", question.kind), ()), strict=False):
+    for key, keyword in zip(("min", "max"), get_kind(short.get("kind", question.kind)).limits, strict=False):
         if keyword in field and field[keyword] != _field_of(short).get(keyword):
             short[key] = _number(field[keyword])
     rest = patch_between(_field_of(short), field)
@@ -141,13 +136,13 @@ def _keys_of_kind(question: Question, example: Any) -> dict[str, Any]:
     if kind == "rows":
         first = example[0] if example else {}
         return {"rows": {name: _question(each, first.get(name)) for name, each in question.columns.items()}}
-    if kind in ("choice", "choices"):
+    if get_kind(kind).has_own_choices:
         choices = {each: field["x-labels"][each] for each in question.choices}
         return {"choices": choices} | ({"several": True} if kind == "choices" else {})
-    if kind in DECIMALS:
+    if get_kind(kind).is_decimal:
         return {"kind": kind, **field.get("x-computed", {})} | ({"unit": field["x-unit"]} if "x-unit" in field else {})
     if kind == "code":
-        patterns = {each["pattern"]: name for name, each in defaults()["kinds"].items() if "pattern" in each}
+        patterns = {each.schema["pattern"]: name for name, each in KINDS.items() if "pattern" in each.schema}
         pattern = field.get("pattern", "")
         return {"kind": patterns.get(pattern, kind)} | ({"letters": True} if "A-Z" in pattern else {})
     return {} if kind in ("text", "list") else {"kind": kind}

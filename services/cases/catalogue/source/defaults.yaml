@@ -28,36 +28,6 @@ steps:
   decide: {zh-Hans: 审核, en: Review and decision}
   issue: {zh-Hans: 发放结果, en: Issuing the result}
   refuse: {zh-Hans: 不予办理，说明理由, en: "Refusal, with the reasons"}
-# the kinds of questions: the field of the form, with an answer for the example
-kinds:
-  text: {type: string, minLength: 1, maxLength: 100, example: 示例}
-  long-text: {type: string, minLength: 1, maxLength: 1000, example: 示例}
-  yes-no: {type: boolean, example: true}
-  number: {type: integer, minimum: 0, maximum: 999999999, example: 1}
-  decimal: {type: string, x-kind: decimal, maxLength: 24, example: "12"}
-  amount: {type: string, x-kind: amount, maxLength: 24, example: "100"}
-  date: {type: string, format: date, maxLength: 10, example: "2025-03-01"}
-  phone: {type: string, format: telephone, maxLength: 28, example: "13800138000"}
-  email: {type: string, format: email, maxLength: 200, example: li@example.org}
-  id-number: {type: string, format: citizen-id, maxLength: 18, example: "440524188001010014"}
-  credit-code: {type: string, format: credit-code, maxLength: 18, example: 91350100M000100Y43}
-  postal-code: {type: string, pattern: "^[0-9]{6}$", maxLength: 6, example: "638000"}
-  bank-account: {type: string, pattern: "^[0-9]{10,25}$", maxLength: 25, example: "6222020200112233445"}
-  code: {type: string, minLength: 1, maxLength: 40, example: "2025031"}
-  choice: {type: string}
-  ethnicity: {type: string}
-  bank-card: {type: string, format: bank-card, maxLength: 19, example: "6222020200112233446"}
-  day-time: {type: string, x-kind: day-time, maxLength: 16, example: "2025-03-01T08:30"}
-  month: {type: string, x-kind: month, maxLength: 7, example: "2025-03"}
-  # each becomes two questions
-  period: {}
-  time-period: {}
-  month-period: {}
-# the kinds that follow from other keys than `kind`
-implied_kinds:
-  rows: {type: array, x-kind: rows}
-  several: {type: array, uniqueItems: true}
-  list: {type: string, maxLength: 100, example: 示例}
 # the questions below are written as in a source. Every form begins with these
 applicant:
   full_name: {title: {zh-Hans: 姓名, en: Full name}, known: name, example: 李桂芳}

@@ -12,12 +12,13 @@ from typing import Any, Final
 import yaml
 from yaml.constructor import ConstructorError
 
+from chassis.domain.question_kinds import OPERATIONS
 from chassis.util import yaml_files
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.source.compiler import ONLY_IN_SOURCES, Source
 from services.cases.catalogue.source.question_compiler import KEYWORDS
-from services.cases.catalogue.source.shorthands import OPERATIONS, expand
+from services.cases.catalogue.source.shorthands import expand
 from services.cases.catalogue.source.step_compiler import FIRST_OWN, is_plain
 from services.cases.catalogue.validation.error_messages import item_error
 from services.cases.catalogue.validation.item_rules import item_schema

@@ -18,6 +18,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, Final
 
+from chassis.domain.question_kinds import KINDS
 from chassis.util import yaml_files
 from onehall.contracts.responses.item_bundles import MIN_PARTS
 from services.cases.catalogue.document_kinds import document_kinds_of
@@ -435,7 +436,8 @@ def _source_schema() -> dict[str, Any]:
     question = {key: keywords[keyword] for key, keyword in KEYWORDS.items()}
     # null removes the lower limit that a decimal has by default
     keywords = keywords | {"x-minimum": item["$defs"]["decimal"] | {"type": ["string", "null"]}}
-    question |= {"kind": {"enum": list(defaults()["kinds"])}, "schema": {"properties": keywords}}
+    kinds = [name for name, kind in KINDS.items() if not kind.is_implied]
+    question |= {"kind": {"enum": kinds}, "schema": {"properties": keywords}}
     derived = {
         "properties": {
             "applicant": {"items": {"enum": list(defaults()["more_of_applicant"])}},

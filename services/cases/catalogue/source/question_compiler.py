@@ -10,14 +10,14 @@ from typing import Any, Final
 
 from chassis.domain import shared_option_lists
 from chassis.domain.builtin_option_lists import ETHNIC_GROUPS
+from chassis.domain.question_kinds import KINDS, OPERATIONS, QuestionKind, get_kind
 from chassis.util import yaml_files
 from onehall.contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
 from onehall.contracts.questions.company import company_answers
 from onehall.contracts.questions.conditions import ANY_OF, Condition
-from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.question_meaning import REWORDED
 from services.cases.catalogue.result_fields import NUMBER
-from services.cases.catalogue.source.shorthands import OPERATIONS, Questions, expand, kind_of, labels_of
+from services.cases.catalogue.source.shorthands import Questions, expand, kind_of, labels_of
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_note
 
 KEYWORDS: Final = {
@@ -158,19 +158,18 @@ def _like_summand(question: Mapping[str, Any], questions: Questions) -> dict[str
     first = questions.get(name, {})
     if column:
         first = _with_inherited_kinds(expand(first.get("rows", {}))).get(column, {})
-    keys = ("kind", "unit", "decimals") if kind_of(first) in DECIMALS else ("unit",)
+    keys = ("kind", "unit", "decimals") if get_kind(kind_of(first)).is_decimal else ("unit",)
     return {key: first[key] for key in keys if key in first}
 
 
 def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any]:
-    kind = kind_of(question)
-    field = defaults()["kinds"].get(kind) or defaults()["implied_kinds"][kind]
-    field = field | {KEYWORDS[key]: question[key] for key in KEYWORDS if key in question}
+    kind = KINDS[kind_of(question)]
+    field = dict(kind.schema) | {KEYWORDS[key]: question[key] for key in KEYWORDS if key in question}
     example = _add_keywords_of_kind(field, question, kind)
     if question.get("not_past") and isinstance(example, str):
         example = _FUTURE_YEAR + example[len(_FUTURE_YEAR) :]
     field |= compile_condition(question.get("if", {}), "x-show-if", "x-show-within")
-    if "unit" in question and kind not in DECIMALS:
+    if "unit" in question and not kind.is_decimal:
         field["x-title"] = with_note(question["title"], question["unit"])
     field = {key: value for key, value in (field | question.get("schema", {})).items() if value is not None}
     field["x-title"] = in_all_languages(field["x-title"])
@@ -182,31 +181,31 @@ def _field_and_example(question: Mapping[str, Any]) -> tuple[dict[str, Any], Any
         # the example is computed before the other texts get their languages
         field["x-unit"] = in_all_languages(field["x-unit"])
     example = question.get("example", field["enum"][0] if field.get("enum") else example)
-    if kind in DECIMALS and (number := decimals.number_of(_as_text(example))) is not None:
+    if kind.is_decimal and (number := decimals.number_of(_as_text(example))) is not None:
         example = decimals.canonical(number, field)
     return field, example
 
 
-def _add_keywords_of_kind(field: dict[str, Any], question: Mapping[str, Any], kind: str) -> Any:
+def _add_keywords_of_kind(field: dict[str, Any], question: Mapping[str, Any], kind: QuestionKind) -> Any:
     """Complete a field, and return an example that fits it."""
-    example = field.pop("example", None)
-    if kind in DECIMALS:
+    example = kind.example
+    if kind.is_decimal:
         example = _add_decimal(field, question, Decimal(example))
-    elif kind in ("rows", "several"):
+    elif kind.is_array:
         example = _add_array(field, question)
-    elif kind == "list":
+    elif "list" in kind.keys:
         example = next((each["name"]["zh-Hans"] for each in shared_option_lists.get(question["list"]).entries), example)
-    elif kind in ("choice", "ethnicity"):
+    elif kind.is_chosen and field["type"] == "string":
         labels = labels_of(question.get("choices") or ETHNIC_GROUPS.split())
         field |= {"enum": list(labels), "x-labels": labels, "maxLength": 100}
-    elif kind == "number":
+    elif kind.is_number:
         field |= {"minimum": question.get("min", field["minimum"]), "maximum": question.get("max", field["maximum"])}
         example = min(max(example, field["minimum"]), field["maximum"])
-    elif kind in ("text", "long-text", "code"):
+    elif kind.is_text:
         shortest = field["minLength"] = question.get("length", question.get("min", 1))
         longest = field["maxLength"] = question.get("length", question.get("max", max(shortest, field["maxLength"])))
         example = (example * shortest)[: min(max(shortest, len(example)), longest)]
-        if kind == "code":
+        if "letters" in kind.keys:
             field["pattern"] = "^[0-9A-Z]+$" if question.get("letters") else "^[0-9]+$"
     return example
 

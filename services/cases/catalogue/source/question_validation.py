@@ -6,22 +6,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from chassis.domain import shared_option_lists
+from chassis.domain.question_kinds import KINDS, OPERATIONS
 from onehall.contracts.questions import conditional_documents
-from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.source.question_compiler import applicant_questions, defaults
-from services.cases.catalogue.source.shorthands import OPERATIONS, expand, kind_of
+from services.cases.catalogue.source.shorthands import expand, kind_of
 from services.cases.catalogue.validation.error_messages import localize
 from services.cases.catalogue.validation.schema_errors import Keys, Violation
 
-_KINDS_OF_KEYS: Final = {
-    "choices": ("choice", "several"),
-    **dict.fromkeys(("min", "max"), ("text", "long-text", "code", "number", *DECIMALS, "several", "rows")),
-    "length": ("text", "code"),
-    "letters": ("code",),
-    "not_after": ("date", "period", "month", "month-period"),
-    "not_past": ("date", "period", "month", "month-period", "day-time", "time-period"),
-    **dict.fromkeys(("decimals", *OPERATIONS), DECIMALS),
-}
 _NEEDS: Final = {"several": "choices", "other": "choices", "row": "rows"}
 _EXCLUSIVE: Final = (("rows", "list", "choices", *OPERATIONS), ("rows", "list", "kind"))
 
@@ -85,8 +76,9 @@ def _error_of_key(question: Mapping[str, Any], key: str) -> dict[str, str] | Non
             return localize("not-together", other=first)
     if key in _NEEDS and _NEEDS[key] not in question and not (key == "other" and "list" in question):
         return localize("only-with", other=_NEEDS[key])
-    if key in _KINDS_OF_KEYS and kind_of(question) not in _KINDS_OF_KEYS[key]:
-        return localize("other-kind", kinds=", ".join(k for k in _KINDS_OF_KEYS[key] if k in defaults()["kinds"]))
+    permitting = [name for name, kind in KINDS.items() if key in kind.keys]
+    if permitting and kind_of(question) not in permitting:
+        return localize("other-kind", kinds=", ".join(name for name in permitting if not KINDS[name].is_implied))
     if key == "max" and question.get("min", question[key]) > question[key]:
         return localize("too-small", limit=question["min"])
     if key == "list" and not shared_option_lists.get(question[key]):

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain.question_kinds import OPERATIONS, get_kind
 from onehall.contracts.questions.conditions import ANY_OF
 from services.cases.catalogue.source.translations import in_all_languages, with_note
 
 Questions = dict[str, dict[str, Any]]
 
-OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
-_ENDS_OF_PERIODS: Final = {"period": "date", "time-period": "day-time", "month-period": "month"}
 _OTHER: Final = {"zh-Hans": "其他", "en": "Other"}
 
 
@@ -42,7 +41,7 @@ def _both(of_section: Mapping[str, Any], own: Mapping[str, Any]) -> dict[str, An
 
 
 def _fields_of(name: str, question: dict[str, Any]) -> Questions:
-    if kind := _ENDS_OF_PERIODS.get(kind_of(question)):
+    if kind := get_kind(kind_of(question)).ends:
         first = question | {"kind": kind, "title": with_note(question["title"], {"zh-Hans": "起", "en": "from"})}
         last = question | {"kind": kind, "title": with_note(question["title"], {"zh-Hans": "止", "en": "to"})}
         first["schema"] = question.get("schema", {}) | {"x-until": f"{name}_to"}

@@ -10,11 +10,11 @@ from typing import Any, cast
 
 from jsonschema import Draft202012Validator, SchemaError
 
+from chassis.domain.question_kinds import get_field_kind
 from chassis.util import yaml_files
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.files import DEFAULT_TYPES, PICTURES
 from onehall.contracts.questions import Form, conditional_documents, decimals, held_licence, kind_of
-from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.item_result import ACTS_ON_HELD, ItemResult
@@ -227,7 +227,7 @@ def _errors_of_restrictions(
         yield f"{json_path}.{AT_MOST}", localize("result-field", field=limit)
         return
     for compared, schema in ((name, field), (limit, answers[limit])):
-        if kind_of(schema) not in ("number", *DECIMALS) and not (is_free_entry(schema) and "pattern" in schema):
+        if not get_field_kind(schema).is_number and not (is_free_entry(schema) and "pattern" in schema):
             yield f"{json_path}.{AT_MOST}", localize("granted-limit", field=compared)
     if len(units := {decimals.unit_of(field), decimals.unit_of(answers[limit])} - {""}) > 1:
         yield f"{json_path}.{AT_MOST}", localize("units", units=", ".join(sorted(units)))

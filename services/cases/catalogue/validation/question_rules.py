@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
-from typing import Any, Final, get_args
+from typing import Any, Final
 
+from chassis.domain.question_kinds import get_kind
 from onehall.contracts import typed
 from onehall.contracts.identity_documents import ID_NUMBER, KINDS
 from onehall.contracts.questions import (
     Condition,
     Form,
-    Kind,
     Question,
     conditional_documents,
     decimals,
     held_licence,
     unit_conversion,
 )
-from onehall.contracts.questions.question import DECIMALS, questions_of
+from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue.validation.error_messages import ARROW, localize
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
 from services.cases.rules.answer_validation import DOCUMENT, NOT_AFTER, TODAY
@@ -26,22 +26,6 @@ from services.cases.rules.answer_validation import DOCUMENT, NOT_AFTER, TODAY
 Errors = Iterator[tuple[str, dict[str, str]]]
 Questions = Mapping[str, Question]
 
-_NUMBERS: Final = ("number", *DECIMALS)
-_DAYS: Final = ("date", "day-time")
-_NO_ROWS: Final = tuple(kind for kind in get_args(Kind) if kind != "rows")
-_SINGLE: Final = tuple(kind for kind in _NO_ROWS if kind != "choices")
-_KINDS_OF_KEYWORD: Final[Mapping[str, tuple[str, ...]]] = {
-    **dict.fromkeys(("x-decimals", "x-minimum", "x-maximum", "x-unit", "x-computed"), DECIMALS),
-    "x-kind": (*DECIMALS, "day-time", "month", "rows"),
-    **dict.fromkeys(("x-until", "x-not-past"), (*_DAYS, "month")),
-    "x-identifies": _NO_ROWS,
-    "x-list": ("list",),
-    "x-list-other": ("list",),
-    "x-row-title": ("rows",),
-    "x-known": tuple(kind for kind in _SINGLE if kind not in DECIMALS),
-    # JSON Schema ignores these for strings, so the limit would silently not hold
-    **dict.fromkeys(("minimum", "maximum"), tuple(kind for kind in _SINGLE if kind not in DECIMALS)),
-}
 _LONGEST_CODE_FOR_ROWS: Final = 50
 """With `--` and a row's id, the code of a document must fit in 64 characters."""
 
@@ -97,8 +81,8 @@ def _errors_of_row(json_path: str, group: Question, outer: Questions) -> Errors:
 
 def _errors_of_keywords(json_path: str, question: Question) -> Errors:
     field = question.schema
-    for keyword, kinds in _KINDS_OF_KEYWORD.items():
-        if keyword in field and question.kind not in kinds:
+    for keyword in get_kind(question.kind).list_refused_keywords():
+        if keyword in field:
             yield f"{json_path}.{keyword}", localize("keyword-kind", key=keyword, kind=question.kind)
     if lacking := _lacking(question):
         yield json_path, localize("kind-needs", kind=question.kind, needs=lacking)
@@ -143,9 +127,9 @@ def _errors_of_condition(prefix: str, condition: Condition, questions: Questions
         elif wrong := [each for each in values if read.kind != "list" and each not in (read.choices or (True, False))]:
             yield f"{prefix}if", _no_such_answer(read, wrong[0])
     for name, bounds in condition.within.items():
-        kind = questions[name].kind if name in questions else None
-        are_numbers = kind in _NUMBERS and all(decimals.number_of(each) is not None for each in bounds.values())
-        if not (are_numbers or (kind in _DAYS and all(typed.day(each) == each for each in bounds.values()))):
+        kind = get_kind(questions[name].kind if name in questions else None)
+        are_numbers = kind.is_number and all(decimals.number_of(each) is not None for each in bounds.values())
+        if not (are_numbers or (kind.has_day and all(typed.day(each) == each for each in bounds.values()))):
             yield f"{prefix}within", localize("comparison", field=name)
         elif not Condition(within={name: bounds}).is_met({name: next(iter(bounds.values()))}):
             yield f"{prefix}within", localize("empty-range", field=name)
@@ -179,7 +163,7 @@ def _errors_of_operands(json_path: str, question: Question, readable: Form) -> E
     units = {decimals.unit_of(question.schema)} if operation in ("sum", "difference") else set()
     for operand in (each for each in operands if decimals.number_of(each) is None):
         read = readable.question(operand)
-        if read is None or read.kind not in (*_NUMBERS, "rows") or "-" in operand:
+        if read is None or not (get_kind(read.kind).is_number or read.kind == "rows") or "-" in operand:
             yield json_path, localize("operand", field=operand)
         elif operation not in ("product", "quotient"):
             units.add(decimals.unit_of(read.schema))
@@ -194,12 +178,14 @@ def _errors_of_operands(json_path: str, question: Question, readable: Form) -> E
 def errors_of_references(description: Mapping[str, Any]) -> Errors:
     """Yield an error wherever an item names a question that it lacks, or one of the wrong kind."""
     form = conditional_documents.form_of(description)
-    for json_path, names, kinds in _references(description):
+    for json_path, names, may_be_array in _references(description):
         for name in names:
             if (question := form.questions.get(name)) is None:
                 yield json_path, localize("result-field", field=name)
-            elif question.kind not in kinds:
-                yield json_path, localize("no-rows" if question.kind == "rows" else "single-answer", field=name)
+            elif question.kind == "rows":
+                yield json_path, localize("no-rows", field=name)
+            elif get_kind(question.kind).is_array and not may_be_array:
+                yield json_path, localize("single-answer", field=name)
     for index, step in enumerate(description.get("steps", ()) if "form" in description else ()):
         yield from _errors_of_condition(f"$.steps[{index}].only_", Condition.of_entry(step), form.questions)
         not_passed = Condition.of_entry(step.get("not_passed", {}))
@@ -230,19 +216,19 @@ def _errors_of_row_document(
         yield "$.result.photo", localize("not-in-rows", key="photo")
 
 
-def _references(description: Mapping[str, Any]) -> Iterator[tuple[str, list[str], tuple[str, ...]]]:
-    """Yield each place that names questions, with the names and the kinds that it can use."""
+def _references(description: Mapping[str, Any]) -> Iterator[tuple[str, list[str], bool]]:
+    """Yield each place that names questions, with the names and whether it can use several choices."""
     fields = description.get("form", {}).get("properties", {})
     for index, document in enumerate(description.get("documents", ())):
-        yield f"$.documents[{index}].keys", sorted({*document.get("keys", {}).values()}), _SINGLE
+        yield f"$.documents[{index}].keys", sorted({*document.get("keys", {}).values()}), False
         # `fetched_documents` reports the unknown ones
-        yield f"$.documents[{index}].compare", [name for name in document.get("compare", ()) if name in fields], _SINGLE
+        yield f"$.documents[{index}].compare", [name for name in document.get("compare", ()) if name in fields], False
     if "form" not in description:
         return
-    yield "$.result.fields", description.get("result", {}).get("fields", []), _NO_ROWS
-    yield "$.named_by", [description["named_by"]] if "named_by" in description else [], _SINGLE
+    yield "$.result.fields", description.get("result", {}).get("fields", []), True
+    yield "$.named_by", [description["named_by"]] if "named_by" in description else [], False
     for part, names in description.get("confirmation", {}).items():
-        yield f"$.confirmation.{part}", [*names, *(names.values() if part == "same_as" else ())], _SINGLE
+        yield f"$.confirmation.{part}", [*names, *(names.values() if part == "same_as" else ())], False
     for code, person in description.get("persons", {}).items():
         for part in person.keys() & {"name", "id_number", "birth_date", "sex"}:
-            yield f"$.persons.{code}.{part}", [person[part]], _SINGLE
+            yield f"$.persons.{code}.{part}", [person[part]], False

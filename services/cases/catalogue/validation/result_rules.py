@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.question_kinds import get_kind
 from onehall.contracts.questions import Form
 from services.cases.catalogue.result_fields import find_granted_days
 from services.cases.catalogue.validation.error_messages import localize
@@ -27,7 +28,7 @@ def _find_validity_errors(description: Mapping[str, Any]) -> Errors:
     questions = Form.of(description).questions
     for bound, name in result["validity"].items():
         question = questions.get(name)
-        if question is None or question.kind not in ("date", "day-time", "month"):
+        if question is None or not get_kind(question.kind).is_dated:
             yield f"$.result.validity.{bound}", localize("no-day", field=name)
         elif bound == "until" and not (question.is_required or question.requirements):
             yield "$.result.validity.until", localize("validity-optional")

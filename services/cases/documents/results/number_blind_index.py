@@ -11,10 +11,9 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.question_kinds import get_field_kind
 from onehall.contracts import typed
 from onehall.contracts.id_numbers import id_number
-from onehall.contracts.questions import kind_of
-from onehall.contracts.questions.question import DECIMALS
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry, known_in
 from services.cases.core.encryption import AnswerHashes
@@ -29,7 +28,6 @@ MAX_COMPARED: Final = 20
 """How many results with the same number are compared with a new one. Valid ones come first."""
 
 _MIN_DIGITS: Final = 4
-_PERSONAL_KINDS: Final = ("id-number", "phone", "email", "bank-card")
 _LABEL: Final = re.compile(
     r"^(?:no|第|[\u4e00-\u9fff]{0,8}?(?:编号|編號|号码|號碼|代码|代碼|单号|單號))(?=[0-9a-z])|(?<=[0-9])[号號]$"
 )
@@ -91,7 +89,12 @@ def _keys_in(item: ServiceItem, stated: Mapping[str, Any]) -> Iterator[str]:
     known, granted = known_in(item.description), granted_in(item.description)
     for name, value in stated.items():
         field = known.get(name)
-        if field is None or not is_free_entry(field) or kind_of(field) in DECIMALS or money_format.is_amount(field):
+        if (
+            field is None
+            or not is_free_entry(field)
+            or get_field_kind(field).is_decimal
+            or money_format.is_amount(field)
+        ):
             continue
         is_searchable = (name in granted or _is_number(value)) and not _is_personal(field, value)
         if is_searchable or field.get(UNIQUE) or NUMBER in field:
@@ -107,7 +110,7 @@ def _is_number(answer: object) -> bool:
 def _is_personal(field: Mapping[str, Any], value: object) -> bool:
     """Return whether this is the number of a person. Only `identity` searches for these: it rate-limits and logs
     that."""
-    is_marked = "x-known" in field or "x-document" in field or kind_of(field) in _PERSONAL_KINDS
+    is_marked = "x-known" in field or "x-document" in field or get_field_kind(field).is_personal
     return is_marked or bool(field.get("x-identifies") or id_number(str(value)))
 
 

@@ -7,9 +7,9 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from chassis.domain.question_kinds import as_meant
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import ROW_ID, Form, Question, cell_key
-from onehall.contracts.typed_forms import as_meant
 from services.cases.filing.drafts.domain import Draft, SaveId, order_key, row_of
 from services.cases.rules import answer_validation, validation
 from services.cases.rules.validation import FormValidator, escaped, field_error

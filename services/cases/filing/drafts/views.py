@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.question_kinds import as_meant
 from chassis.domain.responses.drafts import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
-from onehall.contracts.typed_forms import as_meant
 from services.cases.core import handler_id_masking
 from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction

@@ -93,5 +93,5 @@ def _documents(item: ServiceItem, form: Mapping[str, Any]) -> set[str]:
 def _is_eligible(item: ServiceItem, form: Mapping[str, Any], day: date) -> bool:
     conditions = item.description.get("conditions", ())
     given = {name: str(form.get(name)) for name in condition_fields(conditions)}
-    days = {name: date.fromisoformat(each) for name, each in given.items() if validation.is_iso_day(each)}
+    days = {name: date.fromisoformat(each) for name, each in given.items() if validation.is_day(each)}
     return not any(unmet_conditions(conditions, days, {}, day))

@@ -7,6 +7,7 @@ import sys
 import pytest
 import yaml
 
+from chassis.domain.question_kinds import KINDS
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.file_validation import check_files
@@ -54,7 +55,8 @@ def test_the_short_elderly_card_asks_what_the_long_one_does(check):
 
 
 def test_every_kind_of_question_has_a_valid_example(check):
-    asks = {kind.replace("-", "") + "_x": {"title": "问题", "kind": kind} for kind in defaults()["kinds"]}
+    written = [name for name, kind in KINDS.items() if not kind.is_implied]
+    asks = {kind.replace("-", "") + "_x": {"title": "问题", "kind": kind} for kind in written}
     asks["choice_x"]["choices"] = ["大型犬", "小型犬"]
     asks["code_x"] |= {"length": 15, "letters": True}
     asks["number_x"] |= {"min": 5, "unit": "只"}

@@ -144,7 +144,11 @@ def test_too_long_or_non_string_text_is_rejected(text, rule):
     ],
 )
 def test_citizen_id(value, right):
-    assert validation.is_citizen_id(value) is right
+    assert validation.FORMATS.conforms(value, "citizen-id") is right
+
+
+def test_the_word_none_is_no_phone_number():
+    assert not validation.FORMATS.conforms("None", "telephone")
 
 
 DOCUMENTS = validation.compile_schema(

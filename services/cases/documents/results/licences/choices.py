@@ -6,10 +6,11 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
+from chassis.domain.question_kinds import get_field_kind
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.questions import held_licence, kind_of
+from onehall.contracts.questions import held_licence
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.licences import LicenceChoices
 from services.cases.catalogue import applicant_facts as facts
@@ -192,7 +193,7 @@ def _list_words(tx: Transaction, licence: Licence) -> list[str]:
     return [
         str(stated.values[name])[:_MAX_LENGTH]
         for name, field in stated.schemas.items()
-        if kind_of(field) in ("text", "long-text", "code") and not field.get("x-identifies")
+        if get_field_kind(field).is_text and not field.get("x-identifies")
         if field.get(facts.MARK) in (None, facts.NAME, facts.SOMEBODY_ELSE, "company-address")
         if not _PERSONAL_NUMBER.search(str(stated.values[name]))
     ]

@@ -2,15 +2,15 @@
 
 import pytest
 
+from chassis.domain import question_kinds
+from chassis.domain.question_kinds import OPERATIONS
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor import paste_parser
-from gateway.pages.item_editor.conditions import OPERATIONS
 from gateway.pages.item_editor.question_fields import KINDS, KNOWN
 from gateway.pages.item_editor.questions import GROUPS, MAX_PASTED
 from onehall.contracts.questions.company import COMPANY_ANSWERS
 from services.cases.catalogue.applicant_facts import OF_COMPANY
 from services.cases.catalogue.source.compiler import compile_source
-from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.validation.item_rules import item_schema
 from tests.support.gateway.item_editor import FOOD_QUESTIONS, Drafts
 
@@ -117,7 +117,7 @@ def test_a_ready_group_is_valid(group):
 
 
 def test_the_editor_offers_what_the_compiler_knows():
-    assert KINDS.keys() == {*defaults()["kinds"], *defaults()["implied_kinds"], *OPERATIONS}
+    assert KINDS.keys() == {*question_kinds.KINDS, *OPERATIONS} - {"choices"}
     assert set(KNOWN) == set(item_schema()["$defs"]["field"]["properties"]["x-known"]["enum"])
 
 

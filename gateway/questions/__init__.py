@@ -1,0 +1,1 @@
+"""How questions look, for pages and for printed results."""
