@@ -13,7 +13,8 @@ from services.cases.catalogue.backward_compatibility import NEW_KEYS
 from services.cases.catalogue.validation.item_rules import item_schema
 
 OWN_KEYWORD = {name for name, kind in KINDS.items() if "x-kind" in kind.schema}
-SINCE_0_5 = {"amount", "decimal", "day-time", "rows"}
+RELEASED = {"amount", "decimal", "day-time", "month", "rows"}
+"""The previous release knows these. A kind moves here when its entry of `NEW_KEYS` is deleted."""
 
 
 def test_every_kind_has_both_parts():
@@ -30,7 +31,7 @@ def test_a_kind_with_its_own_keyword_is_known_to_readers_of_items():
 
 
 def test_a_new_kind_waits_for_the_end_of_an_upgrade():
-    assert {name for keys in NEW_KEYS.values() for name in keys.kinds} >= OWN_KEYWORD - SINCE_0_5
+    assert {name for keys in NEW_KEYS.values() for name in keys.kinds} >= OWN_KEYWORD - RELEASED
 
 
 @pytest.mark.parametrize("name", KINDS)
