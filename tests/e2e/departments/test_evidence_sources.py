@@ -33,12 +33,12 @@ UNTIL = ("--until", "2099-01-01")
 class Citizen:
     """A citizen who reports births over the API, and allows the platform to get the birth certificates."""
 
+    people: People
     client: httpx2.Client
-    form: dict[str, str]
 
     def file(self, certificate: str) -> str:
-        body = {"item": ITEM, "form": self.form | {"birth_certificate_number": certificate}, "consents": [DOCUMENT]}
-        filed = self.client.post("/api/v1/cases", json=body, headers={"Idempotency-Key": str(uuid.uuid4())})
+        form = self.people.example(ITEM) | {"birth_certificate_number": certificate}
+        filed = self.people.file(item=ITEM, form=form, consents=[DOCUMENT])
         assert filed.status_code == httpx2.codes.CREATED, filed.text
         return str(filed.json()["number"])
 
@@ -58,7 +58,7 @@ class Citizen:
 
 @pytest.fixture
 def citizen(people: People) -> Citizen:
-    return Citizen(people.sign_in("citizen"), people.example(ITEM))
+    return Citizen(people, people.sign_in("citizen"))
 
 
 @pytest.fixture

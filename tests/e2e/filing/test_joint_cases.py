@@ -8,22 +8,13 @@ import pytest
 JOINT = "/api/v1/joint-cases"
 
 
-@pytest.fixture
-def filed(people):
-    def file(key):
-        body = {"item": "birth", "form": people.example("birth")}
-        return people.sign_in("citizen").post(JOINT, json=body, headers={"Idempotency-Key": key})
-
-    return file
-
-
 def states_of(whole):
     return {part["item"]: part["state"] for part in whole["parts"]}
 
 
-def test_one_filing_goes_to_several_departments_and_the_card_follows_the_registration(people, filed):
+def test_one_filing_goes_to_several_departments_and_the_card_follows_the_registration(people):
     key = str(uuid.uuid4())
-    first, again = filed(key), filed(key)
+    first, again = people.submit_joint(key=key), people.submit_joint(key=key)
     assert (first.status_code, again.status_code) == (httpx2.codes.CREATED, httpx2.codes.CREATED)
     number = first.json()["number"]
     assert again.json()["number"] == number
@@ -46,8 +37,8 @@ def test_one_filing_goes_to_several_departments_and_the_card_follows_the_registr
 
 
 @pytest.mark.no_retry
-def test_invalid_and_unauthorized_requests_get_their_error_status(people, filed):
-    number = filed(str(uuid.uuid4())).json()["number"]
+def test_invalid_and_unauthorized_requests_get_their_error_status(people):
+    number = people.submit_joint().json()["number"]
     client = people.sign_in("citizen")
     responses = [
         client.post(JOINT, json={"item": "birth", "form": {}}),

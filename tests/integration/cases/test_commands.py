@@ -25,17 +25,16 @@ from onehall.contracts.errors import (
     StepUpRequired,
 )
 from onehall.contracts.events import RatingGiven, RectificationOpened
-from services.cases.casework import case_actions, case_file, rating_event_handler, rectification_event_handler
+from services.cases.casework import case_file, rating_event_handler, rectification_event_handler
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from tests.support.cases.driver import CLERK, OFFICER, Driver
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
 NOW = datetime(2026, 3, 2, 23, 30, tzinfo=UTC)
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 
 
 @pytest.fixture
@@ -44,31 +43,23 @@ def citizen():
 
 
 @pytest.fixture
-def submit(cases_database, citizen):
-    def submit_case(item="elderly-card", form=None, key=None, actor=citizen):
-        filing = application_checks.prepare_filing(CATALOGUE, actor, Application(item, form or example(item), key))
-        with cases_database.transaction() as session:
-            return submission.submit_case(transaction(session, now=NOW), filing)
-
-    return submit_case
+def driver(cases_database, citizen):
+    return Driver(cases_database, citizen).given(item="elderly-card", now=NOW, note=None)
 
 
 @pytest.fixture
-def act(cases_database):
-    def act_on_case(number, actor, action, note=None, form=None):
-        with cases_database.transaction() as session:
-            return case_actions.act_on_case(transaction(session, actor, NOW), number, action, note=note, form=form)
-
-    return act_on_case
+def submit(driver):
+    return driver.submit_form
 
 
 @pytest.fixture
-def history(cases_database, citizen):
-    def get_history(number):
-        with cases_database.transaction() as session:
-            return case_file.get_history(transaction(session, citizen), number)["items"]
+def act(driver):
+    return driver.act
 
-    return get_history
+
+@pytest.fixture
+def history(driver):
+    return driver.history
 
 
 @pytest.fixture
@@ -103,8 +94,8 @@ def test_answers_are_normalized_before_they_are_stored(submit, act, cases_databa
         "the same answers in another spelling are the same request"
     )
 
-    act(case["number"], OFFICER, "request_correction", "the name")
-    act(case["number"], citizen, "correct", form=typed | {"full_name": "\ufeff王芳"})
+    act(case["number"], "request_correction", OFFICER, note="the name")
+    act(case["number"], "correct", citizen, form=typed | {"full_name": "\ufeff王芳"})
     assert form_of(cases_database, citizen, case["number"]) == right | {"full_name": "王芳"}
 
 
@@ -113,9 +104,9 @@ def test_null_is_no_answer(submit, cases_database, citizen):
     """Many clients write null for a question that they leave out."""
     right, key = example("sole-trader"), str(uuid.uuid4())
     right.pop("email", None)
-    case = submit("sole-trader", right | {"email": None}, key)
+    case = submit("sole-trader", form=right | {"email": None}, key=key)
     assert form_of(cases_database, citizen, case["number"]) == right
-    assert submit("sole-trader", right, key)["number"] == case["number"]
+    assert submit("sole-trader", form=right, key=key)["number"] == case["number"]
     with pytest.raises(InvalidInput) as refused:
         submit(form=example() | {"full_name": None})
     assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/form/full_name", "required")]
@@ -133,7 +124,7 @@ def test_null_is_no_answer(submit, cases_database, citizen):
 )
 def test_an_invalid_answer_is_refused_at_its_field(submit, item, field, answer):
     with pytest.raises(InvalidInput) as refused:
-        submit(item, example(item) | {field: answer})
+        submit(item, form=example(item) | {field: answer})
     assert {error["pointer"] for error in refused.value.faults} == {f"/form/{field}"}
 
 
@@ -168,9 +159,9 @@ def test_submit_case(submit, citizen, history, events):
 def test_a_clerk_files_for_the_citizen(submit, act, history, events, citizen, cases_database):
     for_them = replace(citizen, client="hall", channel="hall", act="clerk-1", hall="civic-centre")
     number = submit(actor=for_them)["number"]
-    act(number, OFFICER, "request_correction", "Please sign.")
-    act(number, for_them, "correct")
-    act(number, for_them, "withdraw")
+    act(number, "request_correction", OFFICER, note="Please sign.")
+    act(number, "correct", for_them)
+    act(number, "withdraw", for_them)
     done = [(entry["event"], entry["actor"], entry["channel"]) for entry in history(number)]
     assert done[0] == ("case.submitted", "clerk", "hall")
     assert done[2:] == [("case.corrected", "clerk", "hall"), ("case.withdrawn", "clerk", "hall")]
@@ -190,7 +181,7 @@ def test_a_clerk_files_for_the_citizen(submit, act, history, events, citizen, ca
 def test_who_acts_for_the_applicant_decides_nothing(submit, act, citizen, action):
     number = submit()["number"]
     with pytest.raises(NotPermitted):
-        act(number, replace(citizen, client="hall", channel="hall", act=OFFICER.subject), action, "note")
+        act(number, action, replace(citizen, client="hall", channel="hall", act=OFFICER.subject), note="note")
 
 
 def test_case_numbers_carry_the_local_day_and_a_check_digit(submit):
@@ -207,7 +198,7 @@ def test_case_numbers_do_not_collide(submit):
 
 def test_the_same_idempotency_key_files_one_case(submit, act, events):
     case = submit(key="k1")
-    act(case["number"], CLERK, "accept")
+    act(case["number"], "accept", CLERK)
     again = submit(key="k1", form=dict(reversed(example().items())))
     assert (again["number"], again["status"]) == (case["number"], "accepted")
     assert [event.type for event in events(case["number"])] == ["case.submitted", "case.accepted"]
@@ -290,11 +281,11 @@ def test_a_bad_form_is_refused_before_the_transaction(citizen):
 
 def test_the_life_of_a_case(submit, act, history, events, citizen):
     number = submit()["number"]
-    act(number, CLERK, "accept", note="  ")
-    act(number, OFFICER, "request_correction", note="the address is missing a number")
-    corrected = act(number, citizen, "correct", form=example() | {"address": "四川省广安市广安区南街6号"})
+    act(number, "accept", CLERK, note="  ")
+    act(number, "request_correction", OFFICER, note="the address is missing a number")
+    corrected = act(number, "correct", citizen, form=example() | {"address": "四川省广安市广安区南街6号"})
     assert corrected["status"] == "accepted"
-    closed = act(number, OFFICER, "approve", note="welcome")
+    closed = act(number, "approve", OFFICER, note="welcome")
     assert (closed["status"], closed["decision"], closed["sequence"]) == ("closed", "approved", 6)
     assert [(entry["sequence"], entry["event"], entry["channel"], entry["actor"]) for entry in history(number)] == [
         (1, "case.submitted", "web", "citizen"),
@@ -318,7 +309,7 @@ def test_the_life_of_a_case(submit, act, history, events, citizen):
 
 def test_notes_and_forms_stay_out_of_events(submit, act, events):
     case = submit()
-    act(case["number"], OFFICER, "request_correction", note="a private word")
+    act(case["number"], "request_correction", OFFICER, note="a private word")
     payload = json.dumps([event.to_dict() for event in events(case["number"])], ensure_ascii=False)
     assert "private" not in payload
     assert not any(str(value) in payload for value in example().values() if isinstance(value, str) and len(value) > 4)
@@ -336,23 +327,23 @@ def test_a_refused_action_writes_no_history_or_events(submit, act, history, even
     ]
     for error, actor, action, words in refused:
         with pytest.raises(error):
-            act(number, actor, action, **words)
+            act(number, action, actor, **words)
     assert len(history(number)) == len(events(number)) == 1
 
 
 def test_a_correction_is_checked_against_the_form(submit, act, history, citizen):
     number = submit()["number"]
-    act(number, CLERK, "request_correction", note="please")
+    act(number, "request_correction", CLERK, note="please")
     with pytest.raises(InvalidInput) as refusal:
-        act(number, citizen, "correct", form={})
+        act(number, "correct", citizen, form={})
     assert "/form/full_name" in [error["pointer"] for error in refusal.value.faults]
     assert len(history(number)) == 2
 
 
 def test_a_correction_without_a_form_leaves_it_as_it_was(submit, act, cases_database, citizen):
     number = submit()["number"]
-    act(number, CLERK, "request_correction", note="please hand in the lease")
-    assert act(number, citizen, "correct", note="handed in at the counter")["status"] == "submitted"
+    act(number, "request_correction", CLERK, note="please hand in the lease")
+    assert act(number, "correct", citizen, note="handed in at the counter")["status"] == "submitted"
     with cases_database.transaction() as session:
         assert case_file.get_case(transaction(session, citizen), number)["form"] == example()
 
@@ -360,19 +351,19 @@ def test_a_correction_without_a_form_leaves_it_as_it_was(submit, act, cases_data
 def test_acting_on_an_unknown_case_raises_not_found(act):
     for number in ("202603030000000000", "202603039999999990", "x", "", None, "1" * 18 + "\0"):
         with pytest.raises(NotFound):
-            act(number, CLERK, "accept")
+            act(number, "accept", CLERK)
 
 
 @pytest.mark.bad_input("two officers who decide at once")
 def test_only_one_of_concurrent_decisions_wins(submit, act, events):
     number = submit()["number"]
-    act(number, CLERK, "accept")
+    act(number, "accept", CLERK)
     start = threading.Barrier(4)
 
     def decide(action):
         start.wait()
         try:
-            return act(number, OFFICER, action, note="decided")["decision"]
+            return act(number, action, OFFICER, note="decided")["decision"]
         except ActionNotAllowed:
             return None
 
@@ -394,8 +385,8 @@ def test_a_rating_precedes_its_rectification_whichever_event_arrives_first(
     about = "elderly-card", "civil-affairs", "511602", citizen.subject
     for is_late in (False, True):
         number = submit()["number"]
-        act(number, CLERK, "accept")
-        act(number, OFFICER, "approve")
+        act(number, "accept", CLERK)
+        act(number, "approve", OFFICER)
         opened = replace(rated(number, citizen), data=RectificationOpened(f"r{is_late}", number, *about, score=2))
         steps = [
             (rating_event_handler.handle_rating, rated(number, citizen)),
@@ -409,8 +400,8 @@ def test_a_rating_precedes_its_rectification_whichever_event_arrives_first(
 
 def test_a_rating_joins_the_shared_history(submit, act, history, events, citizen, cases_database):
     number = submit()["number"]
-    act(number, CLERK, "accept")
-    act(number, OFFICER, "approve")
+    act(number, "accept", CLERK)
+    act(number, "approve", OFFICER)
     with cases_database.transaction() as session:
         rating_event_handler.handle_rating(transaction(session, now=NOW), rated(number, citizen))
     assert history(number)[-1] == {

@@ -5,6 +5,7 @@ import re
 import uuid
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import text
@@ -31,6 +32,7 @@ from services.notify.queries import list_inbox
 from services.rating.encounters import commands as encounter_commands
 from services.rating.messages import submission
 from services.rating.messages.queries import list_own_messages
+from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import opened
 from tests.support.checks.personal_data import OWNED
 from tests.support.rating.encounters import Case
@@ -109,13 +111,8 @@ def test_reminders_move_to_the_remaining_account(cases_database, duplicate, pers
 
 
 def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, person):
-    form = dict(CATALOGUE.get(ITEM).description["example"])
-
-    def file(actor):
-        filing = application_checks.prepare_filing(CATALOGUE, actor, Application(ITEM, form, "the key of a program"))
-        with opened(cases_database, actor=actor) as tx:
-            return case_submission.submit_case(tx, filing)["number"]
-
+    driver = Driver(cases_database).given(now=None)
+    file = partial(driver.file, ITEM, key="the key of a program")
     own, first = file(person), file(duplicate)
     with cases_database.transaction() as session:
         account_merge.merge_accounts(session, joined(duplicate, person))

@@ -7,40 +7,26 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
-from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted
-from services.cases.casework import case_actions
 from services.cases.core.handling import assignable_officers
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.notify.commands import notify_applicant
 from services.rating.encounters.commands import save_encounter
-from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.cases.driver import CLERK, OFFICER, Driver
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.transactions import rating_transaction
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 ITEM = "residence-permit"
 ACCOUNT = {"name": "周小梅", "documents": [], "verification": None}
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
-OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 
 
-class Counter:
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(str(uuid.uuid4()), "web")
-        self.form = SHIPPED.get(ITEM).description["example"]
-
-    def file(self, key=None):
-        filing = application_checks.prepare_filing(SHIPPED, self.citizen, Application(ITEM, self.form, key))
-        return self.within(self.citizen, submission.submit_case, filing)["number"]
-
-    def within(self, actor, work, *arguments, **more):
-        with self.database.transaction() as session:
-            return work(transaction(session, actor, NOW, account=ACCOUNT), *arguments, **more)
+class Counter(Driver):
+    now = NOW
+    assurance = 0
+    account = ACCOUNT
+    note = None
 
     def events(self, number):
         with self.database.transaction() as session:
@@ -59,9 +45,9 @@ def counter(cases_database):
 def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips):
     key = str(uuid.uuid4()) if has_key else None
     if has_draft:
-        counter.within(counter.citizen, drafts.save_draft, key, ITEM, {"full_name": "Li"}, 0)
+        counter.do(drafts.save_draft, key, ITEM, {"full_name": "Li"}, 0)
     with counting(counter.database) as statements:
-        number = counter.file(key)
+        number = counter.file(key=key)
     assert (len(statements), statements.trips, counter.events(number)) == (query_count, trips, 1)
 
 
@@ -77,12 +63,12 @@ def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips
 def test_query_count_of_a_staff_action(counter, before, actor, action, query_count, events):
     number = counter.file()
     for each in before:
-        counter.within(CLERK, case_actions.act_on_case, number, each)
+        counter.act(number, each, CLERK)
     events_before = counter.events(number)
     # an officer who works here is written down once in a while
-    counter.within(actor, assignable_officers.remember)
+    counter.do(assignable_officers.remember, actor=actor)
     with counting(counter.database) as statements:
-        counter.within(actor, case_actions.act_on_case, number, action, note="The lease is missing.")
+        counter.act(number, action, actor, note="The lease is missing.")
     assert (len(statements), counter.events(number) - events_before) == (query_count, events)
 
 

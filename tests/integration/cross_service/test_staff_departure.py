@@ -2,7 +2,7 @@
 
 import uuid
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import text
@@ -13,22 +13,20 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.events import StaffAppointed, StaffLeft
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.core.handling import assignable_officers, staff_departure
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import staff_departure as ticket_departure
 from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import DEPARTMENT, MESSAGE, Step, Ticket
+from tests.support.cases.driver import NOW, Driver
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.transactions import rating_transaction
 
 CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 HOUR = timedelta(hours=1)
 DEPARTMENT_CODE = "civil-affairs"
 
@@ -49,28 +47,20 @@ def officer():
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return DepartureDriver(cases_database)
 
 
-class Office:
+class DepartureDriver(Driver):
     """An office with officers and cases that are assigned to them. Its methods also pass on the events of `identity`
     about staff who leave or move."""
 
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(str(uuid.uuid4()), client="web")
+    assurance = 0
+    note = None
 
     def claimed(self, officer, at=NOW - HOUR):
-        form = dict(CATALOGUE.get("elderly-card").description["example"])
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
-        with opened(self.database, now=at) as tx:
-            number = submission.submit_case(tx, filing)["number"]
-        self.act(number, officer, "claim", at)
+        number = self.file("elderly-card", at=at)
+        self.act(number, "claim", officer, at)
         return number
-
-    def act(self, number, officer, action, at=NOW, **params):
-        with opened(self.database, actor=officer, now=at) as tx:
-            return case_actions.act_on_case(tx, number, action, **params)
 
     def hear(self, *envelopes):
         for envelope in envelopes:
@@ -86,8 +76,7 @@ class Office:
             return session.execute(text("SELECT assignee FROM cases WHERE number = :n"), {"n": number}).scalar_one()
 
     def events(self, number):
-        with opened(self.database, actor=self.citizen) as tx:
-            return [(each["event"], each["actor"]) for each in case_file.get_history(tx, number)["items"]]
+        return [(each["event"], each["actor"]) for each in self.history(number)]
 
 
 def test_releasing_the_cases_of_a_departed_officer_is_idempotent(office, officer):
@@ -114,13 +103,13 @@ def test_a_departed_officer_can_neither_claim_nor_be_assigned(office, officer):
         assignable_officers.remember(tx)
     office.hear(post(colleague.subject))
     number = office.claimed(officer)
-    office.act(number, officer, "release", versions="*")
+    office.act(number, "release", officer, versions="*")
     with pytest.raises(NotPermitted):
-        office.act(number, colleague, "claim")
+        office.act(number, "claim", colleague)
     with pytest.raises(InvalidInput):
-        office.act(number, officer, "assign", details={"to": colleague.subject}, versions="*")
+        office.act(number, "assign", officer, details={"to": colleague.subject}, versions="*")
     office.hear(appointed(colleague.subject, NOW + HOUR))
-    assert office.act(number, colleague, "claim")["number"] == number
+    assert office.act(number, "claim", colleague)["number"] == number
 
 
 def test_cases_that_an_officer_keeps_are_not_locked(office, officer):

@@ -22,7 +22,7 @@ from services.notify.sender.worker import DeliverySender
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office, text_of
 
 
-class City(Office):
+class NightHarness(Office):
     """A city in which it is midnight. It has processes that send messages to its people."""
 
     def __init__(self, database: Database, server: MailServer) -> None:
@@ -53,10 +53,10 @@ class City(Office):
 
 
 @pytest.fixture
-def city(notify_database: Database) -> Iterator[City]:
+def city(notify_database: Database) -> Iterator[NightHarness]:
     server = MailServer()
     server.start()
-    city = City(notify_database, server)
+    city = NightHarness(notify_database, server)
     yield city
     city.close()
     server.stop()
@@ -76,7 +76,7 @@ def wang() -> str:
     return f"wang-{uuid.uuid4()}"
 
 
-def test_lapse_at_midnight_is_mailed_in_the_morning(city: City, wang: str) -> None:
+def test_lapse_at_midnight_is_mailed_in_the_morning(city: NightHarness, wang: str) -> None:
     city.notify(wang, "case.lapsed")
     city.send(city.process(city.night))
     assert city.delivered() == []
@@ -98,7 +98,7 @@ def test_lapse_at_midnight_is_mailed_in_the_morning(city: City, wang: str) -> No
     assert len(city.delivered()) == 1
 
 
-def test_night_hold_keeps_the_order_per_case_and_blocks_no_other_case(city: City, wang: str) -> None:
+def test_night_hold_keeps_the_order_per_case_and_blocks_no_other_case(city: NightHarness, wang: str) -> None:
     sender = city.process(city.night)
     city.notify(wang, "case.lapsed")
     city.send(sender)
@@ -115,7 +115,7 @@ def test_night_hold_keeps_the_order_per_case_and_blocks_no_other_case(city: City
     assert [event_of(mail) for mail in city.server.received[1:]] == ["case.lapsed", "case.reopened"]
 
 
-def test_mail_delayed_into_the_night_waits_for_the_morning(city: City, wang: str) -> None:
+def test_mail_delayed_into_the_night_waits_for_the_morning(city: NightHarness, wang: str) -> None:
     city.notify(wang, "case.submitted")
     city.run("UPDATE messages SET at = at - interval '2 hours'")
     city.send(city.process(city.night))

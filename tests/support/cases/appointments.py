@@ -9,34 +9,33 @@ from sqlalchemy import text
 from chassis.db.job_scheduler import Due
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
-from services.cases.casework import case_actions
 from services.cases.casework.appointments import commands as appointments
 from services.cases.casework.progress import store as progress
 from services.cases.casework.reminders import commands as reminders
-from tests.support.cases.second_officer import CLERK, NOW, Office
+from tests.support.cases.driver import CLERK, NOW, CaseDriver
+from tests.support.cases.second_officer import Department
 
 VISIT = {"on": "2026-03-10", "time": "14:30", "place": "8 Renmin Road", "who": "Ms Li"}
 
 
-class Visited(Office):
+class Visited(CaseDriver, Department):
     """An office with an accepted case."""
+
+    now = NOW
 
     def __init__(self, database):
         super().__init__(database)
         self.number = self.file()
         self.act("accept", CLERK)
 
-    def act(self, action, actor=None, at=NOW, **more):
-        self.do(actor or self.approver, case_actions.act_on_case, self.number, action, at=at, **more)
-
     def arrange(self, appointment=VISIT, reason="inspection", actor=None, **more):
-        self.do(actor or self.approver, appointments.arrange, self.number, reason, appointment, at=NOW, **more)
+        self.do(appointments.arrange, self.number, reason, appointment, actor=actor or self.approver, at=NOW, **more)
 
     def call_off(self, **more):
-        self.do(self.approver, appointments.call_off, self.number, at=NOW, **more)
+        self.do(appointments.call_off, self.number, actor=self.approver, at=NOW, **more)
 
     def case(self, at=NOW):
-        return self.file_of(self.number, self.citizen, at=at)
+        return self.read_case(self.citizen, at)
 
     def event_data(self, kind="case.%"):
         found = text("SELECT body FROM outbox WHERE routing_key LIKE :kind AND body LIKE :number ORDER BY id")
@@ -54,5 +53,5 @@ class Visited(Office):
             return session.execute(found, {"number": self.number}).scalar_one_or_none()
 
     def remind(self, days):
-        self.do(SYSTEM, reminders.remind_of_appointment, Due(self.number, NOW, {}), at=NOW + timedelta(days=days))
+        self.do(reminders.remind_of_appointment, Due(self.number, NOW, {}), actor=SYSTEM, at=NOW + timedelta(days=days))
         return [each.until for each in self.event_data("reminder.appointment%")]

@@ -1,11 +1,8 @@
 """A gateway that exports the cases which other helpers have made in the database."""
 
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
-from services.cases.archive.ended_cases import list_ended_cases
-from services.cases.archive.export import export_case
 from tests.support.cases.attachments import Hall
 from tests.support.cases.served_case import claims_of
-from tests.support.cases.transactions import opened
 from tests.support.checks.case_packages import Package, open_package
 from tests.support.gateway.fakes import bearer
 
@@ -15,15 +12,15 @@ def make_archive_system(department: str) -> Actor:
 
 
 class Archive(Hall):
-    def do(self, method, actor, *args):
-        with opened(self.database, actor=actor, catalogue=self.catalogue) as tx:
-            return {"export_case": export_case, "list_ended_cases": list_ended_cases}[method](tx, *args)
+    now = None
 
     def fetch(self, number: str, department: str = "civil-affairs") -> Package:
         headers = bearer(**claims_of(make_archive_system(department)))
         return open_package(self.client.get(f"/api/v1/cases/{number}/package", headers=headers))
 
     def list_changed(self, since, cursor: str | None = None) -> list[str]:
-        batch = self.do("list_ended_cases", make_archive_system("civil-affairs"), None, None, since.isoformat(), cursor)
+        batch = self.call(
+            "list_ended_cases", None, None, since.isoformat(), cursor, actor=make_archive_system("civil-affairs")
+        )
         numbers = [case["number"] for case in batch["items"]]
         return numbers + (self.list_changed(since, batch["next"]) if batch["next"] else [])

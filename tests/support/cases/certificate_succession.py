@@ -2,48 +2,35 @@
 
 from __future__ import annotations
 
-import uuid
 from datetime import UTC, datetime
 
-from onehall.contracts.actors import Actor
-from services.cases.casework import case_actions
 from services.cases.documents.results import commands as results
 from services.cases.documents.results import queries
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
-from tests.support.cases.transactions import SHIPPED, opened
-
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-SUPERVISOR = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")
+from tests.support.cases.driver import CLERK, SUPERVISOR, Driver
+from tests.support.cases.transactions import opened
 
 
 def at(day, hour=2):
     return datetime(day.year, day.month, day.day, hour, tzinfo=UTC)
 
 
-class Holder:
+class Holder(Driver):
     """A citizen who holds residence permits. The methods also act for staff."""
 
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
+    officer = SUPERVISOR
+    versions = "*"
 
-    def file(self, day, declarations=(), **answers):
-        form = SHIPPED.get("residence-permit").description["example"] | answers
-        application = Application("residence-permit", form, declarations=declarations)
-        filing = application_checks.prepare_filing(SHIPPED, self.citizen, application)
-        with opened(self.database, now=at(day)) as tx:
-            number = submission.submit_case(tx, filing)["number"]
-        self.act(number, "accept", day, CLERK)
+    def accepted(self, day, **application):
+        number = self.file(at=at(day), **application)
+        self.act(number, "accept", CLERK, at(day, 3))
         return number
 
-    def act(self, number, action, day, actor=SUPERVISOR, **details):
-        with opened(self.database, actor=actor, now=at(day, 3)) as tx:
-            case_actions.act_on_case(tx, number, action, note="because", versions="*", details=details or None)
+    def act_on_day(self, number, action, day, actor=None, **details):
+        self.act(number, action, actor, at(day, 3), **details)
 
     def granted(self, day, **answers):
-        number = self.file(day, **answers)
-        self.act(number, "approve", day)
+        number = self.accepted(day, **answers)
+        self.act_on_day(number, "approve", day)
         return number
 
     def revoke(self, number, day, reason="error"):

@@ -20,14 +20,18 @@ from services.cases.settings import CasesSettings
 from tests.support.factories.encryption_keys import KEY
 
 
+def make_settings(**settings: Any) -> CasesSettings:
+    fields: dict[str, Any] = {"environment": "local", "cases_key": SecretStr(KEY)} | settings
+    # a transaction hashes all settings, also those for connections that a test does not make
+    fields = {name: None for name, each in CasesSettings.model_fields.items() if each.is_required()} | fields
+    return CasesSettings.model_construct(**fields)
+
+
 class Replica:
     """`settings` are fields of `CasesSettings`."""
 
     def __init__(self, database: Database, **settings: Any) -> None:
-        fields: dict[str, Any] = {"environment": "local", "cases_key": SecretStr(KEY)} | settings
-        # a transaction hashes all settings, also those for connections that a test does not make
-        fields = {name: None for name, each in CasesSettings.model_fields.items() if each.is_required()} | fields
-        self.database, self.settings = database, CasesSettings.model_construct(**fields)
+        self.database, self.settings = database, make_settings(**settings)
         self._memory = {"CATALOGUE": LiveCatalogue(), "CITY": LiveCity()}
 
     @contextmanager

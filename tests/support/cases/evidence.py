@@ -2,48 +2,30 @@
 
 from __future__ import annotations
 
-import uuid
-from datetime import UTC, datetime
-from functools import partial
-
 from sqlalchemy import text
 
-from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
-from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.evidence import applicant_decisions, consent, queries
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence.source_requests_and_history import LIMIT
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
+from tests.support.cases.driver import NOW, Driver
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
 CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 HANDLER = Actor(subject="olive", client="web", roles=("officer",), department="market-regulation")
 SOURCE = Actor(subject="dept-civil-affairs", client="dept-civil-affairs", department="civil-affairs", scopes=("cases",))
 DOCUMENT = "residence-permit"
 FIELDS = {"full_name": "刘建国", "current_address": "春熙路 1 号"}
 
 
-class Hall:
+class Hall(Driver):
     """The people of these tests: a citizen who opens a business, the department that decides about it, and the
     department that has the citizen's permit."""
 
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def file(self, item="sole-trader", form=None):
-        filled = form or dict(CATALOGUE.get(item).description["example"])
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(item, filled))
-        with self.database.transaction() as session:
-            return submission.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
-
-    def act(self, number, action, actor, **options):
-        with self.database.transaction() as session:
-            return case_actions.act_on_case(transaction(session, actor, NOW), number, action, note="so", **options)
+    item = "sole-trader"
+    note = "so"
+    timers = ((LIMIT, "on_evidence_limit"),)
 
     def consent(self, number, document=DOCUMENT, actor=None, at=NOW, id_number=ID_NUMBER):
         with self.database.transaction() as session:
@@ -84,16 +66,6 @@ class Hall:
     def request(self, known, actor=SOURCE):
         with self.database.transaction() as session:
             return queries.get_request(transaction(session, actor, NOW), known)
-
-    def pass_time(self, at):
-        """Run everything that is scheduled for cases up to the time `at`, as the service does. So time limits that end
-        before then pass."""
-        handler = partial(self._pass_limit, at)
-        while job_scheduler.run_due(self.database, "cases", LIMIT, handler, at) == job_scheduler.BATCH:
-            pass
-
-    def _pass_limit(self, at, session, due):
-        evidence.pass_limit(transaction(session, now=at), due)
 
     def events(self, subject):
         """Return the events about a subject. Each is a tuple: its type, the department in its routing key, and its

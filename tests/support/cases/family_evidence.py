@@ -4,22 +4,16 @@ from __future__ import annotations
 
 from functools import partial
 
-from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
-from services.cases.casework import case_actions, case_file
 from services.cases.core import store as cases
-from services.cases.core.handling import deadline_timers
 from services.cases.documents.evidence import applicant_decisions, consent, corrected_form_recheck
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import queries as evidence_queries
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
-from services.cases.rules.workflow.permissions import ANY_VERSION
+from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.shared_evidence import (
     CATALOGUE,
     CERTIFICATE_FIELDS,
     DOCUMENT,
-    NOW,
     REGISTRATION,
     SOURCE,
     Birth,
@@ -31,7 +25,6 @@ BROTHER = CERTIFICATE_FIELDS | {"certificate_number": ELDER, "child_name": "é™ˆå
 SISTER = CERTIFICATE_FIELDS | {"certificate_number": YOUNGER}
 REGISTER = "household-register"
 POLICE = Actor(subject="dept-ps", client="dept-ps", department="public-security", scopes=("cases",))
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 
 
 class Family(Birth):
@@ -42,10 +35,8 @@ class Family(Birth):
 
     def begin(self, item=REGISTRATION, **answers):
         own = {"applicant_id_number": ID_NUMBER} if item == REGISTRATION else {}
-        self.item, form = item, CATALOGUE.get(item).description["example"] | {"birth_certificate_number": ELDER} | own
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(item, form | answers))
-        with self.database.transaction() as session:
-            self.case = submission.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
+        self.item = item
+        self.case = self.submit_form(**{"birth_certificate_number": ELDER} | own | answers)["number"]
         return self.case
 
     def numbers(self):
@@ -81,10 +72,7 @@ class Family(Birth):
             return cases.load_form(session, number or self.case)
 
     def act_on(self, action, actor, at=NOW, number=None, **options):
-        with self.database.transaction() as session:
-            tx = transaction(session, actor, at, CATALOGUE)
-            payload = {"note": "so", "versions": ANY_VERSION} | options
-            return case_actions.act_on_case(tx, number or self.case, action, **payload)
+        return self.act(number or self.case, action, actor, at, **options)
 
     def correct(self, number=None, at=NOW, **answers):
         """Let staff ask for a correction, and let the applicant make it."""
@@ -92,8 +80,7 @@ class Family(Birth):
         return self.act_on("correct", self.citizen, at, number, form=self.form(number) | answers)
 
     def file_of(self, actor=None):
-        with self.database.transaction() as session:
-            return case_file.get_case_file(transaction(session, actor or self.citizen, catalogue=CATALOGUE), self.case)
+        return self.read_case(self.case, actor or self.citizen)
 
     def is_asked(self, number):
         """Return whether the hospital was asked for this part."""
@@ -102,13 +89,7 @@ class Family(Birth):
             return number in {each["number"] for each in evidence_queries.list_requests(tx, None, 100)["items"]}
 
     def pass_clock(self, at):
-        def pass_time(session, due):
-            deadline_timers.pass_time(transaction(session, now=at, catalogue=CATALOGUE), due)
-
-        while (
-            job_scheduler.run_due(self.database, "cases", deadline_timers.CLOCK, pass_time, at) == job_scheduler.BATCH
-        ):
-            pass
+        self.given(timers=Driver.timers).pass_time(at)
 
     def recheck(self):
         corrected_form_recheck.recheck(partial(opened, self.database, now=NOW, catalogue=CATALOGUE))

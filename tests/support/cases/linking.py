@@ -2,10 +2,8 @@
 
 import uuid
 
-from chassis.util import clock
 from onehall.contracts.actors import Actor
-from services.cases.catalogue.source import publishing
-from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.gateway.item_editing import HEADERS, staff_client
 from tests.support.servers.command_line import call_command
 
@@ -21,28 +19,22 @@ def guide(code, name, *materials, department="agriculture"):
     return source | {"generated": True, "promised_days": 3, "statutory_days": 9, "documents": documents}
 
 
-class City:
+class LinkDriver(LiveDriver):
     def __init__(self, database, guides, command="links"):
+        super().__init__(database, PERSON)
         self.command = command
-        self.database = database
-        self.replica = Replica(database, base_url="http://localhost:8000")
         self.pages = staff_client(self.replica, None, ("operator",))
-        self.apply(publishing.plan_import(database, guides))
-        self.apply(publishing.plan_opening(database, [source["code"] for source in guides], online=True))
+        self.publish(*guides)
 
-    def apply(self, plan):
-        with self.database.transaction() as session:
-            return publishing.apply(session, plan, clock.now()).codes
-
-    def call(self, actor, method, *arguments, **options):
-        self.replica.call("refresh_catalogue")
-        return self.replica.call(method, *arguments, actor=actor, **options)
+    def call(self, entrypoint, /, *arguments, **options):
+        self.refresh()
+        return super().call(entrypoint, *arguments, **options)
 
     def document(self, code, index=0):
-        return self.call(PERSON, "get_item", code)["documents"][index]
+        return self.call("get_item", code, actor=PERSON)["documents"][index]
 
     def row(self, state, name, actor=OPERATOR):
-        (group,) = self.call(actor, "list_document_links", state, name)["groups"]
+        (group,) = self.call("list_document_links", state, name, actor=actor)["groups"]
         (row,) = group["rows"]
         return row["id"]
 
@@ -52,6 +44,3 @@ class City:
     def run(self, *arguments):
         environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
         return call_command(environment, "catalogue", self.command, *arguments)
-
-    def file(self, actor, code, method="submit_case"):
-        return self.call(actor, method, code, self.call(actor, "get_item", code)["example"], documents=[])["number"]

@@ -6,7 +6,6 @@ import asyncio
 import threading
 import uuid
 from contextlib import contextmanager
-from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
@@ -29,9 +28,8 @@ from services.cases.documents.evidence_sources.agreements import Terms
 from services.cases.documents.evidence_sources.tables import registry_questions
 from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.documents.registries.worker import RegistryWorker
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
-from tests.support.cases.transactions import ID_NUMBER, opened, transaction
+from tests.support.cases.driver import Driver
+from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.processes import SLOW
 
@@ -47,22 +45,22 @@ CIPHER = CIPHERS.questions
 HOUR = timedelta(hours=1)
 
 
-@dataclass
-class Hall:
+class Hall(Driver):
     """The people and clients of these tests: a citizen, a hospital with a register and an agreement, and the process
     that asks the register. `now` is the time for all of them."""
 
-    database: object
-    url: str
-    register: Register
-    now: datetime = field(default_factory=lambda: datetime.now(UTC))
-    heard: list = field(default_factory=list)
+    item = ITEM
 
-    def __post_init__(self):
+    def __init__(self, database, url, register):
+        super().__init__(database)
+        self.url, self.register = url, register
+        self.now = datetime.now(UTC)
+        self.heard = []
         self.name = f"h-{uuid.uuid4().hex[:10]}"
         self.secrets = {self.name: HOSPITAL_SECRET}
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-        self.id_number = ID_NUMBER
+
+    def example(self, item=None, **answers):
+        return super().example(item, **{"birth_certificate_number": "Z510000001"} | answers)
 
     def opens(self):
         return partial(opened, self.database, now=self.now)
@@ -81,13 +79,6 @@ class Hall:
         with self.database.transaction() as session:
             agreement_commands.end_agreement(session, HOSPITAL, "R 1", self.now)
 
-    def file(self, number="Z510000001", consents=None, **answers):
-        form = EXAMPLE | {"birth_certificate_number": number} | answers
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(ITEM, form, consents=consents))
-        with self.database.transaction() as session:
-            tx = transaction(session, self.citizen, id_number=self.id_number, now=self.now)
-            return submission.submit_case(tx, filing)["number"]
-
     def consent(self, case):
         with self.database.transaction() as session:
             return consent.consent(
@@ -95,7 +86,7 @@ class Hall:
             )["id"]
 
     def ask(self, number="Z510000001", **answers):
-        return self.consent(self.file(number, **answers))
+        return self.consent(self.file(birth_certificate_number=number, **answers))
 
     def decide(self, case, action, reason=None):
         with self.database.transaction() as session:

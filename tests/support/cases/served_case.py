@@ -7,54 +7,34 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
-from services.cases.casework import case_file, one_step_decision
-from services.cases.casework.step_records.commands import save_step_record
 from services.cases.catalogue.in_memory import Catalogue
-from services.cases.core.handling import assignable_officers
-from services.cases.integrations.case_system_officials import commands as officials
-from tests.support.cases.attachments import ENTRYPOINTS, Hall
+from tests.support.cases.attachments import Hall
+from tests.support.cases.driver import CaseDriver
 from tests.support.cases.step_rules import item_with
-from tests.support.cases.transactions import opened
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer, web_session
 
 FAILED = {"passed": False, "defects": "犬舍没有围栏"}
 
 
-class Office(Hall):
+class ServedCase(CaseDriver, Hall):
     """A department of its own with the officers Dan and Eve, and a case that was filed on Monday, 2 March."""
 
-    _get_case_file = staticmethod(case_file.get_case_file)
-    _get_step_records = staticmethod(case_file.get_step_records)
-    _get_answer_changes = staticmethod(case_file.get_answer_changes)
-    _save_step_record = staticmethod(save_step_record)
-    _save_own_name = staticmethod(assignable_officers.save_own_name)
-    _save_step_record_for_official = staticmethod(officials.save_step_record_for_official)
-    _hand_in_for_official = staticmethod(officials.hand_in_for_official)
+    note = "so"
+    versions = "*"
 
     def __init__(self, database, **changes):
+        super().__init__(database)
         self.department = f"d{uuid.uuid4().hex[:8]}"
         item = item_with(department=self.department, **changes)
-        super().__init__(database, catalogue=Catalogue([item]))
+        self.catalogue, self.item = Catalogue([item]), item.code
         self.dan, self.eve = (
             Actor(f"{name}-{self.department}", "web", roles=("officer",), department=self.department)
             for name in ("dan", "eve")
         )
-        self.number = self.do("submit_case", self.actor, item.code, item.description["example"])["number"]
-        self.do("save_own_name", self.eve, "Eve")
-
-    def do(self, method, actor, *args, **named):
-        command = method if callable(method) else getattr(self, f"_{method}", ENTRYPOINTS.get(method))
-        with opened(self.database, actor=actor, now=self.now, catalogue=self.catalogue) as tx:
-            return command(tx, *args, **named)
-
-    def _act_on_case(self, tx, number, action, note, form, details, versions):
-        return one_step_decision.act_or_decide(
-            tx, number, action, note=note, form=form, details=details, versions=versions
-        )
-
-    def act(self, action, actor=None, **details):
-        return self.do("act_on_case", actor or self.dan, self.number, action, "so", None, details, "*")
+        self.officer = self.dan
+        self.number = self.file()
+        self.call("save_own_name", "Eve", actor=self.eve)
 
     def refused(self, action, actor=None, **details):
         with pytest.raises(InvalidInput) as error:

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import copy
 import uuid
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 from sqlalchemy import text
 
-from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
 from onehall.contracts.evidence import ANSWER_SCOPE
-from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import read_folder
 from services.cases.core.joint_parts import store as joint_cases
@@ -20,12 +18,9 @@ from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence.source_requests_and_history import LEFT, LIMIT
 from services.cases.documents.evidence_sources import agreement_commands
 from services.cases.documents.evidence_sources.agreements import Terms
-from services.cases.filing.application_payload import Application
-from services.cases.filing.joint import application_checks
-from services.cases.filing.joint import commands as joint_commands
+from tests.support.cases.driver import NOW, Driver
 from tests.support.cases.transactions import ID_NUMBER, transaction
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 REGISTRATION, INSURANCE, CARD = PARTS = "birth-registration", "newborn-insurance", "newborn-social-card"
 DOCUMENT, CERTIFICATE_KIND, HOSPITAL = "birth-certificate", "birth-medical-certificate", "city-hospital"
 SOURCE = Actor(subject="org-h", client="org-h", organisation=HOSPITAL, scopes=(ANSWER_SCOPE,))
@@ -61,13 +56,19 @@ def _catalogue():
 CATALOGUE = _catalogue()
 
 
-class Birth:
+class Birth(Driver):
     """A joint case whose three parts all need the birth certificate. Its methods also act for the hospital that has the
     certificate."""
 
+    catalogue = CATALOGUE
+    assurance = 0
+    note = "so"
+    versions = "*"
+    timers = ((LEFT, "on_evidence_left"), (LIMIT, "on_evidence_limit"))
+
     def __init__(self, database):
-        self.database, self.agreements = database, []
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web")
+        super().__init__(database)
+        self.agreements = []
 
     def agree(self, items=PARTS, fields=None):
         """Make an agreement with the hospital, and return its reference. The hospital has only the agreements of this
@@ -91,14 +92,7 @@ class Birth:
                 self.agreements.remove(reference)
 
     def file(self, consents=(DOCUMENT,), id_number=ID_NUMBER, **answers):
-        form = CATALOGUE.get("birth").description["example"] | answers
-        prepared = application_checks.prepare(
-            CATALOGUE, self.citizen, Application("birth", form, consents=list(consents))
-        )
-        with self.database.transaction() as session:
-            whole = joint_commands.submit_joint_case(
-                transaction(session, now=NOW, catalogue=CATALOGUE, id_number=id_number), prepared
-            )
+        whole = self.given(id_number=id_number).submit_form("birth", consents=list(consents), **answers)
         self.number = whole["number"]
         return whole
 
@@ -169,22 +163,9 @@ class Birth:
             tx = transaction(session, actor or self.citizen, NOW, CATALOGUE)
             applicant_decisions.decide(tx, self.numbers()[item], DOCUMENT, action)
 
-    def act(self, item, *actions, actor=None, at=NOW):
+    def act_on_part(self, item, *actions, actor=None, at=NOW):
         for action in actions:
-            with self.database.transaction() as session:
-                tx = transaction(session, actor or OFFICERS[item], at, CATALOGUE)
-                case_actions.act_on_case(tx, self.numbers()[item], action, note="so", versions="*")
-
-    def pass_time(self, at=NOW):
-        def ask_for_next(session, due):
-            joint_sharing.ask_for_next(transaction(session, catalogue=CATALOGUE, now=at), due)
-
-        def pass_limit(session, due):
-            evidence.pass_limit(transaction(session, now=at), due)
-
-        for name, handler in ((LEFT, ask_for_next), (LIMIT, pass_limit)):
-            while job_scheduler.run_due(self.database, "cases", name, handler, at) == job_scheduler.BATCH:
-                pass
+            self.act(self.numbers()[item], action, actor or OFFICERS[item], at)
 
     def history(self, item):
         query = text("SELECT event FROM case_history WHERE number = :number AND event LIKE 'case.evidence%' ORDER BY 1")

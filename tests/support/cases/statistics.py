@@ -23,7 +23,7 @@ CATALOGUE = shipped()
 NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)
 
 
-class Office:
+class CountedDepartment:
     """A department that no other test uses, with its cases and their events. Everything happens in one transaction,
     which is rolled back after the test."""
 

@@ -74,11 +74,13 @@ class People:
 
     def file_joint(self, item: str = "birth") -> dict[str, Any]:
         """File a joint case, and return it with its parts."""
-        headers = {"Idempotency-Key": str(uuid.uuid4())}
-        body = {"item": item, "form": self.example(item)}
-        response = self.sign_in("citizen").post("/api/v1/joint-cases", json=body, headers=headers)
-        filed: dict[str, Any] = response.raise_for_status().json()
+        filed: dict[str, Any] = self.submit_joint(item).raise_for_status().json()
         return filed
+
+    def submit_joint(self, item: str = "birth", key: str | None = None) -> httpx2.Response:
+        headers = {"Idempotency-Key": key or str(uuid.uuid4())}
+        body = {"item": item, "form": self.example(item)}
+        return self.sign_in("citizen").post("/api/v1/joint-cases", json=body, headers=headers)
 
     def file_with_photo(self, username: str = "citizen") -> str:
         """File a case with the photo for its certificate, and return its number. On the pages, officers approve it only

@@ -132,7 +132,7 @@ def hand_in_for_official(
 ) -> dict[str, Any]:
     """Save that the whole file of a department's document has arrived, and who has handed it in.
 
-    The parameters are those of `attachments.receive_part`.
+    The parameters are those of `attachments.commands.receive_part`.
     """
     official_tx = in_name_of(tx, official)
     # lock the file before its case, as everybody does

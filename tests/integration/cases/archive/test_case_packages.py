@@ -16,7 +16,6 @@ import bagit
 import psutil
 import pypdfium2
 import pytest
-from sqlalchemy import text
 from starlette.requests import Request
 
 from gateway.archive import package as packing
@@ -27,16 +26,15 @@ from gateway.files.store import FileStore
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.cases.archive import ended_cases
-from services.cases.archive.export import export_case
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core import store
 from services.cases.core.handling import notes
 from services.cases.documents.results import commands as results
-from tests.support.cases import served_case
 from tests.support.cases.archive import Archive, make_archive_system
 from tests.support.cases.joint import Birth
 from tests.support.cases.linking import COMPANY
+from tests.support.cases.served_case import FAILED, ServedCase
 from tests.support.cases.step_rules import item_with
 from tests.support.cases.workflow import Work
 from tests.support.checks.case_packages import open_batch, open_package
@@ -49,22 +47,18 @@ SCAN = "documents/001.pdf"
 CLERK = Actor("carol", "hall", channel="hall", roles=("clerk",))
 
 
-class Office(served_case.Office):
-    _export_case = staticmethod(export_case)
-    _list_ended_cases = staticmethod(ended_cases.list_ended_cases)
-
+class ArchivedCase(ServedCase):
     def __init__(self, database, **changes):
         super().__init__(database, documents={"photo": {"name": "犬只照片", "required": False}}, **changes)
         self.system = make_archive_system(self.department)
         self.supervisor = replace(self.eve, roles=("officer", "supervisor"))
-        (self.item,) = self.catalogue.all()
 
     def package(self, **query):
         return open_package(self.api(self.system, "GET", "package", params=query))
 
     def end_another(self, applicant=None):
-        applicant = applicant or self.actor
-        self.number = self.do("submit_case", applicant, self.item.code, self.item.description["example"])["number"]
+        applicant = applicant or self.citizen
+        self.number = self.file(actor=applicant)
         self.act("withdraw", applicant)
         return self.number
 
@@ -73,12 +67,10 @@ class Office(served_case.Office):
         return [case["number"] for case in batch["items"]]
 
     def sql(self, statement, **values):
-        with self.database.transaction() as session:
-            result = session.execute(text(statement), {"number": self.number, **values})
-            return result.scalars().all() if result.returns_rows else None
+        return super().sql(statement, **{"number": self.number} | values)
 
     def rate(self):
-        self.do(lambda tx: enter_rating(tx, store.lock_case(tx.session, self.number), 1, "web"), self.actor)
+        self.do(lambda tx: enter_rating(tx, store.lock_case(tx.session, self.number), 1, "web"))
 
     def start_download(self, actor):
         """The test client reads a whole response at once, and these tests need it piece by piece."""
@@ -88,7 +80,7 @@ class Office(served_case.Office):
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return ArchivedCase(cases_database)
 
 
 @pytest.fixture
@@ -96,7 +88,7 @@ def scan(office, tmp_path):
     """Where the store has the one file of a withdrawn case."""
     file = office.send(PDF, f"cases/{office.number}", "..%0A#read(1) $.pdf", "photo").raise_for_status().json()
     office.work()
-    office.act("withdraw", office.actor)
+    office.act("withdraw", office.citizen)
     (((part, _),),) = office.sql("SELECT parts FROM attachments WHERE number = :number")
     office.files.store = FileStore(tmp_path.as_uri())
     office.files.store.write(file["id"], part, PDF)
@@ -112,17 +104,17 @@ async def drain(response, on_piece):
 
 def test_internal_records_come_only_on_request_and_ratings_never(office):
     office.go_to("pay")
-    office.upload(office.actor, "pay").raise_for_status()
+    office.upload(office.citizen, "pay").raise_for_status()
     office.work()
     office.act("refuse", office.eve)
-    office.do(notes.add_note, office.eve, office.number, "邻居来电举报")
+    office.do(notes.add_note, office.number, "邻居来电举报", actor=office.eve)
     office.rate()
     plain = office.package()
     whole = office.package(internal=True)
     assert [file["belongs_to"] for file in plain.record["files"]] == ["pay", f"{office.number}-1"]
     assert plain.internal is None
     assert {path: whole.files[path] for path in plain.files} == plain.files
-    for secret in ("邻居来电举报", served_case.FAILED["defects"]):
+    for secret in ("邻居来电举报", FAILED["defects"]):
         assert secret not in plain.text + plain.files["case.json"].decode()
         assert secret in whole.read("internal/internal.pdf")
     assert whole.files["internal/001.pdf"] == PDF
@@ -130,7 +122,7 @@ def test_internal_records_come_only_on_request_and_ratings_never(office):
 
 
 def test_the_pdf_says_who_decided_and_why(office):
-    office.do("act_on_case", office.eve, office.number, "not_accept", "不属于本机关职权", None, {}, "*")
+    office.call("act_on_case", office.number, "not_accept", "不属于本机关职权", None, {}, "*", actor=office.eve)
     package = office.package()
     assert package.record["outcome"] == "not_accepted"
     assert "由谁作出审批人员Eve理由或意见不属于本机关职权" in package.text
@@ -141,7 +133,7 @@ def test_the_pdf_says_who_decided_and_why(office):
 def test_clerks_and_officers_whom_cases_has_no_name_for_are_named(office):
     office.act("accept", CLERK)
     office.act("refuse", office.dan)
-    office.do(notes.add_note, office.dan, office.number, "法院来函")
+    office.do(notes.add_note, office.number, "法院来函", actor=office.dan)
     assert ("decider-not-named", None) in office.package().gaps
     asked = []
 
@@ -159,7 +151,7 @@ def test_clerks_and_officers_whom_cases_has_no_name_for_are_named(office):
 
 
 def test_a_companys_member_is_not_called_the_applicant(cases_database):
-    office = Office(cases_database, audience="any")
+    office = ArchivedCase(cases_database, audience="any")
     office.end_another()
     assert "（最终版本）申请人姓名" in office.package().text
     office.end_another(COMPANY)
@@ -182,7 +174,7 @@ def test_the_offices_file_does_not_stand_in_for_the_decision(approved):
 
 
 def test_the_decision_says_who_has_revoked_it_and_why(approved):
-    approved.do(results.revoke, approved.supervisor, approved.number, "false-statement", "合同系伪造")
+    approved.do(results.revoke, approved.number, "false-statement", "合同系伪造", actor=approved.supervisor)
     summary = approved.package().text.partition("（最终版本）")[0]
     assert "由谁宣布失效审批人员Eve失效理由合同系伪造" in summary
 
@@ -199,15 +191,15 @@ def test_an_open_case_says_when_its_file_can_be_downloaded(office):
 
 
 def test_a_lapsed_case_has_a_package(cases_database, office):
-    work = Work(cases_database, office.actor)
-    number = work.submit()
-    work.act(number, replace(office.dan, department="civil-affairs"), "request_correction", note="请补正")
+    work = Work(cases_database, office.citizen)
+    number = work.file()
+    work.act(number, "request_correction", replace(office.dan, department="civil-affairs"), note="请补正")
     work.pass_time(office.now + timedelta(days=90))
     assert Archive(cases_database).fetch(number).record["outcome"] == "lapsed"
 
 
 def test_the_published_retention_counts_for_earlier_cases(office):
-    office.act("withdraw", office.actor)
+    office.act("withdraw", office.citizen)
     office.catalogue = Catalogue([item_with(department=office.department, retention=30)])
     assert "保管期限30年" in office.package().text
 
@@ -312,9 +304,9 @@ def test_500_mb_are_streamed(office, scan):
 def test_only_the_competent_department_gets_it_and_each_download_is_logged(office):
     assert office.api(office.system, "GET", "package").status_code == 409
     assert "/package" not in office.page(office.dan).text
-    office.act("withdraw", office.actor)
+    office.act("withdraw", office.citizen)
     strangers = (
-        office.actor,
+        office.citizen,
         CLERK,
         replace(office.dan, department="other"),
         replace(office.dan, region="110101"),
@@ -325,24 +317,24 @@ def test_only_the_competent_department_gets_it_and_each_download_is_logged(offic
     )
     for actor in strangers:
         with pytest.raises((NotFound, NotPermitted)):
-            office.do("export_case", actor, office.number)
-    for actor in (office.actor, CLERK, office.dan, strangers[-1]):
+            office.call("export_case", office.number, actor=actor)
+    for actor in (office.citizen, CLERK, office.dan, strangers[-1]):
         with pytest.raises(NotPermitted):
-            office.do("list_ended_cases", actor)
+            office.call("list_ended_cases", actor=actor)
     for actor in strangers[-3:-1]:
-        assert office.do("list_ended_cases", actor)["items"] == []
+        assert office.call("list_ended_cases", actor=actor)["items"] == []
     assert office.api(office.system, "GET", "history").status_code == 403
     assert "/package" in office.page(office.dan).text
     open_package(office.page(office.dan, "/package"))
     for _ in range(2):
-        office.do("export_case", office.system, office.number)
+        office.call("export_case", office.number, actor=office.system)
     bodies = office.sql("SELECT body FROM outbox WHERE strpos(body, :number) > 0 AND strpos(body, 'case-file') > 0")
     logged = sorted((event["data"]["account"], event["data"]["role"]) for event in map(json.loads, bodies))
     assert logged == [(office.sub, "officer"), (office.sub, "program"), (office.sub, "program")]
 
 
 def test_a_part_has_only_the_files_that_it_asked_for(cases_database, office):
-    birth = Birth(cases_database, replace(office.actor, acr=3))
+    birth = Birth(cases_database, replace(office.citizen, acr=3))
     birth.file()
     codes = {
         document.code
@@ -351,10 +343,10 @@ def test_a_part_has_only_the_files_that_it_asked_for(cases_database, office):
         if document.source == "applicant"
     }
     for code in codes:
-        birth.add({"joint": birth.number}, code)
+        birth.upload({"joint": birth.number}, code)
     item, part = next(iter(birth.parts().items()))
     birth.decide(item, "refuse")
-    record = Archive(cases_database).do("export_case", make_archive_system(part["department"]), part["number"])[
+    record = Archive(cases_database).call("export_case", part["number"], actor=make_archive_system(part["department"]))[
         "record"
     ]
     asked = birth.catalogue.get(item).description
@@ -401,7 +393,7 @@ def test_an_ending_or_a_note_is_a_change_but_a_rating_is_not(office):
     office.now += timedelta(days=1)
     office.rate()
     assert office.list(changed_since=office.now.isoformat()) == office.list(ended_from=str(office.now.date())) == []
-    office.do(notes.add_note, office.eve, office.number, "法院来函")
+    office.do(notes.add_note, office.number, "法院来函", actor=office.eve)
     assert office.list(changed_since=office.now.isoformat()) == [office.number]
     for wrong in ("yesterday", "2026-03-02T09:00:00", "0001-01-01T00:00:00+08:00"):
         assert office.api(office.system, "GET", "/archive/cases", params={"changed_since": wrong}).status_code == 422

@@ -12,7 +12,7 @@ from services.cases import personal_data_export
 from services.cases.casework.consultations import commands as consultations
 from services.cases.core import store
 from services.cases.rules.workflow import actions
-from tests.support.cases.served_case import Office
+from tests.support.cases.served_case import ServedCase
 
 ASKS = {
     "场所": {
@@ -25,9 +25,9 @@ ASKS = {
 PHONE = {"telephone": "19900000009"}
 
 
-class Shop(Office):
+class Shop(ServedCase):
     def form(self):
-        return self.do(lambda tx: store.load_form(tx.session, self.number), self.actor)
+        return self.do(lambda tx: store.load_form(tx.session, self.number))
 
     def request(self, *fields):
         self.now += timedelta(minutes=1)
@@ -35,7 +35,7 @@ class Shop(Office):
 
     def correct(self, **answers):
         form = {name: value for name, value in (self.form() | answers).items() if value and name != "capital"}
-        self.do("act_on_case", self.actor, self.number, "correct", None, form, None, "*")
+        self.call("act_on_case", self.number, "correct", None, form, None, "*")
 
     def correct_as_release_5(self, tx):
         case = store.lock_case(tx.session, self.number)
@@ -77,7 +77,7 @@ def test_staff_see_old_and_new_and_that_the_inspection_is_older(shop):
 def test_a_correction_that_changes_no_answer_marks_nothing(shop):
     shop.correct()
     shop.request("telephone")
-    shop.act("correct", shop.actor)
+    shop.act("correct", shop.citizen)
     assert (shop.changes(), shop.since_inspection()["outcome"]) == ([], "same")
     assert "改动" not in shop.words()
 
@@ -116,7 +116,7 @@ def test_rows_are_compared_by_their_ids_and_a_sum_is_never_unrequested(shop):
 def test_what_an_older_release_has_changed_stays_unknown(shop):
     shop.correct(**PHONE)
     shop.request("telephone")
-    shop.do(shop.correct_as_release_5, shop.actor)
+    shop.do(shop.correct_as_release_5)
     known, unknown = shop.changes()
     assert known["after"]["place"] == known["before"]["place"]
     assert {unknown[name] for name in ("changed", "unrequested", "before", "after")} == {None}
@@ -129,7 +129,7 @@ def test_versions_are_encrypted_exported_and_hidden_from_strangers(shop):
     with shop.database.transaction() as session:
         contents = b"".join(session.scalars(text("SELECT content FROM case_form_versions")))
         assert PHONE["telephone"] not in f"{contents}{store.load_history(session, shop.number)}"
-    [exported] = shop.do(personal_data_export.list_own_cases, shop.actor, None, None)["items"]
+    [exported] = shop.do(personal_data_export.list_own_cases, None, None)["items"]
     assert exported["answer_changes"] == shop.changes()
     assert shop.api(Actor("nobody", "web"), "GET", "answer-changes").status_code == 404
 
@@ -154,8 +154,8 @@ def test_saving_the_current_record_again_confirms_it_for_the_new_answers(cases_d
 
 def test_an_opinion_says_so_if_it_is_older_than_a_change(cases_database):
     shop = Shop(cases_database, asks=ASKS).go_to("inspect")
-    opinion = shop.do(consultations.ask, shop.dan, shop.number, shop.eve.subject, "可以吗", "2026-03-04")
-    shop.do(consultations.give, shop.eve, shop.number, opinion, "同意")
+    opinion = shop.do(consultations.ask, shop.number, shop.eve.subject, "可以吗", "2026-03-04", actor=shop.dan)
+    shop.do(consultations.give, shop.number, opinion, "同意", actor=shop.eve)
     shop.request("telephone")
     assert "早于补正" not in shop.words()
     shop.correct(place="建设路99号")

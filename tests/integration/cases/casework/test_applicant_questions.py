@@ -5,13 +5,10 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.filters import EventFilter, matches
-from services.cases.casework import case_file
-from services.cases.casework.applicant_questions import commands
 from services.cases.core.handling import assignable_officers
-from services.cases.integrations.case_system_officials import commands as officials
 from services.cases.lists.my_cases.at_counter import get_counter
 from services.cases.lists.my_cases.queries import list_by_state
-from tests.support.cases.served_case import Office
+from tests.support.cases.served_case import ServedCase
 from tests.support.factories.sample_files import PDF, picture
 
 pytestmark = pytest.mark.no_retry
@@ -20,27 +17,21 @@ QUESTION = "门牌号是2号还是12号？"
 CLERK = Actor("carol", "web", roles=("clerk",))
 
 
-class AskingOffice(Office):
-    _get_questions = staticmethod(case_file.get_questions)
-    _ask_applicant = staticmethod(commands.ask_applicant)
-    _answer_question = staticmethod(commands.answer_question)
-    _ask_for_official = staticmethod(officials.ask_for_official)
-    _answer_for_official = staticmethod(officials.answer_for_official)
-
+class AskingOffice(ServedCase):
     def question(self, text=QUESTION, actor=None, **more):
         return self.api(actor or self.dan, "POST", "questions", json={"text": text, **more})
 
     def reply(self, text="12号", actor=None, **more):
-        return self.api(actor or self.actor, "POST", "answer", json={"text": text, **more})
+        return self.api(actor or self.citizen, "POST", "answer", json={"text": text, **more})
 
     def add_photo(self, actor=None):
-        return self.api(actor or self.actor, "POST", "answer/photos", files={"file": ("door.png", picture("PNG"))})
+        return self.api(actor or self.citizen, "POST", "answer/photos", files={"file": ("door.png", picture("PNG"))})
 
     def thread(self):
         return [(each["actor"], each["note"]) for each in self.api(self.dan, "GET", "questions").json()["items"]]
 
     def case(self):
-        return self.do("get_case_file", self.dan, self.number)["case"]
+        return self.call("get_case_file", self.number, actor=self.dan)["case"]
 
 
 @pytest.fixture
@@ -65,14 +56,16 @@ def test_the_reply_to_a_correction_is_a_new_answer_but_closes_no_question(office
     office.act("request_correction")
     if is_asked:
         office.question()
-    office.do("act_on_case", office.actor, office.number, "correct", reply, None, {}, "*")
+    office.call("act_on_case", office.number, "correct", reply, None, {}, "*")
     assert office.case().get("question") == mark
 
 
 def test_an_answer_by_phone_is_not_shown_as_a_visit_to_the_counter(office):
     office.question()
-    office.do("answer_question", Actor("carol", "hall", channel="hall", roles=("clerk",)), office.number, "12号")
-    for reader in (office.actor, office.dan):
+    office.call(
+        "answer_question", office.number, "12号", actor=Actor("carol", "hall", channel="hall", roles=("clerk",))
+    )
+    for reader in (office.citizen, office.dan):
         shown = office.page(reader).text
         assert "· 工作人员代录" in shown
         assert "大厅窗口" not in shown
@@ -80,11 +73,11 @@ def test_an_answer_by_phone_is_not_shown_as_a_visit_to_the_counter(office):
 
 def test_an_open_question_is_a_to_do_at_home_and_at_the_counter(office):
     office.question()
-    assert [each["kind"] for each in office.do(list_by_state, office.actor)["waiting"]] == ["question"]
-    visit = Actor(office.actor.subject, "hall", channel="hall", act="carol")
-    assert [each["next"] for each in office.do(get_counter, visit)] == ["answer"]
-    office.do("answer_question", visit, office.number, "12号")
-    assert office.do(list_by_state, office.actor)["waiting"] == []
+    assert [each["kind"] for each in office.do(list_by_state)["waiting"]] == ["question"]
+    visit = Actor(office.citizen.subject, "hall", channel="hall", act="carol")
+    assert [each["next"] for each in office.do(get_counter, actor=visit)] == ["answer"]
+    office.call("answer_question", office.number, "12号", actor=visit)
+    assert office.do(list_by_state)["waiting"] == []
 
 
 def test_its_events_have_no_text_and_reach_only_who_names_them(office):
@@ -102,11 +95,15 @@ def test_its_events_have_no_text_and_reach_only_who_names_them(office):
 def test_who_works_on_the_case_asks_and_any_clerk_enters_an_answer(office):
     office.act("claim")
     stranger = Actor("nobody", "web")
-    assert [office.question(actor=each).status_code for each in (office.eve, office.actor, stranger)] == [403, 403, 404]
+    assert [office.question(actor=each).status_code for each in (office.eve, office.citizen, stranger)] == [
+        403,
+        403,
+        404,
+    ]
     office.question()
     assert office.reply(actor=stranger).status_code == office.add_photo(CLERK).status_code == 404
     office.page(CLERK, "/answer", data={"reply.text": "<b>12</b>"})
-    shown = office.page(office.actor).text
+    shown = office.page(office.citizen).text
     assert "工作人员代录" in shown
     assert "&lt;b&gt;12" in shown
 
@@ -114,7 +111,7 @@ def test_who_works_on_the_case_asks_and_any_clerk_enters_an_answer(office):
 def test_a_system_asks_on_the_cases_that_it_has(office):
     system = Actor("system", "system", department=office.department, scopes=("cases", WORK_SCOPE))
     by = {"actor": system, "official": {"id": "7", "name": "王"}}
-    office.do(assignable_officers.remember, system)
+    office.do(assignable_officers.remember, actor=system)
     assert office.question(**by).status_code == 403
     office.act("assign", to="system")
     office.question(**by)
@@ -134,9 +131,9 @@ def test_an_answer_that_comes_too_late_stays_on_the_page(office):
     office.question()
     form = {"_question": office.case()["sequence"], "reply.text": "是十二号"}
     office.question("几单元？")
-    outdated = office.page(office.actor, "/answer", data=form)
+    outdated = office.page(office.citizen, "/answer", data=form)
     office.act("not_accept")
-    ended = office.page(office.actor, "/answer", data=form)
+    ended = office.page(office.citizen, "/answer", data=form)
     assert [(each.status_code, "是十二号" in each.text) for each in (outdated, ended)] == [(412, True), (409, True)]
     assert office.question().status_code == 409
 
@@ -144,24 +141,26 @@ def test_an_answer_that_comes_too_late_stays_on_the_page(office):
 def test_a_photo_is_private_until_the_answer_and_then_stays(office):
     office.question()
     refused = office.page(
-        office.actor, "/answer", data={"reply.text": "是十二号"}, files={"_files": ("lease.pdf", PDF)}
+        office.citizen, "/answer", data={"reply.text": "是十二号"}, files={"_files": ("lease.pdf", PDF)}
     )
     assert (refused.status_code, "是十二号" in refused.text) == (422, True)
     wrong, kept, _ = (f"/documents/{office.add_photo().json()['id']}" for _ in range(3))
     assert office.add_photo().status_code == 422
-    office.api(office.actor, "DELETE", wrong).raise_for_status()
+    office.api(office.citizen, "DELETE", wrong).raise_for_status()
     assert office.api(office.dan, "GET", kept).status_code == 404
     assert office.api(office.dan, "GET", "questions").json()["unsent_photos"] == []
     office.reply(None).raise_for_status()
     assert office.api(office.dan, "GET", kept).status_code == 200
-    assert office.api(office.actor, "DELETE", kept).status_code == 409
+    assert office.api(office.citizen, "DELETE", kept).status_code == 409
     assert office.page(office.dan).text.count('alt="door.png"') == 2
 
 
 def test_an_answer_takes_a_photo_as_large_as_a_phone_makes_it(office):
     office.question()
     photo = ("door.jpg", picture("JPEG") + bytes(2_000_000))
-    assert office.page(office.actor, "/answer", data={"reply.text": "12号"}, files={"_files": photo}).status_code == 303
+    assert (
+        office.page(office.citizen, "/answer", data={"reply.text": "12号"}, files={"_files": photo}).status_code == 303
+    )
     assert 'alt="door.jpg"' in office.page(office.dan).text
 
 
@@ -169,7 +168,7 @@ def test_the_applicant_reads_the_open_question_before_the_answered_ones(office):
     office.question()
     office.reply()
     office.question("几单元？")
-    hers, theirs = office.page(office.actor).text, office.page(office.dan).text
+    hers, theirs = office.page(office.citizen).text, office.page(office.dan).text
     assert hers.index("几单元？") < hers.index("发送回复") < hers.index(QUESTION)
     assert theirs.index(QUESTION) < theirs.index("几单元？")
 

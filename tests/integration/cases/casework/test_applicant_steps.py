@@ -20,8 +20,9 @@ from services.cases.lists import worklist
 from services.cases.lists.my_cases import at_counter
 from services.cases.lists.my_cases import queries as overview
 from tests.support.cases.appointments import Visited
-from tests.support.cases.second_officer import NOW, PERMIT
-from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.cases.driver import NOW
+from tests.support.cases.second_officer import PERMIT
+from tests.support.cases.transactions import SHIPPED
 
 NAME = {"zh-Hans": "缴费", "zh-Hant": "繳費", "en": "Pay the fee"}
 PAY = {"code": "pay", "name": NAME, "role": "applicant", "next": ["decide"]}
@@ -40,14 +41,7 @@ CATALOGUE = with_payment()
 class Paying(Visited):
     """An office with a case that waits for a payment."""
 
-    def do(self, actor, command, *arguments, at=NOW, **more):
-        with self.database.transaction() as session:
-            return command(transaction(session, actor, at, catalogue=CATALOGUE), *arguments, **more)
-
-    def file(self):
-        application = Application(PERMIT, CATALOGUE.get(PERMIT).description["example"])
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, application)
-        return self.do(self.citizen, submission.submit_case, filing)["number"]
+    catalogue = CATALOGUE
 
     def run_notice(self):
         """Run the scheduled notice, and return when it was due."""
@@ -56,15 +50,15 @@ class Paying(Visited):
             row = session.execute(taken, {"name": applicant_step_reminders.STEP, "number": self.number}).one_or_none()
         if row:
             self.do(
-                SYSTEM,
                 applicant_step_reminders.notify,
                 Due(self.number, row.due_at, json.loads(row.data)),
+                actor=SYSTEM,
                 at=row.due_at,
             )
         return row and row.due_at
 
     def work(self, shown=None):
-        listed = self.do(self.approver, worklist.list_work, shown, None, 100, None)
+        listed = self.do(worklist.list_work, shown, None, 100, None, actor=self.approver)
         return [each["number"] for each in listed["items"]]
 
 
@@ -76,8 +70,8 @@ def office(cases_database):
 def test_accept_and_approve_does_not_skip_the_applicants_step(office):
     number = office.file()
     with pytest.raises(ActionNotAllowed):
-        office.do(office.approver, one_step_decision.decide_at_once, number, "accept_and_approve")
-    file = office.file_of(number, office.approver)
+        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=office.approver)
+    file = office.given(number=number).read_case(office.approver)
     assert (file["case"]["status"], file["decisions"]) == ("submitted", ["accept_and_refuse"])
 
 
@@ -86,7 +80,7 @@ def test_the_applicant_is_notified_and_reminded_once(office):
     office.act("claim")
     assert [office.run_notice(), office.run_notice()] == [NOW + timedelta(days=7), None]
     assert len(office.event_data("reminder.step-due%")) == 2
-    assert office.do(SENDER, progress.list_standing, [office.number])[office.number]["step"] == NAME
+    assert office.do(progress.list_standing, [office.number], actor=SENDER)[office.number]["step"] == NAME
 
 
 def test_a_confirmation_counts_once_and_ends_the_notices(office):
@@ -105,17 +99,17 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
 
 
 def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
-    office.do(SYSTEM, deadline_timers.recount_from_history, Due(office.number, NOW, {}))
+    office.do(deadline_timers.recount_from_history, Due(office.number, NOW, {}), actor=SYSTEM)
     assert office.case()["case"]["due"]["state"] == "stopped"
 
 
 def test_the_lists_show_whose_turn_it_is(office):
-    [waiting] = office.do(office.citizen, overview.get_overview, None)["waiting"]
-    [entry] = office.do(replace(office.citizen, act="carol", channel="hall"), at_counter.get_counter)
+    [waiting] = office.do(overview.get_overview, None)["waiting"]
+    [entry] = office.do(at_counter.get_counter, actor=replace(office.citizen, act="carol", channel="hall"))
     assert waiting["step"] == entry["step"] == NAME
     running = office.file()
-    office.do(office.approver, case_actions.act_on_case, running, "accept")
-    office.do(office.citizen, case_actions.act_on_case, running, "finish_step")
+    office.do(case_actions.act_on_case, running, "accept", actor=office.approver)
+    office.do(case_actions.act_on_case, running, "finish_step")
     assert office.work().index(running) < office.work().index(office.number)
     assert {office.number, running} & set(office.work("waiting")) == {office.number}
 
@@ -141,7 +135,7 @@ def test_only_the_partner_that_has_filed_the_case_confirms_the_step(office):
     filing = replace(
         application_checks.prepare_filing(CATALOGUE, office.citizen, application), partner="bank", partner_name=NAME
     )
-    office.number = office.do(bank, submission.submit_case, filing)["number"]
+    office.number = office.do(submission.submit_case, filing, actor=bank)["number"]
     office.act("accept")
     with pytest.raises(NotFound):
         office.act("finish_step", other)

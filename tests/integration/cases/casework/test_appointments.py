@@ -8,7 +8,7 @@ import pytest
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.casework.appointments import commands as appointments
 from tests.support.cases.appointments import VISIT, Visited
-from tests.support.cases.second_officer import CLERK, NOW
+from tests.support.cases.driver import CLERK, NOW
 
 LATER = VISIT | {"on": "2026-03-12"}
 
@@ -139,7 +139,7 @@ def test_a_wrong_appointment_names_the_field_and_changes_nothing(office, reason,
 
 def test_nobody_makes_an_appointment_who_does_not_work_on_the_case(office):
     office.arrange()
-    stranger = office.officer(department="market-regulation")
+    stranger = office.appoint(department="market-regulation")
     for actor, error in ((office.citizen, NotPermitted), (CLERK, NotPermitted), (stranger, NotPermitted)):
         with pytest.raises((error, NotFound)):
             office.arrange(LATER, actor=actor)
@@ -185,7 +185,7 @@ def test_an_hour_that_has_passed_is_refused(office):
 def test_a_day_off_and_an_overlapping_appointment_get_a_warning_first(office):
     def warnings(appointment, note=None):
         arguments = (office.number, "inspection", appointment, note)
-        return office.do(office.approver, appointments.arrange, *arguments, warns=True, at=NOW)
+        return office.do(appointments.arrange, *arguments, actor=office.approver, warns=True, at=NOW)
 
     assert warnings(VISIT) == []
     office.number = office.file()

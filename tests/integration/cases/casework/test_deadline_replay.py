@@ -14,19 +14,13 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE
 from onehall.contracts.actors import Actor
-from services.cases.casework import case_actions, case_file
-from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import deadline_timers
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
-from tests.support.cases.transactions import opened, transaction
+from tests.support.cases.driver import CLERK, OFFICER, Driver
+from tests.support.cases.transactions import transaction
 from tests.support.servers.old_schemas import stored_before
 
-CATALOGUE = shipped()
 CITIZEN = Actor(subject=str(uuid.uuid4()), client="web")
 COUNTER = replace(CITIZEN, client="hall", channel="hall", act="clerk-1")
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 MONDAY, THURSDAY = date(2026, 3, 2), date(2026, 3, 5)
 PHOTO = {"missing": [{"document": "photo"}], "until": "2026-03-20"}
 
@@ -35,24 +29,11 @@ def at(day, hour=10):
     return datetime(2026, 3, day, hour - 8, tzinfo=UTC)
 
 
-class Office:
+class OldCases(Driver):
     """A department with cases of release 0.3."""
 
-    def __init__(self, database):
-        self.database = database
-
-    def file(self):
-        form = dict(CATALOGUE.get("elderly-card").description["example"])
-        filing = application_checks.prepare_filing(CATALOGUE, CITIZEN, Application("elderly-card", form))
-        with self.at(at(2)) as tx:
-            return submission.submit_case(tx, filing)["number"]
-
-    def at(self, now, actor=CITIZEN):
-        return opened(self.database, actor=actor, now=now, calendars=WEEKDAYS_EVERYWHERE)
-
-    def act(self, number, actor, action, now, **details):
-        with self.at(now, actor) as tx:
-            return case_actions.act_on_case(tx, number, action, note="because", details=details, versions="*")
+    item = "elderly-card"
+    versions = "*"
 
     def save_as_release_0_3(self, number, **fields):
         assignments = ", ".join(f"{name} = :{name}" for name in fields)
@@ -71,27 +52,24 @@ class Office:
         return done
 
     def due(self, number):
-        with self.at(at(2)) as tx:
-            due = case_file.get_case(tx, number)["due"]
-            return due["state"], due["on"]
+        due = self.call("get_case", number)["due"]
+        return due["state"], due["on"]
 
     def moved(self, number):
-        with self.at(at(2)) as tx:
-            events = [entry["event"] for entry in case_file.get_history(tx, number)["items"]]
-        return events.count("case.limit-moved")
+        return [entry["event"] for entry in self.history(number)].count("case.limit-moved")
 
     def corrected_in_the_evening(self):
         """Return a case whose last day was Tuesday. The correction came on Thursday evening."""
         number = self.file()
-        self.act(number, CLERK, "request_correction", at(3))
-        self.act(number, CITIZEN, "correct", at(5, 23))
+        self.act(number, "request_correction", CLERK, at(3))
+        self.act(number, "correct", CITIZEN, at(5, 23))
         self.save_as_release_0_3(number, promised_left=0, due_on=THURSDAY, clock_from=THURSDAY)
         return number
 
     def without_photo(self):
         """Return a case that waits for a photo since Monday. It was escalated on Friday."""
         number = self.file()
-        self.act(number, OFFICER, "accept_provisionally", at(2), **PHOTO)
+        self.act(number, "accept_provisionally", OFFICER, at(2), **PHOTO)
         self.save_as_release_0_3(number, clock_from=MONDAY, due_on=THURSDAY, due_stage=3)
         return number
 
@@ -113,7 +91,7 @@ def migrate_again(database):
 
 
 def test_stored_deadlines_are_recalculated_and_none_gets_shorter(new_database):
-    office = Office(new_database)
+    office = OldCases(new_database, CITIZEN).given(now=at(2))
     corrected, provisional, untouched = office.corrected_in_the_evening(), office.without_photo(), office.file()
     before = office.due(untouched)
     migrate_again(new_database)
@@ -122,4 +100,4 @@ def test_stored_deadlines_are_recalculated_and_none_gets_shorter(new_database):
     assert office.due(provisional) == ("stopped", None)
     assert office.due(untouched) == before
     assert [office.moved(number) for number in (corrected, provisional, untouched)] == [1, 0, 0]
-    assert office.act(provisional, COUNTER, "supply", at(16), seen=["photo"])["due"]["on"] == "2026-03-19"
+    assert office.act(provisional, "supply", COUNTER, at(16), seen=["photo"])["due"]["on"] == "2026-03-19"

@@ -1,7 +1,6 @@
 """The progress of a case without signing in: who sees what, and that nobody can guess codes or lock others out."""
 
 import secrets
-import uuid
 from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 
@@ -12,20 +11,17 @@ from chassis.util import readable_codes, request_context
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, TooManyAttempts
-from services.cases.casework import case_actions
 from services.cases.casework.progress import commands as progress_commands
 from services.cases.casework.progress import queries, rateable_encounters
 from services.cases.casework.progress.codes import LINK_DAYS, PROGRESS_CASE, PROGRESS_IP, Decoded, ProgressKeys
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
+from tests.support.cases.driver import OFFICER, CaseDriver
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 
 CATALOGUE = shipped()
 NOW = datetime(2100, 3, 2, 1, 30, tzinfo=UTC)
 KEYS = ProgressKeys("A" * 43)
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 WRONG = "2222-2222-2222"
 
 
@@ -44,15 +40,15 @@ def client_ip():
         yield
 
 
-class Progress:
+class Progress(CaseDriver):
+    now = NOW
+    item = "elderly-card"
+    assurance = 0
+    note = None
+
     def __init__(self, database):
-        self.database = database
-        self.now = NOW
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web")
-        form = CATALOGUE.get("elderly-card").description["example"]
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application("elderly-card", form))
-        with database.transaction() as session:
-            self.case = submission.submit_case(transaction(session, now=NOW), filing)
+        super().__init__(database)
+        self.case = self.submit_form()
         self.number = self.case["number"]
 
     def code(self, actor=None):
@@ -83,10 +79,6 @@ class Progress:
         with self.database.transaction() as session:
             progress_commands.withdraw_code(transaction(session, actor or self.citizen), self.number)
 
-    def act(self, actor, action, **kwargs):
-        with self.database.transaction() as session:
-            case_actions.act_on_case(transaction(session, actor, self.now), self.number, action, **kwargs)
-
 
 @pytest.fixture
 def progress(cases_database):
@@ -97,8 +89,8 @@ def test_number_and_code_show_states_and_days_and_nothing_of_the_person(progress
     missing = [{"document": "id-photo"}, {"text": "the telephone of Mrs Zhang, 13800000000"}]
     known = [each["code"] for each in CATALOGUE.get("elderly-card").description["documents"]]
     missing[0]["document"] = known[0]
-    progress.act(OFFICER, "claim")
-    progress.act(OFFICER, "request_correction", note="Zhang San, call me", details={"missing": missing})
+    progress.act("claim", OFFICER)
+    progress.act("request_correction", OFFICER, note="Zhang San, call me", details={"missing": missing})
     shown = progress.look_up(progress.code())
     assert shown["status"] == "correction_requested"
     assert shown["awaited"] == "applicant"

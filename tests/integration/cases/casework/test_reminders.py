@@ -1,7 +1,6 @@
 """An applicant is reminded once of what they still have to do, at the right time, and only if it is still necessary."""
 
 import json
-import uuid
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
@@ -10,7 +9,7 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.casework.applicant_contact import commands as contact_commands
 from services.cases.casework.applicant_questions.commands import answer_question, ask_applicant
 from services.cases.casework.progress import queries
@@ -20,52 +19,28 @@ from services.cases.core.handling import deadline_timers
 from services.cases.documents.results import commands as results
 from services.cases.documents.results.domain import REVOCATION_REASONS
 from services.cases.documents.results.issuance import RENEWAL
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
-from tests.support.cases.transactions import opened, transaction
+from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR, Driver
+from tests.support.cases.transactions import opened
 
 CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
-SUPERVISOR = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")
 NOTIFY = Actor("notify", "notify", scopes=("contacts",))
-HANDLERS = {
-    reminders.ANSWER: reminders.remind_of_answer,
-    reminders.FETCHING: reminders.remind_of_fetching,
-    RENEWAL: reminders.remind_of_renewal,
-    reminders.APPLYING: reminders.remind_to_apply,
-}
+TIMERS = (
+    (reminders.ANSWER, "on_answer_due"),
+    (reminders.FETCHING, "on_fetching_due"),
+    (RENEWAL, "on_renewal_due"),
+    (reminders.APPLYING, "on_applying_due"),
+)
 
 
-class Hall:
+class Hall(Driver):
     """A citizen who gets reminders. Its methods also act for the staff who work on their cases."""
 
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def submit(self, item="residence-permit"):
-        filing = application_checks.prepare_filing(
-            CATALOGUE, self.citizen, Application(item, CATALOGUE.get(item).description["example"])
-        )
-        with opened(self.database, now=NOW) as tx:
-            return submission.submit_case(tx, filing)["number"]
+    timers = TIMERS
 
     def wait_for(self, day, item="residence-permit"):
         with opened(self.database, actor=self.citizen, now=NOW) as tx:
             reminders.plan_applying(tx, item, day)
-
-    def act(self, number, action, actor=OFFICER, at=NOW, **kwargs):
-        with opened(self.database, actor=actor, now=at) as tx:
-            return case_actions.act_on_case(tx, number, action, note="because", **kwargs)
-
-    def pass_time(self, at):
-        for name, handler in HANDLERS.items():
-            job_scheduler.run_due(
-                self.database, "cases", name, lambda session, due, do=handler: do(transaction(session, now=at), due), at
-            )
 
     def reminders_sent(self):
         query = text("SELECT body FROM outbox WHERE routing_key LIKE 'reminder.%' AND body LIKE :account ORDER BY id")
@@ -82,15 +57,11 @@ class Hall:
         with opened(self.database, actor=actor, now=at) as tx:
             contact_commands.record_call(tx, number, outcome, "Called.", note, about)
 
-    def do(self, command, *args, actor=OFFICER, **kwargs):
-        with opened(self.database, actor=actor, now=NOW) as tx:
-            return command(tx, *args, **kwargs)
-
     def call_about(self, number, reported=None, *, is_needed=True):
         """Return what the case's page asks staff to phone about, after a report if there is one."""
         if reported:
             self.do(contact_commands.update_call_task, number, reported, is_needed=is_needed, actor=NOTIFY)
-        call = self.do(case_file.get_case_file, number)["call"]
+        call = self.do(case_file.get_case_file, number, actor=OFFICER)["call"]
         assert (number in self.to_call()) == bool(call)
         return call and call["about"]
 
@@ -112,10 +83,6 @@ class Hall:
         assert work["counts"]["to-call"] == len(work["items"])
         return [each["number"] for each in work["items"] if each["needs_call"]]
 
-    def file(self, number, actor=OFFICER):
-        with opened(self.database, actor=actor, now=NOW) as tx:
-            return case_file.get_case_file(tx, number)
-
     def statuses(self, *numbers, actor=NOTIFY):
         with opened(self.database, actor=actor) as tx:
             return queries.list_standing(tx, list(numbers))
@@ -136,7 +103,7 @@ CORRECTION = {"missing": [{"document": "ground-proof"}], "until": "2026-03-20"}
 
 @pytest.mark.slow
 def test_a_missing_document_is_reminded_of_three_days_before(hall):
-    number = hall.submit()
+    number = hall.file()
     hall.act(number, "request_correction", CLERK, details=CORRECTION)
     hall.pass_time(morning(date(2026, 3, 17)) - timedelta(seconds=1))
     assert hall.reminders_sent() == []
@@ -146,7 +113,7 @@ def test_a_missing_document_is_reminded_of_three_days_before(hall):
 
 
 def test_who_has_answered_is_not_reminded(hall):
-    number = hall.submit()
+    number = hall.file()
     hall.act(number, "request_correction", CLERK, details={"missing": [{"text": "call us"}], "until": "2026-03-20"})
     hall.act(number, "correct", hall.citizen)
     hall.pass_time(morning(date(2026, 3, 17)))
@@ -155,7 +122,7 @@ def test_who_has_answered_is_not_reminded(hall):
 
 def test_a_result_that_nobody_fetches_is_reminded_of_after_a_week(hall):
     # a newer permit replaces the older one, so the one that is still there is filed last
-    fetched, number = hall.submit(), hall.submit()
+    fetched, number = hall.file(), hall.file()
     for each in (number, fetched):
         hall.act(each, "accept", CLERK)
         hall.act(each, "approve")
@@ -165,7 +132,7 @@ def test_a_result_that_nobody_fetches_is_reminded_of_after_a_week(hall):
 
 
 def test_nobody_is_asked_to_fetch_a_result_that_was_revoked(hall):
-    number = hall.submit()
+    number = hall.file()
     hall.act(number, "accept", CLERK)
     hall.act(number, "approve")
     with opened(hall.database, actor=OFFICER, now=NOW) as tx:
@@ -177,7 +144,7 @@ def test_nobody_is_asked_to_fetch_a_result_that_was_revoked(hall):
 def test_an_expiring_certificate_gets_a_reminder_unless_it_was_revoked(hall, cases_database):
     other = Hall(cases_database)
     for each in (hall, other):
-        each.number = each.submit()
+        each.number = each.file()
         each.act(each.number, "accept", CLERK)
         each.act(each.number, "approve")
         each.act(each.number, "deliver", CLERK, details={"way": "counter"})
@@ -200,15 +167,9 @@ def test_an_applicant_who_was_too_early_is_notified_once_on_the_day(hall):
 
 def test_who_has_applied_on_that_day_gets_no_reminder_to_apply(hall):
     hall.wait_for("2026-05-01")
-    apply(hall, date(2026, 5, 1))
+    hall.file(at=morning(date(2026, 5, 1)))
     hall.pass_time(morning(date(2026, 5, 1)))
     assert hall.reminders_sent() == []
-
-
-def apply(hall, day):
-    filing = Application("residence-permit", CATALOGUE.get("residence-permit").description["example"])
-    with opened(hall.database, now=morning(day)) as tx:
-        submission.submit_case(tx, application_checks.prepare_filing(CATALOGUE, hall.citizen, filing))
 
 
 @pytest.mark.parametrize("has_applied", [False, True], ids=["nobody has applied", "the mother has applied"])
@@ -219,14 +180,14 @@ def test_who_waits_for_two_people_gets_a_reminder_for_each(hall, has_applied):
     hall.pass_time(morning(mother))
     assert hall.reminders_sent() == [("reminder.apply-now", None)]
     if has_applied:
-        apply(hall, mother + timedelta(days=1))
+        hall.file(at=morning(mother + timedelta(days=1)))
     hall.pass_time(morning(father))
     assert hall.reminders_sent() == [("reminder.apply-now", None)] * 2
 
 
 def test_applying_earlier_for_another_person_keeps_the_reminder(hall):
     hall.wait_for("2026-08-03")
-    apply(hall, date(2026, 3, 3))
+    hall.file(at=morning(date(2026, 3, 3)))
     hall.pass_time(morning(date(2026, 8, 3)))
     assert hall.reminders_sent() == [("reminder.apply-now", None)]
 
@@ -245,7 +206,7 @@ def test_a_reminder_needs_a_valid_date_in_the_near_future(hall, day):
 
 
 def test_the_case_status_names_what_is_missing_and_the_deadline(hall):
-    number = hall.submit()
+    number = hall.file()
     hall.act(number, "request_correction", CLERK, details=CORRECTION)
     statuses = hall.statuses(number, "202600000000000", "nonsense\0")
     documents = {each["code"]: each["name"] for each in CATALOGUE.get("residence-permit").description["documents"]}
@@ -255,7 +216,7 @@ def test_the_case_status_names_what_is_missing_and_the_deadline(hall):
 
 
 def test_only_the_notify_client_may_list_case_statuses_and_in_limited_batches(hall):
-    number = hall.submit()
+    number = hall.file()
     person = Actor("erin", "web", roles=("operator",), scopes=("contacts",))
     for actor in (person, hall.citizen, Actor("notify", "notify", scopes=("codes",))):
         with pytest.raises(NotPermitted):
@@ -271,21 +232,21 @@ WAITS = "correction_requested"
 
 @pytest.mark.parametrize(("outcome", "note"), [("informed", None), ("attempted", "Monday and Tuesday, no answer")])
 def test_a_case_does_not_lapse_until_the_call_is_recorded(hall, outcome, note):
-    number = hall.submit()
+    number = hall.file()
     hall.act(number, "request_correction", details=CORRECTION)
     for _ in range(2):
         hall.report(number, is_reached=False)
     assert (hall.calls_requested(number), number in hall.to_call()) == (1, True)
     phone = CATALOGUE.get("residence-permit").description["example"]["telephone"]
-    assert hall.file(number)["call"]["phone"] == phone
-    assert "call" not in hall.file(number, hall.citizen)
+    assert hall.read_case(number)["call"]["phone"] == phone
+    assert "call" not in hall.read_case(number, hall.citizen)
 
     assert hall.state_on(number, date(2026, 3, 23)) == (WAITS, date(2026, 4, 6))
     assert hall.calls_requested(number) == 2, "the officer is asked again"
 
     for _ in range(2):
         hall.record_call(number, outcome, note, at=morning(date(2026, 4, 1)))
-    assert [each["text"] for each in hall.file(number)["notes"]] == [f"Called.\n{note}" if note else "Called."]
+    assert [each["text"] for each in hall.read_case(number)["notes"]] == [f"Called.\n{note}" if note else "Called."]
     hall.report(number, is_reached=False)
     assert number not in hall.to_call(), "a reminder that fails changes nothing"
     assert hall.state_on(number, date(2026, 4, 15)) == (WAITS, date(2026, 4, 15))
@@ -293,7 +254,7 @@ def test_a_case_does_not_lapse_until_the_call_is_recorded(hall, outcome, note):
 
 
 def test_a_late_delivery_restarts_the_deadline_and_a_timely_one_does_not(hall):
-    late, in_time = hall.submit(), hall.submit()
+    late, in_time = hall.file(), hall.file()
     for each in (late, in_time):
         hall.act(each, "request_correction", details=CORRECTION)
     hall.report(late, is_reached=False)
@@ -305,7 +266,7 @@ def test_a_late_delivery_restarts_the_deadline_and_a_timely_one_does_not(hall):
 
 
 def test_a_message_that_still_waits_needs_no_call_and_lets_no_case_lapse(hall):
-    stuck, sent = hall.submit(), hall.submit()
+    stuck, sent = hall.file(), hall.file()
     for each in (stuck, sent):
         hall.act(each, "request_correction", details=CORRECTION)
         hall.report(each, is_reached=None)
@@ -317,7 +278,7 @@ def test_a_message_that_still_waits_needs_no_call_and_lets_no_case_lapse(hall):
 
 
 def test_a_call_counts_for_one_request_only(hall):
-    number = hall.submit()
+    number = hall.file()
     details = {"missing": [{"text": "a lease"}]}
     hall.act(number, "request_correction", details=details)
     hall.report(number, is_reached=False)
@@ -330,7 +291,7 @@ def test_a_call_counts_for_one_request_only(hall):
 
 @pytest.mark.parametrize(("seen", "is_held"), [(None, True), (["identity-card", "photo"], False)])
 def test_a_provisional_acceptance_is_held_too_unless_the_applicant_was_at_the_counter(hall, seen, is_held):
-    number = hall.submit()
+    number = hall.file()
     details = {"missing": [{"document": "ground-proof"}]} | ({"seen": seen} if seen else {})
     hall.act(number, "accept_provisionally", CLERK, details=details)
     hall.report(number, is_reached=False)
@@ -338,7 +299,7 @@ def test_a_provisional_acceptance_is_held_too_unless_the_applicant_was_at_the_co
 
 
 def test_only_the_sender_reports_and_only_staff_of_the_case_record_a_call(hall):
-    number = hall.submit()
+    number = hall.file()
     hall.act(number, "request_correction", details=CORRECTION)
     with pytest.raises(ActionNotAllowed):
         hall.record_call(number, "informed")
@@ -356,25 +317,25 @@ def test_only_the_sender_reports_and_only_staff_of_the_case_record_a_call(hall):
 
 
 def test_each_unreached_question_is_a_call_task_until_it_is_told_or_answered(hall):
-    number = hall.submit()
+    number = hall.file()
     assert hall.call_about(number, "question") is None
-    hall.do(ask_applicant, number, "Which floor?")
+    hall.do(ask_applicant, number, "Which floor?", actor=OFFICER)
     assert [hall.call_about(number, "question") for _ in range(2)] == ["question"] * 2
     assert hall.calls_requested(number) == 1
     for _ in range(2):
         hall.record_call(number, "informed", about="question")
     assert hall.call_about(number, "question") is None
-    assert len(hall.do(case_file.list_notes, number)["items"]) == 1
-    hall.do(ask_applicant, number, "Which door?")
+    assert len(hall.do(case_file.list_notes, number, actor=OFFICER)["items"]) == 1
+    hall.do(ask_applicant, number, "Which door?", actor=OFFICER)
     assert hall.call_about(number, "question") == "question"
-    hall.do(answer_question, number, "The left one")
+    hall.do(answer_question, number, "The left one", actor=OFFICER)
     assert hall.call_about(number) is None
 
 
 def test_an_unreached_decision_is_a_call_task_although_the_case_is_closed(hall):
-    number = hall.submit("elderly-card")
+    number = hall.file("elderly-card")
     hall.act(number, "accept")
-    hall.do(ask_applicant, number, "Which floor?")
+    hall.do(ask_applicant, number, "Which floor?", actor=OFFICER)
     hall.call_about(number, "question")
     assert hall.act(number, "refuse")["status"] == "closed"
     assert hall.call_about(number, "question") is None
@@ -384,6 +345,6 @@ def test_an_unreached_decision_is_a_call_task_although_the_case_is_closed(hall):
     with pytest.raises(ActionNotAllowed):
         hall.record_call(number, "informed", about="question")
     with pytest.raises(NotPermitted):
-        hall.do(contact_commands.list_reported, {number: True})
+        hall.do(contact_commands.list_reported, {number: True}, actor=OFFICER)
     hall.record_call(number, "attempted", "Monday and Tuesday", about="decision")
     assert hall.call_about(number) is None

@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.casework.second_officer_confirmation import commands as confirmation_commands
 from services.cases.documents.declarations import verification
 from services.cases.documents.results import commands as results
@@ -18,22 +18,23 @@ from services.cases.documents.results import store as result_store
 from services.cases.documents.results.newer_certificate import get_newer
 from services.cases.documents.results.rate_limits import ResultKeys
 from services.cases.lists import worklist
-from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
+from tests.support.cases.driver import CLERK, NOW
+from tests.support.cases.second_officer import LATER, PERMIT, Department
 from tests.support.cases.transactions import SHIPPED
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return Department(cases_database)
 
 
 def reopen(office, number, actor, at=LATER):
-    office.do(actor, case_actions.act_on_case, number, "reopen", note="because", versions="*", at=at)
+    office.act(number, "reopen", actor, note="because", versions="*", at=at)
 
 
 def revoke(office, number, actor, at=LATER, reason="error"):
-    office.do(actor, results.revoke_result, number, reason, "because", at=at)
+    office.do(results.revoke_result, number, reason, "because", actor=actor, at=at)
 
 
 TAKES_BACK = [(reopen, "reopen"), (revoke, "revoke")]
@@ -54,7 +55,7 @@ def test_one_officer_alone_takes_back_no_certificate(office, take_back, act):
 def test_the_supervisor_of_the_department_takes_back_alone(office, take_back, act):
     number = office.approve()
     with pytest.raises((NotPermitted, NotFound)):
-        take_back(office, number, office.officer("supervisor", department="market-regulation"))
+        take_back(office, number, office.appoint("supervisor", department="market-regulation"))
     take_back(office, number, office.supervisor)
     assert office.status(number) == "revoked"
 
@@ -78,7 +79,7 @@ def test_the_approver_cannot_take_back_a_downloaded_result_alone(office, take_ba
 
 def test_the_approver_cannot_take_back_a_collected_result_alone(office):
     number = office.approve("birth-registration")
-    office.do(CLERK, case_actions.act_on_case, number, "deliver", details={"way": "counter"}, at=NOW)
+    office.act(number, "deliver", CLERK, details={"way": "counter"}, at=NOW)
     with pytest.raises(NotPermitted):
         reopen(office, number, office.approver, at=NOW)
 
@@ -89,9 +90,9 @@ def test_another_reason_than_a_mistake_needs_two_at_any_time(office):
 
 
 def test_one_officer_reopens_a_refusal_because_it_takes_nothing_back(office):
-    number = office.file()
-    office.do(CLERK, case_actions.act_on_case, number, "accept", at=NOW)
-    office.do(office.approver, case_actions.act_on_case, number, "refuse", note="no", at=NOW)
+    number = office.file(at=NOW)
+    office.act(number, "accept", CLERK, at=NOW)
+    office.act(number, "refuse", office.approver, note="no", at=NOW)
     reopen(office, number, office.colleague)
 
 
@@ -103,7 +104,7 @@ def test_an_api_client_with_the_departments_token_takes_nothing_back(office):
         with pytest.raises(NotPermitted):
             take_back(office, number, api_client, at=NOW)
     with pytest.raises(NotPermitted):
-        office.do(api_client, confirmation_commands.ask, number, "revoke", reason="error", note="because")
+        office.do(confirmation_commands.ask, number, "revoke", actor=api_client, reason="error", note="because")
 
 
 @pytest.mark.parametrize(
@@ -112,52 +113,56 @@ def test_an_api_client_with_the_departments_token_takes_nothing_back(office):
 def test_a_colleague_confirms_what_an_officer_asks_for(office, act, reason, event):
     number = office.approve()
     request = office.do(
-        office.approver, confirmation_commands.ask, number, act, reason=reason, note="wrong person", versions="*"
+        confirmation_commands.ask, number, act, actor=office.approver, reason=reason, note="wrong person", versions="*"
     )
     assert office.status(number) == "valid"
     pending = office.request_of(number, office.colleague)
     assert (pending["act"], pending["note"], pending["may_confirm"]) == (act, "wrong person", True)
     with pytest.raises(NotPermitted):
-        office.do(office.approver, confirmation_commands.confirm, number, request)
-    office.do(office.colleague, confirmation_commands.confirm, number, request)
+        office.do(confirmation_commands.confirm, number, request, actor=office.approver)
+    office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
     assert office.status(number) == "revoked"
-    last = office.do(office.citizen, case_file.get_history, number)["items"][-1]
+    last = office.do(case_file.get_history, number)["items"][-1]
     assert (last["event"], last["note"], last["actor"]) == (event, "wrong person", "officer")
 
 
 def test_colleagues_read_who_asked_and_who_confirmed(office):
     number = office.approve()
     for officer, name in ((office.approver, "Dan"), (office.colleague, "Eve")):
-        office.do(officer, worklist.list_work, shown=None, cursor=None, limit=None, name=name)
-    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
-    office.do(office.colleague, confirmation_commands.confirm, number, request)
-    last = office.file_of(number, office.third)["history"][-1]
+        office.do(worklist.list_work, actor=officer, shown=None, cursor=None, limit=None, name=name)
+    request = office.do(confirmation_commands.ask, number, "reopen", actor=office.approver, note="wrong", versions="*")
+    office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
+    last = office.read_case(number, office.third)["history"][-1]
     assert (last["actor_name"], last["asked_by_name"]) == ("Eve", "Dan")
-    assert "asked_by_name" not in office.file_of(number, office.citizen)["history"][-1]
+    assert "asked_by_name" not in office.read_case(number, office.citizen)["history"][-1]
 
 
 def test_the_departments_worklist_shows_a_request_with_its_reason(office):
     number = office.approve()
-    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong person", versions="*")
-    page = office.do(office.colleague, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+    request = office.do(
+        confirmation_commands.ask, number, "reopen", actor=office.approver, note="wrong person", versions="*"
+    )
+    page = office.do(worklist.list_work, actor=office.colleague, shown="to-confirm", cursor=None, limit=None, name=None)
     listed = {each["number"]: each["request"] for each in page["items"]}
     assert listed[number]["note"] == "wrong person"
     assert page["counts"]["to-confirm"] >= 1
-    stranger = office.officer(department="market-regulation")
+    stranger = office.appoint(department="market-regulation")
     for reader in (stranger, replace(office.colleague, represents=(office.citizen.subject,))):
-        page = office.do(reader, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+        page = office.do(worklist.list_work, actor=reader, shown="to-confirm", cursor=None, limit=None, name=None)
         assert number not in [each["number"] for each in page["items"]]
-    office.do(office.approver, confirmation_commands.end, number, request)
+    office.do(confirmation_commands.end, number, request, actor=office.approver)
 
 
 def test_the_asker_withdraws_and_a_colleague_declines(office):
     number = office.approve()
     for who in (office.approver, office.colleague):
-        request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
-        office.do(who, confirmation_commands.end, number, request)
+        request = office.do(
+            confirmation_commands.ask, number, "reopen", actor=office.approver, note="wrong", versions="*"
+        )
+        office.do(confirmation_commands.end, number, request, actor=who)
         assert office.request_of(number, office.colleague) is None
         with pytest.raises(ActionNotAllowed):
-            office.do(office.colleague, confirmation_commands.confirm, number, request)
+            office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
     assert office.status(number) == "valid"
 
 
@@ -165,67 +170,77 @@ def test_the_asker_withdraws_and_a_colleague_declines(office):
 def test_a_request_ends_when_the_case_is_reopened(office, act):
     number = office.approve()
     request = office.do(
-        office.approver, confirmation_commands.ask, number, act, reason="error", note="wrong", versions="*"
+        confirmation_commands.ask, number, act, actor=office.approver, reason="error", note="wrong", versions="*"
     )
     reopen(office, number, office.supervisor)
     with pytest.raises(ActionNotAllowed):
-        office.do(office.colleague, confirmation_commands.confirm, number, request)
+        office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
 
 
 def test_a_request_stays_when_the_applicant_collects_the_result(office):
     number = office.approve("birth-registration")
-    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
-    office.do(CLERK, case_actions.act_on_case, number, "deliver", details={"way": "counter"})
-    office.do(office.colleague, confirmation_commands.confirm, number, request)
+    request = office.do(confirmation_commands.ask, number, "reopen", actor=office.approver, note="wrong", versions="*")
+    office.act(number, "deliver", CLERK, details={"way": "counter"})
+    office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
     assert office.status(number) == "revoked"
 
 
 def test_a_request_to_revoke_stays_when_a_colleague_confirms_the_declarations(cases_database):
-    office, documents = Office(cases_database, "market-regulation"), SHIPPED.get("sole-trader").description["documents"]
+    office, documents = (
+        Department(cases_database, "market-regulation"),
+        SHIPPED.get("sole-trader").description["documents"],
+    )
     declared = next(each["code"] for each in documents if each.get("may_be_declared"))
     number = office.approve("sole-trader", declares=(declared,))
-    request = office.do(office.approver, confirmation_commands.ask, number, "revoke", reason="misused", note="because")
-    office.do(office.third, verification.record, number, "confirmed", None)
-    office.do(office.colleague, confirmation_commands.confirm, number, request)
+    request = office.do(
+        confirmation_commands.ask, number, "revoke", actor=office.approver, reason="misused", note="because"
+    )
+    office.do(verification.record, number, "confirmed", None, actor=office.third)
+    office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
     assert office.status(number) == "revoked"
 
 
 def test_confirming_with_a_stale_version_is_a_conflict(office):
     number = office.approve()
-    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
-    version = office.file_of(number, office.colleague)["case"]["sequence"]
+    request = office.do(confirmation_commands.ask, number, "reopen", actor=office.approver, note="wrong", versions="*")
+    version = office.read_case(number, office.colleague)["case"]["sequence"]
     office.download(number)
     with pytest.raises(CaseChanged):
-        office.do(office.colleague, confirmation_commands.confirm, number, request, [version])
-    office.do(office.colleague, confirmation_commands.confirm, number, request, [version + 1])
+        office.do(confirmation_commands.confirm, number, request, [version], actor=office.colleague)
+    office.do(confirmation_commands.confirm, number, request, [version + 1], actor=office.colleague)
 
 
 def test_invalid_and_unauthorized_requests_are_refused(office):
     number = office.approve()
     with pytest.raises(InvalidInput):
-        office.do(office.approver, confirmation_commands.ask, number, "reopen", note="", versions="*")
+        office.do(confirmation_commands.ask, number, "reopen", actor=office.approver, note="", versions="*")
     with pytest.raises(InvalidInput):
-        office.do(office.approver, confirmation_commands.ask, number, "revoke", reason="x", note="because")
+        office.do(confirmation_commands.ask, number, "revoke", actor=office.approver, reason="x", note="because")
     with pytest.raises(ActionNotAllowed):
-        office.do(office.approver, confirmation_commands.ask, number, "untrue", note="because")
+        office.do(confirmation_commands.ask, number, "untrue", actor=office.approver, note="because")
     with pytest.raises(ActionNotAllowed):
-        office.do(office.supervisor, confirmation_commands.ask, number, "reopen", note="because", versions="*")
+        office.do(confirmation_commands.ask, number, "reopen", actor=office.supervisor, note="because", versions="*")
     with pytest.raises(NotFound):
-        office.do(replace(office.citizen, subject="x"), confirmation_commands.ask, number, "reopen", note="because")
+        office.do(
+            confirmation_commands.ask, number, "reopen", actor=replace(office.citizen, subject="x"), note="because"
+        )
     with pytest.raises(NotPermitted):
-        office.do(office.citizen, confirmation_commands.ask, number, "reopen", note="because")
+        office.do(confirmation_commands.ask, number, "reopen", note="because")
 
 
 @pytest.mark.attack("an officer voids the permit of somebody they do not like")
 def test_two_officers_find_a_declaration_untrue(cases_database):
-    office, documents = Office(cases_database, "market-regulation"), SHIPPED.get("sole-trader").description["documents"]
+    office, documents = (
+        Department(cases_database, "market-regulation"),
+        SHIPPED.get("sole-trader").description["documents"],
+    )
     declared = next(each["code"] for each in documents if each.get("may_be_declared"))
     number = office.approve("sole-trader", declares=(declared,))
     with pytest.raises(NotPermitted) as refused:
-        office.do(office.approver, verification.record, number, "untrue", "because", at=NOW)
+        office.do(verification.record, number, "untrue", "because", actor=office.approver, at=NOW)
     assert refused.value.args == ("untrue", SECOND_OFFICER)
-    request = office.do(office.approver, confirmation_commands.ask, number, "untrue", note="no such room")
-    office.do(office.colleague, confirmation_commands.confirm, number, request)
+    request = office.do(confirmation_commands.ask, number, "untrue", actor=office.approver, note="no such room")
+    office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
     assert office.status(number) == "revoked"
 
 
@@ -248,13 +263,13 @@ def test_a_revoked_result_leaves_nothing_to_take_back(office):
 
 def by_two(office, number, act, reason=None):
     request = office.do(
-        office.approver, confirmation_commands.ask, number, act, reason=reason, note="because", versions="*"
+        confirmation_commands.ask, number, act, actor=office.approver, reason=reason, note="because", versions="*"
     )
-    office.do(office.colleague, confirmation_commands.confirm, number, request)
+    office.do(confirmation_commands.confirm, number, request, actor=office.colleague)
 
 
 def decide(office, number, actor, action="approve", **details):
-    office.do(actor, case_actions.act_on_case, number, action, note="because", details=details or None, versions="*")
+    office.act(number, action, actor, note="because", details=details or None, versions="*")
 
 
 def execute(office, statement, number):
@@ -284,8 +299,8 @@ def test_a_replaced_certificate_is_taken_back_by_two_and_for_good(office, take_b
 
 @pytest.mark.attack("an officer voids the permit of somebody they do not like")
 def test_who_reopens_a_refusal_alone_cannot_replace_a_newer_permit_with_it(office):
-    older = office.file()
-    office.do(CLERK, case_actions.act_on_case, older, "accept", at=NOW)
+    older = office.file(at=NOW)
+    office.act(older, "accept", CLERK, at=NOW)
     decide(office, older, office.approver, "refuse")
     newer = office.approve()
     reopen(office, older, office.colleague)
@@ -294,7 +309,7 @@ def test_who_reopens_a_refusal_alone_cannot_replace_a_newer_permit_with_it(offic
     assert refused.value.faults == [{"pointer": "/newer", "rule": "reopenedAlone", "value": newer}]
     assert office.status(newer) == "valid"
     readers = (office.colleague, office.third)
-    assert [office.do(each, get_newer, older)["may_replace"] for each in readers] == [False, True]
+    assert [office.do(get_newer, older, actor=each)["may_replace"] for each in readers] == [False, True]
     decide(office, older, office.third, newer="replace")
     assert (office.status(older), office.status(newer)) == ("valid", "superseded")
 
@@ -314,9 +329,9 @@ def test_one_officer_does_not_cancel_what_two_have_found(office, act, reason):
     for officer in (office.approver, office.third):
         with pytest.raises(NotPermitted):
             reopen(office, number, officer)
-    assert office.file_of(number, office.third)["second_officer"]["needed_for"][0] == "reopen"
+    assert office.read_case(number, office.third)["second_officer"]["needed_for"][0] == "reopen"
     by_two(office, number, "reopen")
-    assert office.file_of(number, office.third)["case"]["status"] == "accepted"
+    assert office.read_case(number, office.third)["case"]["status"] == "accepted"
 
 
 @pytest.mark.parametrize("is_stored_by_previous_release", [False, True])
@@ -362,7 +377,7 @@ def test_a_certificate_stays_revoked_if_the_review_ends_in_a_refusal(office):
     def statuses():
         with office.database.transaction() as session:
             codes = [content.code for _, content in result_store.list_of_case(session, CIPHERS.results, number)]
-        return [office.do(office.citizen, result_queries.verify, ResultKeys(KEY), code)["status"] for code in codes]
+        return [office.do(result_queries.verify, ResultKeys(KEY), code)["status"] for code in codes]
 
     number = office.approve()
     reopen(office, number, office.supervisor)

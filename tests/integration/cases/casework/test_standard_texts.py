@@ -12,8 +12,7 @@ from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextC
 from services.cases.casework import case_file
 from services.cases.casework.standard_texts import commands, queries, store
 from services.cases.casework.standard_texts.demo import seed_texts
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
+from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
 
@@ -71,15 +70,12 @@ def file(cases_database, catalogue):
     """A function that files a case for a new citizen whose account has this language. It returns the number of the
     case, and the citizen."""
 
-    def file(language=None):
-        citizen = Actor(str(uuid.uuid4()), "web")
-        application = Application(ITEM, SHIPPED.get(ITEM).description["example"])
-        filing = application_checks.prepare_filing(catalogue, citizen, application)
+    def file_in(language=None):
+        driver = Driver(cases_database).given(catalogue=catalogue, now=None)
         account = {"language": language, "documents": []} if language else None
-        with opened(cases_database, actor=citizen, catalogue=catalogue, account=account) as tx:
-            return submission.submit_case(tx, filing)["number"], citizen
+        return driver.file(ITEM, account=account), driver.citizen
 
-    return file
+    return file_in
 
 
 def test_a_supervisor_writes_and_officers_read(call, add, officer, department):

@@ -8,7 +8,7 @@ from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, NotPermitted
 from services.cases.rules.workflow import step_conditions
-from tests.support.cases.served_case import Office
+from tests.support.cases.served_case import ServedCase
 from tests.support.cases.step_rules import item_with
 
 pytestmark = pytest.mark.no_retry
@@ -26,17 +26,17 @@ OLGA = Actor("olga", "web", roles=("officer",), department="education")
 
 
 def read(office, actor=None):
-    return office.do("get_case_file", actor or office.dan, office.number)
+    return office.call("get_case_file", office.number, actor=actor or office.dan)
 
 
 def correct(office, age, officer=None):
     office.act("request_correction", officer, missing=[{"field": "age"}])
     form = read(office)["case"]["form"] | {"age": age}
-    return office.do("act_on_case", office.actor, office.number, "correct", None, form, None, "*")
+    return office.call("act_on_case", office.number, "correct", None, form, None, "*")
 
 
 def test_a_case_skips_the_step_that_its_answers_do_not_call_for(cases_database):
-    office = Office(cases_database, asks=ASKS, steps=[COUNTY | ANCIENT, "审批"])
+    office = ServedCase(cases_database, asks=ASKS, steps=[COUNTY | ANCIENT, "审批"])
     assert "accept_and_approve" in read(office)["decisions"]
     assert "县级审核" not in office.page(office.dan).text
     assert office.act("accept")["step"] == "decide"
@@ -52,13 +52,13 @@ def test_an_unknown_answer_skips_nothing():
 
 
 def test_a_correction_takes_the_case_back_to_a_step_and_out_of_it(cases_database):
-    office = Office(cases_database, asks=ASKS, steps=[COUNTY | ANCIENT, {"name": "审批", "another_officer": True}])
+    office = ServedCase(cases_database, asks=ASKS, steps=[COUNTY | ANCIENT, {"name": "审批", "another_officer": True}])
     due = office.act("accept")["due"]
     moved = correct(office, 300)
     assert (moved["step"], moved["due"]) == ("county", due)
     events = [entry["event"] for entry in read(office)["history"]]
     assert events[-3:] == ["case.corrected", "step.changed", "case.delegated"]
-    assert "已按您修改的内容调整" in office.page(office.actor).text
+    assert "已按您修改的内容调整" in office.page(office.citizen).text
     with pytest.raises(NotPermitted):
         office.act("approve", office.eve)
 
@@ -72,10 +72,10 @@ def test_a_correction_takes_the_case_back_to_a_step_and_out_of_it(cases_database
 
 def test_a_correction_does_not_make_the_applicant_pay_again(cases_database):
     pay = {"name": "缴费", "code": "pay", "by": "applicant"}
-    office = Office(cases_database, asks=ASKS, steps=[COUNTY | ANCIENT, pay])
+    office = ServedCase(cases_database, asks=ASKS, steps=[COUNTY | ANCIENT, pay])
     assert "写明金额和缴款码" in office.page(office.dan).text
     office.act("accept")
-    office.act("finish_step", office.actor)
+    office.act("finish_step", office.citizen)
     correct(office, 300)
     assert correct(office, 30, OLGA)["step"] == "decide"
     correct(office, 300)
@@ -83,7 +83,7 @@ def test_a_correction_does_not_make_the_applicant_pay_again(cases_database):
 
 
 def test_an_approval_answers_a_step_that_was_not_passed_even_if_it_is_no_longer_needed(cases_database):
-    office = Office(cases_database, asks=ASKS, steps=[INSPECTION | ANCIENT, "审批"])
+    office = ServedCase(cases_database, asks=ASKS, steps=[INSPECTION | ANCIENT, "审批"])
     correct(office, 300)
     office.act("accept")
     office.record(office.dan, {"passed": False}).raise_for_status()
@@ -99,11 +99,11 @@ def test_an_approval_answers_a_step_that_was_not_passed_even_if_it_is_no_longer_
     office.page(office.dan, "/actions", data=form | {"confirmed_reason": "已当场整改"}, follow_redirects=False)
     assert read(office)["case"]["decision"] == "approved"
     assert "已当场整改" in str(read(office)["notes"])
-    assert "已当场整改" not in str(read(office, office.actor))
+    assert "已当场整改" not in str(read(office, office.citizen))
 
 
 def test_a_step_that_is_passed_the_second_time_needs_no_reason(cases_database):
-    office = Office(cases_database, steps=[INSPECTION, "审批"])
+    office = ServedCase(cases_database, steps=[INSPECTION, "审批"])
     office.act("accept")
     office.record(office.dan, {"passed": False})
     office.act("finish_step")
@@ -115,7 +115,7 @@ def test_a_step_that_is_passed_the_second_time_needs_no_reason(cases_database):
 
 
 def test_only_the_owning_supervisor_takes_a_case_back(cases_database, monkeypatch):
-    office = Office(cases_database, steps=[COUNTY, "审批"])
+    office = ServedCase(cases_database, steps=[COUNTY, "审批"])
     supervisor = replace(office.eve, roles=("officer", "supervisor"))
     office.act("accept")
     office.act("claim", OLGA)

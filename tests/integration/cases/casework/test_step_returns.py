@@ -9,23 +9,23 @@ from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, CorrectionAlreadyRequested, NotPermitted
 from onehall.contracts.filters import EventFilter, matches
-from tests.support.cases.served_case import FAILED, Office
+from tests.support.cases.served_case import FAILED, ServedCase
 
 pytestmark = pytest.mark.no_retry
 
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return ServedCase(cases_database)
 
 
 def read(office):
-    return office.do("get_case_file", office.eve, office.number)
+    return office.call("get_case_file", office.number, actor=office.eve)
 
 
 def test_a_return_repeats_the_step_with_the_same_deadline_and_no_new_round(office):
     office.go_to("notice").act("request_correction", missing=[{"field": "telephone"}])
-    before = office.act("correct", office.actor)
+    before = office.act("correct", office.citizen)
     office.now += timedelta(days=2)
     after = office.act("return_to_step", office.eve, to="inspect")
     assert (after["step"], after["due"]) == ("inspect", before["due"])
@@ -54,7 +54,7 @@ def test_only_a_subscription_that_names_the_return_gets_it(office):
 
 
 def test_every_subscriber_learns_that_a_return_takes_the_case_to_another_department(cases_database):
-    office = Office(
+    office = ServedCase(
         cases_database, steps=["初审", {"name": "会审", "code": "joint", "department": "education"}, "审批"]
     )
     other = Actor("olga", "web", roles=("officer",), department="education")
@@ -67,7 +67,7 @@ def test_every_subscriber_learns_that_a_return_takes_the_case_to_another_departm
     published = list_published(office, version, EventFilter())
     assert published == [(version + 2, "case.delegated"), (version + 4, "case.handed-back")]
     assert 'id="returned"' in office.page(office.dan).text
-    assert "正在重做" in office.page(office.actor).text
+    assert "正在重做" in office.page(office.citizen).text
 
 
 def test_the_page_demands_a_reason_and_shows_it_to_colleagues_and_the_applicant(office):
@@ -78,7 +78,7 @@ def test_the_page_demands_a_reason_and_shows_it_to_colleagues_and_the_applicant(
     for _ in range(2):
         sent = office.page(office.eve, "/actions", data=form | {"note": "地址变了"}, follow_redirects=False)
         assert sent.status_code == 303
-    for reader, words in ((office.dan, 'id="returned"'), (office.actor, "正在重做")):
+    for reader, words in ((office.dan, 'id="returned"'), (office.citizen, "正在重做")):
         shown = office.page(reader).text
         assert words in shown
         assert "地址变了" in shown
@@ -90,7 +90,7 @@ def test_only_officers_return_a_case_and_only_backwards(office):
     office.go_to("notice")
     for step in ("accept", "notice", "pay", "nowhere"):
         assert office.refused("return_to_step", to=step) == {"enum": ["inspect"]}
-    for actor in (office.actor, Actor("carol", "web", roles=("clerk",))):
+    for actor in (office.citizen, Actor("carol", "web", roles=("clerk",))):
         with pytest.raises(NotPermitted):
             office.act("return_to_step", actor, to="inspect")
     office.act("return_to_step", to="inspect")
@@ -113,7 +113,7 @@ def test_the_applicant_does_not_pay_again(office):
 @pytest.mark.parametrize("returner", ["dan", "eve"])
 def test_a_return_lets_nobody_check_their_own_work(cases_database, returner):
     steps = ["初审", {"name": "复核", "code": "check", "another_officer": True}, "审批"]
-    office = Office(cases_database, steps=steps)
+    office = ServedCase(cases_database, steps=steps)
     office.act("accept", office.eve)
     office.act("finish_step")
     office.act("finish_step", office.eve)

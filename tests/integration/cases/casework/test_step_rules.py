@@ -13,7 +13,7 @@ from services.cases.core.handling import assignable_officers
 from services.cases.integrations.case_system_officials import commands as officials
 from services.cases.lists import bulk_assignment, next_case
 from services.cases.lists.my_cases import at_counter
-from tests.support.cases.served_case import FAILED, Office
+from tests.support.cases.served_case import FAILED, ServedCase
 from tests.support.factories.sample_files import PDF
 
 pytestmark = pytest.mark.no_retry
@@ -23,7 +23,7 @@ FOUR_EYES = ["初审", {"name": "审批", "another_officer": True}]
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return ServedCase(cases_database)
 
 
 def test_a_step_ends_only_with_its_form_and_files(office):
@@ -44,11 +44,11 @@ def test_a_step_ends_only_with_its_form_and_files(office):
 def test_only_who_may_do_the_step_records_it(office):
     office.go_to("inspect")
     clerk, stranger = Actor("carol", "web", roles=("clerk",)), Actor("nobody", "web")
-    for actor, status in ((clerk, 403), (office.actor, 403), (stranger, 404)):
+    for actor, status in ((clerk, 403), (office.citizen, 403), (stranger, 404)):
         assert (office.record(actor).status_code, office.upload(actor, "inspect").status_code) == (status, status)
     office.act("claim")
     assert office.record(office.eve).status_code == 403
-    assert office.upload(office.actor, "pay").status_code == 409
+    assert office.upload(office.citizen, "pay").status_code == 409
 
 
 def test_a_finished_record_is_final_internal_and_encrypted(office):
@@ -58,9 +58,9 @@ def test_a_finished_record_is_final_internal_and_encrypted(office):
     assert {each.status_code for each in late} == {409}
     assert [each["form"] for each in office.api(office.eve, "GET", "steps").json()["items"]] == [FAILED]
     assert office.api(office.eve, "GET", photo).content == PDF
-    assert office.api(office.actor, "GET", photo).status_code == 404
-    assert office.api(office.actor, "GET", "steps").json()["items"] == []
-    assert office.photo not in str(office.do("get_case_file", office.actor, office.number))
+    assert office.api(office.citizen, "GET", photo).status_code == 404
+    assert office.api(office.citizen, "GET", "steps").json()["items"] == []
+    assert office.photo not in str(office.call("get_case_file", office.number))
     with office.database.transaction() as session:
         stored = [session.execute(text(f"TABLE {each}")).all() for each in ("outbox", "case_history", "step_records")]
     assert "defects" not in str([bytes(v) if isinstance(v, memoryview) else v for t in stored for r in t for v in r])
@@ -68,10 +68,10 @@ def test_a_finished_record_is_final_internal_and_encrypted(office):
 
 def test_the_data_export_has_the_applicants_steps_and_not_those_of_staff(office):
     office.go_to("pay")
-    receipt = office.upload(office.actor, "pay").json()["id"]
+    receipt = office.upload(office.citizen, "pay").json()["id"]
     # An officer who applies to their own department is only an applicant there.
-    for actor in (office.actor, replace(office.dan, subject=office.actor.subject)):
-        [case] = office.do(personal_data_export.list_own_cases, actor, None, None)["items"]
+    for actor in (office.citizen, replace(office.dan, subject=office.citizen.subject)):
+        [case] = office.do(personal_data_export.list_own_cases, None, None, actor=actor)["items"]
         assert [(step["step"], step["files"][0]["id"]) for step in case["steps"]] == [("pay", receipt)]
         assert office.photo not in str(case)
         assert FAILED["defects"] not in str(case)
@@ -81,15 +81,15 @@ def test_a_period_runs_in_whole_days_whatever_else_happens(office):
     office.go_to("notice")
     office.now += timedelta(days=2)
     office.act("request_correction")
-    office.act("correct", office.actor)
+    office.act("correct", office.citizen)
     office.now = datetime(2026, 3, 9, 15, 59, tzinfo=UTC)
     assert office.refused("finish_step") == {"stepEndsFrom": "2026-03-10"}
-    assert office.do(next_case.get_next_work, office.dan, "") is None
-    for reader in (office.dan, office.actor):
+    assert office.do(next_case.get_next_work, "", actor=office.dan) is None
+    for reader in (office.dan, office.citizen):
         shown = office.page(reader).text
         assert ("3月10日" in shown, 'value="finish_step"' in shown) == (True, False)
     office.now += timedelta(minutes=1)
-    assert office.do(next_case.get_next_work, office.dan, "") == office.number
+    assert office.do(next_case.get_next_work, "", actor=office.dan) == office.number
     assert office.act("finish_step")["step"] == "pay"
 
 
@@ -103,7 +103,7 @@ def test_refusing_and_reopening_shortens_no_period(office):
     "rule", [{"min_days": 1}, {"another_officer": True}, {"files": "照片"}, {"asks": {"a": "意见"}}]
 )
 def test_an_approval_skips_no_rule_of_the_deciding_step(cases_database, rule):
-    office = Office(cases_database, steps=[{"name": "审批", **rule}])
+    office = ServedCase(cases_database, steps=[{"name": "审批", **rule}])
     with pytest.raises(ActionNotAllowed):
         office.act("accept_and_approve")
     office.act("accept")
@@ -114,7 +114,7 @@ def test_an_approval_skips_no_rule_of_the_deciding_step(cases_database, rule):
 
 
 def test_the_officer_of_the_previous_step_cannot_get_or_decide_the_case(cases_database):
-    office = Office(cases_database, steps=FOUR_EYES).go_to("inspect")
+    office = ServedCase(cases_database, steps=FOUR_EYES).go_to("inspect")
     dan, eve = office.dan, office.eve
     office.act("finish_step")
     office.act("refuse", eve)
@@ -124,14 +124,14 @@ def test_the_officer_of_the_previous_step_cannot_get_or_decide_the_case(cases_da
             office.act(action, replace(dan, roles=("officer", "supervisor")))
     assert "须由另一位" in office.page(dan).text
     assert office.refused("assign", eve, to=dan.subject).keys() == {"anotherOfficer"}
-    assert [office.do(next_case.get_next_work, each, "") for each in (dan, eve)] == [None, office.number]
-    shared = office.do(bulk_assignment.assign_cases, eve, [dan.subject, eve.subject])
+    assert [office.do(next_case.get_next_work, "", actor=each) for each in (dan, eve)] == [None, office.number]
+    shared = office.do(bulk_assignment.assign_cases, [dan.subject, eve.subject], actor=eve)
     assert shared["given"] == {dan.subject: 0, eve.subject: 1}
     assert office.act("approve", eve)["decision"] == "approved"
 
 
 def test_a_client_that_knows_no_visit_approves_only_by_another_officer(cases_database):
-    office = Office(cases_database, steps=FOUR_EYES[1:], handling="visit")
+    office = ServedCase(cases_database, steps=FOUR_EYES[1:], handling="visit")
     with pytest.raises((NotPermitted, ActionNotAllowed)):
         office.act("accept_and_approve")
     assert office.act("accept")["awaits_applicant"]
@@ -144,26 +144,26 @@ def test_a_client_that_knows_no_visit_approves_only_by_another_officer(cases_dat
 def test_a_departments_system_follows_the_same_rules(office):
     system = Actor("system", "system", department=office.department, scopes=("cases", WORK_SCOPE))
 
-    def act(action, staff_number="7", name="王", **details):
+    def act_as_official(action, staff_number="7", name="王", **details):
         official = {"id": staff_number, "name": name}
         return office.do(
-            officials.act_for_official, system, office.number, action, official, details=details, versions="*"
+            officials.act_for_official, office.number, action, official, actor=system, details=details, versions="*"
         )
 
-    office.go_to("inspect").do(assignable_officers.remember, system)
+    office.go_to("inspect").do(assignable_officers.remember, actor=system)
     assert office.upload(system, "inspect").status_code == 403
     office.act("assign", to="system")
     with pytest.raises(InvalidInput, match="stepRecord"):
-        act("finish_step")
+        act_as_official("finish_step")
     office.record(system, official={"id": "7", "name": "王"}).raise_for_status()
     office.upload(system, "inspect", official_id="7", official_name="王").raise_for_status()
-    act("finish_step")
+    act_as_official("finish_step")
     office.now += timedelta(days=8)
-    act("finish_step")
-    act("finish_step", "8", on_paper=True)
+    act_as_official("finish_step")
+    act_as_official("finish_step", "8", on_paper=True)
     with pytest.raises(NotPermitted, match=ANOTHER_OFFICER):
-        act("approve", name="王某")
-    assert act("approve", "8")["decision"] == "approved"
+        act_as_official("approve", name="王某")
+    assert act_as_official("approve", "8")["decision"] == "approved"
 
 
 def test_staff_fill_in_the_form_on_a_page_and_overwrite_nobody_unawares(office):
@@ -186,24 +186,24 @@ def test_staff_fill_in_the_form_on_a_page_and_overwrite_nobody_unawares(office):
 
 def test_the_applicant_uploads_the_receipt_and_a_better_one_when_asked(office):
     office.go_to("pay")
-    assert "/steps/pay" in office.page(office.actor).text
-    assert office.page(office.actor, "/steps/pay", data={"acting": ""}).status_code == 422
-    assert office.page(office.actor, "/steps/pay", files={"_files": ("paid.pdf", b"no PDF")}).status_code == 422
-    assert office.page(office.actor, "/steps/pay", files={"_files": ("paid.pdf", PDF)}).status_code == 303
-    assert office.upload(office.actor, "pay").status_code == 409
+    assert "/steps/pay" in office.page(office.citizen).text
+    assert office.page(office.citizen, "/steps/pay", data={"acting": ""}).status_code == 422
+    assert office.page(office.citizen, "/steps/pay", files={"_files": ("paid.pdf", b"no PDF")}).status_code == 422
+    assert office.page(office.citizen, "/steps/pay", files={"_files": ("paid.pdf", PDF)}).status_code == 303
+    assert office.upload(office.citizen, "pay").status_code == 409
     office.act("request_correction", office.eve)
-    assert "/steps/pay" in office.page(office.actor, "/correct").text
-    office.page(office.actor, "/steps/pay", files={"_files": ("better.pdf", PDF)})
-    office.act("correct", office.actor)
+    assert "/steps/pay" in office.page(office.citizen, "/correct").text
+    office.page(office.citizen, "/steps/pay", files={"_files": ("better.pdf", PDF)})
+    office.act("correct", office.citizen)
     shown = office.page(office.eve).text
     assert ("paid.pdf" in shown, "better.pdf" in shown) == (True, True)
 
 
 def test_only_staff_take_the_receipt_on_paper(office):
     office.go_to("pay")
-    visit = replace(office.actor, act="carol", channel="hall")
-    assert office.refused("finish_step", office.actor, on_paper=True).keys() == {"onPaper"}
+    visit = replace(office.citizen, act="carol", channel="hall")
+    assert office.refused("finish_step", office.citizen, on_paper=True).keys() == {"onPaper"}
     assert office.refused("finish_step", visit).keys() == {"stepFiles"}
-    assert office.do(at_counter.get_counter, visit)[0]["step_with_files"] == "pay"
+    assert office.do(at_counter.get_counter, actor=visit)[0]["step_with_files"] == "pay"
     office.act("finish_step", visit, on_paper=True)
     assert "已核对纸质凭证" in office.page(office.eve).text

@@ -8,8 +8,9 @@ import pytest
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.casework import case_file
 from services.cases.casework.undo_entry import commands as undo_commands
+from tests.support.cases.driver import CLERK, NOW, OFFICER
 from tests.support.cases.transactions import transaction
-from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
+from tests.support.cases.workflow import FOREIGNER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
 DOCUMENT = "identity"
 CORRECTION = {"missing": [{"document": DOCUMENT}], "until": "2026-03-09"}
@@ -29,20 +30,20 @@ def file_of(work, number, actor=OFFICER):  # noqa: F811
 
 
 def closed(work):  # noqa: F811
-    number = work.submit()
-    work.act(number, CLERK, "accept")
-    work.act(number, OFFICER, "approve")
+    number = work.file()
+    work.act(number, "accept", CLERK)
+    work.act(number, "approve", OFFICER)
     return number
 
 
 def hand_over(work, number, actor=CLERK):  # noqa: F811
-    return work.act(number, actor, "deliver", details={"way": "counter"})["delivered_by"]
+    return work.act(number, "deliver", actor, details={"way": "counter"})["delivered_by"]
 
 
 def take_in(work, number, at=NOW):  # noqa: F811
     """Let a clerk enter for the citizen that the requested document was handed in on paper."""
     at_counter = replace(work.citizen, act=CLERK.subject, client="hall", channel="hall")
-    return work.act(number, at_counter, "correct", details={"seen": [DOCUMENT]}, at=at)["status"]
+    return work.act(number, "correct", at_counter, details={"seen": [DOCUMENT]}, at=at)["status"]
 
 
 def test_a_result_is_handed_over_undone_and_handed_over_again(work):  # noqa: F811
@@ -60,8 +61,8 @@ def test_a_result_is_handed_over_undone_and_handed_over_again(work):  # noqa: F8
 
 
 def test_a_document_is_asked_for_again_with_as_many_days_as_before(work):  # noqa: F811
-    number = work.submit()
-    work.act(number, CLERK, "request_correction", details=CORRECTION, note="It is blurred.")
+    number = work.file()
+    work.act(number, "request_correction", CLERK, details=CORRECTION, note="It is blurred.")
     assert take_in(work, number) == "submitted"
     assert DOCUMENT in file_of(work, number)["documents"]["seen"]
     # a week later, the last day would be over
@@ -77,11 +78,11 @@ def test_a_document_is_asked_for_again_with_as_many_days_as_before(work):  # noq
 
 
 def test_only_the_latest_undoable_entry_can_be_undone_and_only_once(work):  # noqa: F811
-    number = work.submit()
-    work.act(number, CLERK, "request_correction", details=CORRECTION)
+    number = work.file()
+    work.act(number, "request_correction", CLERK, details=CORRECTION)
     take_in(work, number)
     entered = work.history(number)[-1]["sequence"]
-    work.act(number, CLERK, "accept")
+    work.act(number, "accept", CLERK)
     with pytest.raises(ActionNotAllowed):
         undo(work, number, sequence=entered)
     closing = closed(work)
@@ -113,4 +114,4 @@ def test_the_officer_cannot_take_back_alone_what_was_handed_over_and_undone(work
     hand_over(work, number)
     undo(work, number)
     with pytest.raises(NotPermitted):
-        work.act(number, OFFICER, "reopen", versions="*")
+        work.act(number, "reopen", OFFICER, versions="*")

@@ -22,9 +22,10 @@ from services.cases.core import store
 from services.cases.core.handling import assignable_officers, deadline_timers, notes
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.rules.workflow import states
+from tests.support.cases.driver import CLERK, NOW, OFFICER
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
-from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work
+from tests.support.cases.workflow import FOREIGNER, citizen, nothing_due, work
 from tests.support.servers.processes import SLOW
 
 __all__ = ("citizen", "nothing_due", "work")
@@ -35,16 +36,16 @@ UNPUBLISHED = UniformCalendars(Mainland())
 
 @pytest.mark.bad_input("two officers who decide at once")
 def test_of_two_decisions_on_one_version_one_wins_and_the_other_gets_a_conflict(work):
-    number = work.submit()
-    version = work.act(number, CLERK, "accept")["sequence"]
+    number = work.file()
+    version = work.act(number, "accept", CLERK)["sequence"]
     start = threading.Barrier(2)
 
     def decide(actor, action):
         start.wait()
         try:
-            return work.act(number, actor, action, versions=[version])["decision"]
+            return work.act(number, action, actor, versions=[version])["decision"]
         except CaseChanged as error:
-            return error.args
+            return error.args[:2]
 
     with ThreadPoolExecutor(2) as pool:
         outcomes = list(pool.map(decide, (OFFICER, COLLEAGUE), ("approve", "refuse")))
@@ -54,9 +55,9 @@ def test_of_two_decisions_on_one_version_one_wins_and_the_other_gets_a_conflict(
 
 @pytest.mark.bad_input("an action by the wrong department")
 def test_another_department_may_not_act_and_changes_nothing(work):
-    number = work.submit()
+    number = work.file()
     with pytest.raises(NotPermitted):
-        work.act(number, FOREIGNER, "accept")
+        work.act(number, "accept", FOREIGNER)
     assert work.events(number) == ["case.submitted"]
 
 
@@ -68,7 +69,7 @@ def decide(work, number, actor, name, **kwargs):
 
 @pytest.mark.parametrize(("name", "decision"), [("accept_and_approve", "approved"), ("accept_and_refuse", "refused")])
 def test_a_decision_in_one_go_has_every_step_in_the_history_and_its_note_once(work, name, decision):
-    number = work.submit()
+    number = work.file()
     assert decide(work, number, OFFICER, name, note="because", versions=[1])["decision"] == decision
     found = [(entry["event"], entry["note"]) for entry in work.history(number)]
     assert found[1:] == [("case.accepted", None), (f"case.{decision}", "because"), ("case.closed", None)]
@@ -76,7 +77,7 @@ def test_a_decision_in_one_go_has_every_step_in_the_history_and_its_note_once(wo
 
 
 def test_a_decision_in_one_go_is_atomic(work, cases_database):
-    number = work.submit()
+    number = work.file()
     for actor, name, kwargs, error in (
         (OFFICER, "accept_and_refuse", {}, InvalidInput),
         (OFFICER, "accept_and_approve", {"details": {"seen": []}}, InvalidInput),
@@ -86,11 +87,11 @@ def test_a_decision_in_one_go_is_atomic(work, cases_database):
     ):
         with pytest.raises(error):
             decide(work, number, actor, name, **kwargs)
-    work.act(number, COLLEAGUE, "claim")
+    work.act(number, "claim", COLLEAGUE)
     with pytest.raises(NotPermitted):
         decide(work, number, OFFICER, "accept_and_approve")
     assert work.events(number) == ["case.submitted", "case.assigned"]
-    work.act(number, COLLEAGUE, "request_correction")
+    work.act(number, "request_correction", COLLEAGUE)
     with pytest.raises(ActionNotAllowed) as refused:
         decide(work, number, COLLEAGUE, "accept_and_approve")
     assert "release" in refused.value.args[2]
@@ -107,47 +108,47 @@ def given(database, number):
 
 
 def test_assigning_a_case_notifies_the_assignee_and_claiming_does_not(work, cases_database):
-    number = work.submit()
+    number = work.file()
     with cases_database.transaction() as session:
         assignable_officers.remember(transaction(session, COLLEAGUE, NOW))
         assignable_officers.remember(transaction(session, OFFICER, NOW))
-    work.act(number, OFFICER, "claim")
-    work.act(number, OFFICER, "release", versions="*")
-    work.act(number, OFFICER, "assign", details={"to": "dan"}, versions="*")
+    work.act(number, "claim", OFFICER)
+    work.act(number, "release", OFFICER, versions="*")
+    work.act(number, "assign", OFFICER, details={"to": "dan"}, versions="*")
     assert given(cases_database, number) == []
-    work.act(number, OFFICER, "assign", details={"to": "erin"}, versions="*")
-    work.act(number, OFFICER, "assign", details={"to": "erin"}, versions="*")
+    work.act(number, "assign", OFFICER, details={"to": "erin"}, versions="*")
+    work.act(number, "assign", OFFICER, details={"to": "erin"}, versions="*")
     assert given(cases_database, number) == ["erin"]
-    work.act(number, OFFICER, "transfer", details={"to": "market-regulation"}, versions="*", places=read_places())
+    work.given(places=read_places()).act(number, "transfer", OFFICER, details={"to": "market-regulation"}, versions="*")
     assert given(cases_database, number) == ["erin", "market-regulation"]
 
 
 def test_a_case_is_given_to_a_colleague_of_the_department_only(work, cases_database):
-    number = work.submit()
-    version = work.act(number, CLERK, "accept")["sequence"]
+    number = work.file()
+    version = work.act(number, "accept", CLERK)["sequence"]
     with cases_database.transaction() as session:
         for officer in (COLLEAGUE, FOREIGNER, CLERK):
             assignable_officers.remember(transaction(session, officer, NOW))
     for stranger in ("eve", "carol", "nobody"):
         with pytest.raises(InvalidInput):
-            work.act(number, OFFICER, "assign", details={"to": stranger}, versions=[version])
+            work.act(number, "assign", OFFICER, details={"to": stranger}, versions=[version])
     with cases_database.transaction() as session:
         assignable_officers.remember(transaction(session, replace(OFFICER, subject=work.citizen.subject), now=NOW))
     with pytest.raises(InvalidInput):
         # nobody can work on a case of their own
-        work.act(number, OFFICER, "assign", details={"to": work.citizen.subject}, versions=[version])
-    work.act(number, OFFICER, "assign", details={"to": "erin"}, versions=[version])
+        work.act(number, "assign", OFFICER, details={"to": work.citizen.subject}, versions=[version])
+    work.act(number, "assign", OFFICER, details={"to": "erin"}, versions=[version])
     with pytest.raises(NotPermitted):
-        work.act(number, OFFICER, "approve")
-    assert work.act(number, COLLEAGUE, "approve")["decision"] == "approved"
+        work.act(number, "approve", OFFICER)
+    assert work.act(number, "approve", COLLEAGUE)["decision"] == "approved"
     bodies = "".join(str(bytes(body) if isinstance(body, memoryview) else body) for _, body in work.outbox(number))
     assert "erin" not in bodies, "events name no person"
 
 
 def test_what_is_missing_is_listed_with_its_day_and_stays_out_of_the_event(work):
-    number = work.submit()
+    number = work.file()
     missing = [{"document": "photo", "text": "blurred"}, {"field": "address"}]
-    case = work.act(number, CLERK, "request_correction", note=None, details={"missing": missing, "until": "2026-03-14"})
+    case = work.act(number, "request_correction", CLERK, note=None, details={"missing": missing, "until": "2026-03-14"})
     # the 14th is a Saturday, so the deadline ends on Monday
     assert case["answer_by"] == "2026-03-16"
     assert work.history(number)[-1]["details"] == {"until": "2026-03-16", "missing": missing}
@@ -156,20 +157,20 @@ def test_what_is_missing_is_listed_with_its_day_and_stays_out_of_the_event(work)
 
 def test_reasons_are_stored_separately_from_the_missing_list(work):
     """Replicas of the previous release cannot read a missing thing with a field that they do not know."""
-    number = work.submit()
+    number = work.file()
     missing = [{"document": "photo", "reason": "unreadable"}, {"field": "address"}]
-    work.act(number, CLERK, "request_correction", details={"missing": missing})
+    work.act(number, "request_correction", CLERK, details={"missing": missing})
     details = work.history(number)[-1]["details"]
     assert details["missing"] == [{"document": "photo"}, {"field": "address"}]
     assert details["reasons"] == {"photo": "unreadable"}
 
 
 def test_the_reason_other_needs_a_note(work):
-    number, missing = work.submit(), [{"document": "photo", "reason": "other"}]
+    number, missing = work.file(), [{"document": "photo", "reason": "other"}]
     with pytest.raises(InvalidInput) as refused:
-        work.act(number, CLERK, "request_correction", note=None, details={"missing": missing})
+        work.act(number, "request_correction", CLERK, note=None, details={"missing": missing})
     assert [error["pointer"] for error in refused.value.faults] == ["/note"]
-    work.act(number, CLERK, "request_correction", note="It shows somebody else.", details={"missing": missing})
+    work.act(number, "request_correction", CLERK, note="It shows somebody else.", details={"missing": missing})
 
 
 @pytest.mark.bad_input("a deadline for the applicant that is invalid, in the past, or over a year ahead")
@@ -190,16 +191,16 @@ def test_the_reason_other_needs_a_note(work):
     ],
 )
 def test_bad_details_are_named_and_change_nothing(work, details, pointer):
-    number = work.submit()
+    number = work.file()
     with pytest.raises(InvalidInput) as refused:
-        work.act(number, CLERK, "request_correction", details=details)
+        work.act(number, "request_correction", CLERK, details=details)
     assert [error["pointer"] for error in refused.value.faults] == [pointer]
     assert work.events(number) == ["case.submitted"]
 
 
 def test_a_correction_that_does_not_come_lapses_after_its_last_day(work):
-    number = work.submit()
-    work.act(number, CLERK, "request_correction", details={"until": "2026-03-16"})
+    number = work.file()
+    work.act(number, "request_correction", CLERK, details={"until": "2026-03-16"})
     assert work.next_at(number) == start_of(date(2026, 3, 17))
     assert work.pass_time(start_of(date(2026, 3, 17)) - timedelta(seconds=1)) == 0
     assert work.pass_time(start_of(date(2026, 3, 17))) == 1
@@ -207,20 +208,20 @@ def test_a_correction_that_does_not_come_lapses_after_its_last_day(work):
     assert work.history(number)[-1]["actor"] == "system"
     assert work.next_at(number) is None
     with pytest.raises(ActionNotAllowed):
-        work.act(number, work.citizen, "correct")
+        work.act(number, "correct", work.citizen)
 
 
 def test_a_correction_that_came_does_not_lapse(work):
-    number = work.submit()
-    work.act(number, CLERK, "request_correction", details={"until": "2026-03-16"})
-    work.act(number, work.citizen, "correct", at=NOW + timedelta(days=3))
+    number = work.file()
+    work.act(number, "request_correction", CLERK, details={"until": "2026-03-16"})
+    work.act(number, "correct", work.citizen, at=NOW + timedelta(days=3))
     work.pass_time(start_of(date(2026, 3, 17)))
     assert "case.lapsed" not in work.events(number)
 
 
 def test_deadline_events_are_emitted_once_across_replicas(work):
-    number = work.submit()
-    work.act(number, CLERK, "accept")
+    number = work.file()
+    work.act(number, "accept", CLERK)
     # the case has three days, until 5 March
     start = threading.Barrier(4)
 
@@ -238,7 +239,7 @@ def test_deadline_events_are_emitted_once_across_replicas(work):
 
 
 def test_the_deadline_timer_skips_a_locked_case_and_retries(work, cases_database):
-    number = work.submit()
+    number = work.file()
     moment = start_of(date(2026, 3, 30))
     with cases_database.transaction() as session:
         session.execute(text("SELECT FROM cases WHERE number = :number FOR UPDATE"), {"number": number})
@@ -261,10 +262,10 @@ def warned(database, number):
 
 
 def test_the_assignee_is_warned_a_day_before_escalation_and_notified_of_it(work, cases_database):
-    number, free = work.submit(), work.submit()
+    number, free = work.file(), work.file()
     for each in (number, free):
-        work.act(each, CLERK, "accept")
-    work.act(number, OFFICER, "claim")
+        work.act(each, "accept", CLERK)
+    work.act(number, "claim", OFFICER)
     work.pass_time(start_of(date(2026, 3, 6)) - timedelta(seconds=1))
     assert warned(cases_database, number) == []
     for day in (6, 7, 8, 12):
@@ -276,18 +277,18 @@ def test_the_assignee_is_warned_a_day_before_escalation_and_notified_of_it(work,
 
 
 def test_who_resumes_a_late_case_is_warned_and_has_a_whole_working_day_before_it_is_escalated(work, cases_database):
-    late, early = work.submit(), work.submit()
+    late, early = work.file(), work.file()
     for number in (late, early):
-        work.act(number, CLERK, "accept")
-        work.act(number, OFFICER, "claim")
-    work.act(early, OFFICER, "suspend", details={"reason": "hearing"})
+        work.act(number, "accept", CLERK)
+        work.act(number, "claim", OFFICER)
+    work.act(early, "suspend", OFFICER, details={"reason": "hearing"})
     # the case has three days, until 5 March
     work.pass_time(start_of(date(2026, 3, 6)))
-    work.act(late, OFFICER, "suspend", start_of(date(2026, 3, 6)), details={"reason": "hearing"})
+    work.act(late, "suspend", OFFICER, start_of(date(2026, 3, 6)), details={"reason": "hearing"})
     assert warned(cases_database, late) == [("work.escalating", "dan")]
     monday = start_of(date(2026, 3, 16)) + timedelta(hours=10)
     for number in (late, early):
-        work.act(number, OFFICER, "resume", monday)
+        work.act(number, "resume", OFFICER, monday)
     assert warned(cases_database, late) == [("work.escalating", "dan")]
     work.pass_time(start_of(date(2026, 3, 17)))
     assert warned(cases_database, late) == [("work.escalating", "dan")] * 2
@@ -297,11 +298,11 @@ def test_who_resumes_a_late_case_is_warned_and_has_a_whole_working_day_before_it
 
 
 def test_a_correction_on_the_last_evening_leaves_a_whole_working_day(work):
-    number = work.submit()
-    work.act(number, CLERK, "accept")
-    work.act(number, OFFICER, "request_correction", at=NOW + timedelta(days=3))
+    number = work.file()
+    work.act(number, "accept", CLERK)
+    work.act(number, "request_correction", OFFICER, at=NOW + timedelta(days=3))
     monday_evening = datetime(2026, 3, 9, 15, 59, tzinfo=UTC)
-    assert work.act(number, work.citizen, "correct", at=monday_evening)["due"]["on"] == "2026-03-10"
+    assert work.act(number, "correct", work.citizen, at=monday_evening)["due"]["on"] == "2026-03-10"
     work.pass_time(end_of(date(2026, 3, 10)) - timedelta(seconds=1))
     assert "case.overdue" not in work.events(number)
     work.pass_time(end_of(date(2026, 3, 10)))
@@ -309,21 +310,21 @@ def test_a_correction_on_the_last_evening_leaves_a_whole_working_day(work):
 
 
 def test_nobody_is_late_while_a_photo_is_awaited(work):
-    number = work.submit()
+    number = work.file()
     details = {"missing": [{"document": "photo"}], "until": "2026-03-16"}
-    accepted = work.act(number, OFFICER, "accept_provisionally", details=details)
+    accepted = work.act(number, "accept_provisionally", OFFICER, details=details)
     assert (accepted["due"]["state"], accepted["due"]["days_left"]) == ("stopped", 3)
     work.pass_time(end_of(date(2026, 3, 16)) - timedelta(seconds=1))
     assert work.events(number)[2:] == []
     counter = replace(work.citizen, client="hall", channel="hall", act="carol")
-    supplied = work.act(number, counter, "supply", at=NOW + timedelta(days=14), details={"seen": ["photo"]})
+    supplied = work.act(number, "supply", counter, at=NOW + timedelta(days=14), details={"seen": ["photo"]})
     assert (supplied["due"]["state"], supplied["due"]["on"]) == ("running", "2026-03-19")
 
 
 def test_a_warning_is_not_lost_while_the_case_is_locked(work, cases_database):
-    number = work.submit()
-    work.act(number, CLERK, "accept")
-    work.act(number, OFFICER, "claim")
+    number = work.file()
+    work.act(number, "accept", CLERK)
+    work.act(number, "claim", OFFICER)
     moment = start_of(date(2026, 3, 6))
     with cases_database.transaction() as session:
         session.execute(text("SELECT FROM cases WHERE number = :number FOR UPDATE"), {"number": number})
@@ -334,9 +335,9 @@ def test_a_warning_is_not_lost_while_the_case_is_locked(work, cases_database):
 
 
 def test_the_status_of_an_overdue_case_has_the_days_late_and_the_assignee(work, cases_database):
-    named, unnamed, free, early = (work.submit() for _ in range(4))
-    work.act(named, OFFICER, "claim")
-    work.act(unnamed, COLLEAGUE, "claim")
+    named, unnamed, free, early = (work.file() for _ in range(4))
+    work.act(named, "claim", OFFICER)
+    work.act(unnamed, "claim", COLLEAGUE)
     work.pass_time(start_of(date(2026, 3, 10)))
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET due_stage = 0 WHERE number = :early"), {"early": early})
@@ -357,9 +358,9 @@ def test_the_status_of_an_overdue_case_has_the_days_late_and_the_assignee(work, 
 
 
 def test_officers_with_the_same_name_are_distinguished_by_username(work, cases_database):
-    number = work.submit()
-    work.act(number, CLERK, "accept")
-    work.act(number, OFFICER, "claim")
+    number = work.file()
+    work.act(number, "accept", CLERK)
+    work.act(number, "claim", OFFICER)
     twins = {OFFICER: "wang.wei", COLLEAGUE: "wangwei2"}
     with cases_database.transaction() as session:
         for officer, username in twins.items():
@@ -377,7 +378,7 @@ def test_officers_with_the_same_name_are_distinguished_by_username(work, cases_d
 
 
 def test_another_departments_case_is_forbidden_for_officers_and_not_found_for_others(work, cases_database):
-    number = work.submit()
+    number = work.file()
 
     def refusal(actor):
         with cases_database.transaction() as session, pytest.raises((NotFound, NotPermitted)) as raised:
@@ -389,20 +390,20 @@ def test_another_departments_case_is_forbidden_for_officers_and_not_found_for_ot
 
 
 def test_a_suspended_case_keeps_the_time_it_had(work):
-    number = work.submit()
-    due = work.act(number, CLERK, "accept")["due"]
+    number = work.file()
+    due = work.act(number, "accept", CLERK)["due"]
     assert (due["state"], due["on"]) == ("running", "2026-03-05")
-    stopped = work.act(number, OFFICER, "suspend", NOW + timedelta(days=1), details={"reason": "hearing"})
+    stopped = work.act(number, "suspend", OFFICER, NOW + timedelta(days=1), details={"reason": "hearing"})
     assert stopped["due"] == {
         "state": "stopped", "on": None, "statutory_on": None, "days_left": 2, "is_tentative": False
     }  # fmt: skip
     assert work.next_at(number) is None
-    assert work.act(number, OFFICER, "resume", NOW + timedelta(days=14))["due"]["on"] == "2026-03-18"
+    assert work.act(number, "resume", OFFICER, NOW + timedelta(days=14))["due"]["on"] == "2026-03-18"
 
 
 def test_a_tentative_deadline_is_recalculated_when_the_years_calendar_is_published(work, cases_database):
     now = datetime(2099, 12, 28, tzinfo=UTC)
-    number = work.submit(now, UNPUBLISHED)
+    number = work.given(calendars=UNPUBLISHED).file(at=now)
     announced = Override(years=frozenset(range(2026, 2101)), off=frozenset({date(2099, 12, 29)}))
 
     def due(calendars):
@@ -431,11 +432,11 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
         session.execute(text("DELETE FROM declaration_checks"))
-    late, early = work.submit(NOW + timedelta(days=7)), work.submit()
-    undated, passed, closed = work.submit(), work.submit(), work.submit()
-    work.act(closed, CLERK, "accept")
-    work.act(closed, OFFICER, "approve")
-    work.act(early, CLERK, "claim")
+    late, early = work.file(at=NOW + timedelta(days=7)), work.file()
+    undated, passed, closed = work.file(), work.file(), work.file()
+    work.act(closed, "accept", CLERK)
+    work.act(closed, "approve", OFFICER)
+    work.act(early, "claim", CLERK)
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET due_on = NULL WHERE number = :number"), {"number": undated})
         values = {"number": passed, "handler": "market-regulation"}
@@ -451,7 +452,7 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
     assert [case["assigned"] for case in seen] == ["nobody", "nobody", "colleague"]
     assert [case["number"] for case in listed(work, OFFICER, "unassigned")["items"]] == [late, undated]
     assert listed(work, OFFICER, "mine")["items"] == []
-    work.act(undated, CLERK, "request_correction")
+    work.act(undated, "request_correction", CLERK)
     assert [case["number"] for case in listed(work, OFFICER, "waiting")["items"]] == [undated]
     none = {"mine": 0, "overdue": 0, "to-call": 0, "to-prepare": 0, "to-check": 0, "to-confirm": 0, "opinions": 0}
     counts = listed(work, OFFICER)["counts"]
@@ -472,13 +473,13 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
 def test_waiting_cases_come_last_in_the_worklist_however_old_their_deadline(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
-    in_correction, suspended, theirs, mine, free = (work.submit(NOW + timedelta(days=day)) for day in range(5))
-    undated = work.submit()
-    work.act(in_correction, CLERK, "request_correction")
-    work.act(suspended, CLERK, "accept")
-    work.act(suspended, OFFICER, "suspend", details={"reason": "hearing"})
-    work.act(theirs, COLLEAGUE, "claim")
-    work.act(mine, OFFICER, "claim")
+    in_correction, suspended, theirs, mine, free = (work.file(at=NOW + timedelta(days=day)) for day in range(5))
+    undated = work.file()
+    work.act(in_correction, "request_correction", CLERK)
+    work.act(suspended, "accept", CLERK)
+    work.act(suspended, "suspend", OFFICER, details={"reason": "hearing"})
+    work.act(theirs, "claim", COLLEAGUE)
+    work.act(mine, "claim", OFFICER)
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET due_on = NULL WHERE number = :number"), {"number": undated})
     in_order = [mine, free, undated, theirs, in_correction, suspended]
@@ -509,16 +510,16 @@ def done(work, actor, at=NOW, **kwargs):
 
 def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(work, office):
     supervisor, me, colleague, _ = office
-    approved, in_correction, accepted, before = (work.submit(NOW - timedelta(days=1)) for _ in range(4))
-    work.act(before, me, "accept", at=NOW - timedelta(days=1))
+    approved, in_correction, accepted, before = (work.file(at=NOW - timedelta(days=1)) for _ in range(4))
+    work.act(before, "accept", me, at=NOW - timedelta(days=1))
     with work.database.transaction() as session:
         tx = transaction(session, me, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
         one_step_decision.decide_at_once(tx, approved, "accept_and_approve", note="because", versions=[1])
     later, last = NOW + timedelta(minutes=5), NOW + timedelta(minutes=9)
-    work.act(in_correction, me, "request_correction", at=later)
-    work.act(accepted, me, "claim", at=last)
-    work.act(accepted, me, "accept", at=last)
-    work.act(in_correction, work.citizen, "correct", at=last)
+    work.act(in_correction, "request_correction", me, at=later)
+    work.act(accepted, "claim", me, at=last)
+    work.act(accepted, "accept", me, at=last)
+    work.act(in_correction, "correct", work.citizen, at=last)
     mine = [
         (accepted, "case.accepted", "2026-03-02T02:09:00Z"),
         (in_correction, "case.correction-requested", "2026-03-02T02:05:00Z"),
@@ -551,9 +552,9 @@ def test_every_staff_action_counts_as_done_except_assignments_and_returns():
 
 
 def test_staff_read_the_names_of_colleagues_of_their_own_department_only(work):
-    number = work.submit()
+    number = work.file()
     listed(work, COLLEAGUE)
-    work.act(number, COLLEAGUE, "claim")
+    work.act(number, "claim", COLLEAGUE)
     with work.database.transaction() as session:
         notes.add_note(transaction(session, COLLEAGUE, NOW), number, "The lease is short")
 
@@ -574,23 +575,23 @@ def test_staff_read_the_names_of_colleagues_of_their_own_department_only(work):
 
 
 def test_claiming_a_case_is_idempotent(work):
-    number = work.submit()
-    claimed = work.act(number, OFFICER, "claim", note=None, versions=[1])
-    assert work.act(number, OFFICER, "claim", note=None, versions=[1]) == claimed
+    number = work.file()
+    claimed = work.act(number, "claim", OFFICER, note=None, versions=[1])
+    assert work.act(number, "claim", OFFICER, note=None, versions=[1]) == claimed
     with pytest.raises(CaseChanged):
-        work.act(number, COLLEAGUE, "claim", note=None, versions=[1])
-    work.act(number, work.citizen, "withdraw")
+        work.act(number, "claim", COLLEAGUE, note=None, versions=[1])
+    work.act(number, "withdraw", work.citizen)
     with pytest.raises(ActionNotAllowed):
-        work.act(number, OFFICER, "claim", note=None)
+        work.act(number, "claim", OFFICER, note=None)
 
 
 def test_the_next_case_is_due_behind_this_one_and_in_no_colleagues_hands(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
-    first, ended, third, theirs, mine, passed, stopped = (work.submit(NOW + timedelta(days=n)) for n in range(7))
-    work.act(ended, work.citizen, "withdraw")
-    work.act(theirs, COLLEAGUE, "claim")
-    work.act(mine, OFFICER, "claim")
+    first, ended, third, theirs, mine, passed, stopped = (work.file(at=NOW + timedelta(days=n)) for n in range(7))
+    work.act(ended, "withdraw", work.citizen)
+    work.act(theirs, "claim", COLLEAGUE)
+    work.act(mine, "claim", OFFICER)
     with cases_database.transaction() as session:
         values = {"number": passed, "handler": "market-regulation"}
         session.execute(text("UPDATE cases SET handler = :handler WHERE number = :number"), values)
@@ -621,7 +622,7 @@ def test_the_next_case_is_due_behind_this_one_and_in_no_colleagues_hands(work, c
 def test_officers_who_take_the_next_case_at_the_same_moment_get_different_ones(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
-    numbers = [work.submit(NOW + timedelta(days=n)) for n in range(4)]
+    numbers = [work.file(at=NOW + timedelta(days=n)) for n in range(4)]
     officers = [replace(OFFICER, subject=f"next-{n}") for n in range(4)]
     barrier = threading.Barrier(4)
 
@@ -646,7 +647,7 @@ def test_officers_who_take_the_next_case_at_the_same_moment_get_different_ones(w
     assert reserved_by(numbers[0]) == first.subject
     assert reserved_by(numbers[0], first) is None
     assert work.events(numbers[0]) == ["case.submitted"], "taking a case makes no event that a citizen could read"
-    work.act(numbers[0], first, "accept")
+    work.act(numbers[0], "accept", first)
     assert reserved_by(numbers[0]) is None, "an action on the case ends the reservation"
     assert take(second, numbers[1]) == numbers[0]
     assert take(first, numbers[0]) == numbers[1], "taking the next case releases the one before"
@@ -677,9 +678,9 @@ def workload(work, supervisor, *officers):
 def test_a_sick_colleagues_cases_are_shared_evenly_and_each_assignee_is_notified_once(work, office):
     supervisor, sick, *takers = office
     to = [each.subject for each in takers]
-    numbers = [work.submit() for _ in range(5)]
+    numbers = [work.file() for _ in range(5)]
     for number in numbers:
-        work.act(number, sick, "claim")
+        work.act(number, "claim", sick)
     assert [case["number"] for case in listed(work, supervisor, assigned=sick.subject)["items"]] == numbers
     assert workload(work, supervisor, sick, *takers) == [(5, 0), (0, 0), (0, 0)]
     assert "open" not in listed(work, sick)["colleagues"][0], "only supervisors see the figures"
@@ -695,17 +696,17 @@ def test_a_sick_colleagues_cases_are_shared_evenly_and_each_assignee_is_notified
     assert {account: counts[account] for account in to} == done["given"]
     again = assign(work, supervisor, to, None, {"assigned": takers[0].subject})
     assert again["given"] == dict.fromkeys(to, 0), "the colleagues already have these cases"
-    work.act(numbers[0], takers[0], "accept")
-    work.act(numbers[0], takers[0], "approve")
+    work.act(numbers[0], "accept", takers[0])
+    work.act(numbers[0], "approve", takers[0])
     assert workload(work, supervisor, takers[0]) == [(2, 1)]
 
 
 def test_the_worklist_can_have_the_newest_open_case_first(work, office):
     supervisor, officer, colleague = office[:3]
-    oldest, closed, middle, newest = numbers = [work.submit() for _ in range(4)]
+    oldest, closed, middle, newest = numbers = [work.file() for _ in range(4)]
     for number in numbers:
-        work.act(number, officer, "claim")
-    work.act(closed, work.citizen, "withdraw")
+        work.act(number, "claim", officer)
+    work.act(closed, "withdraw", work.citizen)
     with work.database.transaction() as session:
         tx = transaction(session, officer, NOW)
         first = worklist.list_work(tx, "mine", None, 2, None, sort="filed")
@@ -726,7 +727,7 @@ def test_cases_are_shared_among_officers_of_the_department_only(work, office, to
 
 
 def test_who_may_assign_one_case_may_assign_many_and_a_hundred_at_most(work, office):
-    number, to = work.submit(), [office[1].subject]
+    number, to = work.file(), [office[1].subject]
     for wrong in ({}, {"x": 1}, {number: "1"}, dict.fromkeys(map(str, range(101)), 1)):
         with pytest.raises(InvalidInput):
             assign(work, office[0], to, wrong)
@@ -740,7 +741,7 @@ def test_who_may_assign_one_case_may_assign_many_and_a_hundred_at_most(work, off
 def test_escalated_cases_are_on_the_worklist_of_the_handling_departments_supervisors(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
-    unassigned, passed, early = work.submit(), work.submit(), work.submit(NOW + timedelta(days=60))
+    unassigned, passed, early = work.file(), work.file(), work.file(at=NOW + timedelta(days=60))
     with cases_database.transaction() as session:
         values = {"number": passed, "handler": "market-regulation"}
         session.execute(text("UPDATE cases SET handler = :handler WHERE number = :number"), values)
@@ -780,17 +781,17 @@ def test_a_worklist_makes_no_more_queries_with_more_rows(work, cases_database):
             event.remove(Engine, "before_cursor_execute", counted)
         return count
 
-    work.submit()
+    work.file()
     listed(work, OFFICER)
     before = queries_of()
     for _ in range(5):
-        work.submit()
+        work.file()
     assert queries_of() == before
 
 
 @pytest.mark.bad_input("the same correction, withdrawal, note or answer, sent twice")
 def test_a_note_that_is_sent_twice_is_saved_once_and_may_be_written_again(work, cases_database):
-    number = work.submit()
+    number = work.file()
     for read in (0, 0, 1, None):
         with cases_database.transaction() as session:
             notes.add_note(transaction(session, OFFICER, NOW), number, "Called, no answer", read)
@@ -802,7 +803,7 @@ def test_a_note_that_is_sent_twice_is_saved_once_and_may_be_written_again(work, 
 
 
 def test_notes_are_for_staff_and_for_nobody_else(work, cases_database):
-    number = work.submit()
+    number = work.file()
     with cases_database.transaction() as session:
         notes.add_note(transaction(session, OFFICER, NOW), number, " looks like the case of last week ")
     for stranger, error in ((work.citizen, NotPermitted), (FOREIGNER, NotFound), (Actor("p", "p"), NotFound)):

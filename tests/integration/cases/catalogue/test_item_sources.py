@@ -29,7 +29,7 @@ def guide(code, **changes):
     return {key: value for key, value in (source | changes).items() if value is not None}
 
 
-class City:
+class Importer:
     def __init__(self, database):
         self.database = database
 
@@ -60,7 +60,7 @@ class City:
 @pytest.fixture
 def city(cases_database):
     cache.published(cases_database)
-    return City(cases_database)
+    return Importer(cases_database)
 
 
 def test_an_import_changes_only_what_differs_and_keeps_a_service_open(city, monkeypatch):

@@ -146,7 +146,7 @@ def test_what_is_in_use_can_be_closed_but_not_deleted(demo, cases_database):
     change(
         demo, departments=[HOUSING, {"code": "water", "name": {"zh-Hans": "水务局"}}], regions=[REGION], halls=[HALL]
     )
-    number = Work(cases_database, Actor("citizen", "web")).submit()
+    number = Work(cases_database, Actor("citizen", "web")).file()
     subscriber = Actor("program", "program", department="human-resources", scopes=("events",))
     now = datetime.now(UTC)
     request = subscriptions.prepare(shipped(), subscriber, "all", {}, delivery="amqp", url=None, start="now", now=now)

@@ -10,24 +10,21 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, VersionNeeded
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import assignable_officers
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.lists import export, worklist
 from services.cases.lists import queries as lists
+from tests.support.cases.driver import NOW, OFFICER, CaseDriver
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
 
 CATALOGUE = shipped()
 PLACES = read_places()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor(subject="fay", client="hall", channel="hall", roles=("clerk",), hall="chengdu-centre")
 LOCAL_CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",), hall="civic-centre")
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 OTHER = Actor(subject="eve", client="web", roles=("officer",), department="market-regulation")
 DOCUMENTS = [{"document": "parents-identity-cards"}, {"document": "household-register", "form": "copy", "copies": 2}]
 
@@ -37,57 +34,39 @@ def counter(cases_database):
     return Counter(cases_database)
 
 
-class Counter:
+class Counter(CaseDriver):
     """A citizen at the counter of a hall in Chengdu, who reports a birth. The case belongs to another region,
     Guang'an."""
 
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web")
-        self.number = None
+    places = PLACES
+    assurance = 0
+    note = None
 
-    def file(self, hall="chengdu-centre"):
+    def file_at(self, hall="chengdu-centre"):
         at_counter = {"act": CLERK.subject, "acr": 3, "hall": hall, "checks": ("id-number", "registry")}
         actor = Actor(subject=self.citizen.subject, client="hall", channel="hall", **at_counter)
-        form = CATALOGUE.get("birth-registration").description["example"]
-        filing = application_checks.prepare_filing(
-            CATALOGUE, actor, Application("birth-registration", form), places=PLACES
-        )
-        with self.database.transaction() as session:
-            self.number = submission.submit_case(transaction(session, now=NOW), filing)["number"]
+        self.number = self.file("birth-registration", actor)
 
-    def act(self, actor, action, note=None, **details):
-        with self.database.transaction() as session:
-            sequence = case_file.get_case(transaction(session, self.citizen), self.number)["sequence"]
-            return case_actions.act_on_case(
-                transaction(session, actor, places=PLACES, now=NOW),
-                self.number,
-                action,
-                note=note,
-                details=details or None,
-                versions=[sequence],
-            )
-
-    def file_of(self, actor):
-        with self.database.transaction() as session:
-            return case_file.get_case_file(transaction(session, actor, places=PLACES), self.number)
+    @property
+    def versions(self):
+        return [self.call("get_case", self.number)["sequence"]]
 
     def trail(self, actor=None):
         return [
             (entry["event"], entry["giver"]["code"], entry["taker"]["code"])
-            for entry in self.file_of(actor or self.citizen)["crossing"]["trail"]
+            for entry in self.read_case(actor or self.citizen)["crossing"]["trail"]
         ]
 
 
 def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_what_to_whom(counter):
-    counter.file()
-    counter.act(CLERK, "pass_on", note="by courier", papers=DOCUMENTS)
-    counter.act(OFFICER, "receive_papers")
-    counter.act(OFFICER, "accept")
-    counter.act(OFFICER, "approve")
-    counter.act(OFFICER, "pass_on")
-    assert counter.act(CLERK, "receive_papers")["papers"] == "result-at-hall"
-    assert counter.act(CLERK, "deliver", way="counter")["delivered_by"] == "counter"
+    counter.file_at()
+    counter.act("pass_on", CLERK, note="by courier", papers=DOCUMENTS)
+    counter.act("receive_papers", OFFICER)
+    counter.act("accept", OFFICER)
+    counter.act("approve", OFFICER)
+    counter.act("pass_on", OFFICER)
+    assert counter.act("receive_papers", CLERK)["papers"] == "result-at-hall"
+    assert counter.act("deliver", CLERK, way="counter")["delivered_by"] == "counter"
     there, back = ("chengdu-centre", "civil-affairs"), ("civil-affairs", "chengdu-centre")
     trail = [
         ("case.submitted", "applicant", "chengdu-centre"),
@@ -98,7 +77,7 @@ def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_wh
     ]
     for reader in (counter.citizen, CLERK, OFFICER):
         assert counter.trail(reader) == trail
-    crossing = counter.file_of(counter.citizen)["crossing"]
+    crossing = counter.read_case(counter.citizen)["crossing"]
     whole = [{"form": "original", "copies": 1} | each for each in DOCUMENTS]
     assert crossing["trail"][1]["papers"] == whole
     assert crossing["trail"][1]["note"] == "by courier"
@@ -109,34 +88,34 @@ def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_wh
 
 
 def test_a_result_on_paper_is_handed_out_by_the_hall_that_has_it(counter):
-    counter.file()
-    counter.act(OFFICER, "accept")
-    counter.act(OFFICER, "approve")
+    counter.file_at()
+    counter.act("accept", OFFICER)
+    counter.act("approve", OFFICER)
     with pytest.raises(ActionNotAllowed):
-        counter.act(CLERK, "deliver", way="counter")
-    assert "deliver" in counter.file_of(OFFICER)["actions"]
-    counter.act(OFFICER, "pass_on")
+        counter.act("deliver", CLERK, way="counter")
+    assert "deliver" in counter.read_case(OFFICER)["actions"]
+    counter.act("pass_on", OFFICER)
     with pytest.raises(ActionNotAllowed):
-        counter.act(CLERK, "deliver", way="counter")
+        counter.act("deliver", CLERK, way="counter")
     # the result was lost on its way, and is delivered again
-    assert counter.act(OFFICER, "deliver", way="post")["delivered_by"] == "post"
+    assert counter.act("deliver", OFFICER, way="post")["delivered_by"] == "post"
 
 
 def test_returning_papers_needs_a_reason_and_they_can_be_sent_again(counter):
-    counter.file()
-    counter.act(CLERK, "pass_on", papers=DOCUMENTS)
+    counter.file_at()
+    counter.act("pass_on", CLERK, papers=DOCUMENTS)
     with pytest.raises(InvalidInput):
-        counter.act(OFFICER, "return_papers")
-    counter.act(OFFICER, "return_papers", note="the copy cannot be read")
-    assert counter.act(CLERK, "pass_on", papers=DOCUMENTS)["papers"] == "under-way"
+        counter.act("return_papers", OFFICER)
+    counter.act("return_papers", OFFICER, note="the copy cannot be read")
+    assert counter.act("pass_on", CLERK, papers=DOCUMENTS)["papers"] == "under-way"
 
 
 def test_the_filing_hall_cannot_accept_a_case_of_another_region(counter):
-    counter.file()
+    counter.file_at()
     with pytest.raises(NotPermitted):
-        counter.act(CLERK, "accept")
-    assert "accept" not in counter.file_of(CLERK)["actions"]
-    counter.act(LOCAL_CLERK, "accept")
+        counter.act("accept", CLERK)
+    assert "accept" not in counter.read_case(CLERK)["actions"]
+    counter.act("accept", LOCAL_CLERK)
 
 
 @pytest.mark.parametrize(
@@ -150,9 +129,9 @@ def test_the_filing_hall_cannot_accept_a_case_of_another_region(counter):
     ],
 )
 def test_only_the_holder_passes_papers_on_and_only_the_recipient_receives_them(counter, actor, action, details):
-    counter.file()
+    counter.file_at()
     with pytest.raises(ActionNotAllowed):
-        counter.act(actor, action, note="x", **details)
+        counter.act(action, actor, note="x", **details)
 
 
 @pytest.mark.parametrize(
@@ -167,35 +146,35 @@ def test_only_the_holder_passes_papers_on_and_only_the_recipient_receives_them(c
     ],
 )
 def test_passing_on_needs_a_valid_list_of_papers(counter, papers):
-    counter.file()
+    counter.file_at()
     with pytest.raises(InvalidInput):
-        counter.act(CLERK, "pass_on", papers=papers)
+        counter.act("pass_on", CLERK, papers=papers)
 
 
 def test_a_case_of_the_own_region_has_no_trail(counter):
-    counter.file("civic-centre")
-    assert counter.file_of(counter.citizen)["crossing"] is None
+    counter.file_at("civic-centre")
+    assert counter.read_case(counter.citizen)["crossing"] is None
     with pytest.raises(ActionNotAllowed):
-        counter.act(LOCAL_CLERK, "pass_on", papers=DOCUMENTS)
+        counter.act("pass_on", LOCAL_CLERK, papers=DOCUMENTS)
 
 
 def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
-    counter.file("civic-centre")
-    before = counter.file_of(counter.citizen)["case"]
-    offered = counter.file_of(OFFICER)["choices"]["transfer"]
+    counter.file_at("civic-centre")
+    before = counter.read_case(counter.citizen)["case"]
+    offered = counter.read_case(OFFICER)["choices"]["transfer"]
     assert {"market-regulation", "civil-affairs"} == {each["department"] for each in offered}
-    case = counter.act(OFFICER, "transfer", note="lives in Qianfeng", to="civil-affairs", region="511603")
+    case = counter.act("transfer", OFFICER, note="lives in Qianfeng", to="civil-affairs", region="511603")
     assert (case["region"], case["due"] | {"answer_on": case["due"]["on"]}) == ("511603", before["due"])
-    case = counter.act(OFFICER, "transfer", note="not ours", to="market-regulation")
+    case = counter.act("transfer", OFFICER, note="not ours", to="market-regulation")
     assert (case["department"], case["region"], case["handled_by"]) == (
         "market-regulation",
         "511603",
         "market-regulation",
     )
     with pytest.raises(NotPermitted):
-        counter.act(OFFICER, "accept")
-    counter.act(OTHER, "accept")
-    assert counter.act(OTHER, "approve")["decision"] == "approved"
+        counter.act("accept", OFFICER)
+    counter.act("accept", OTHER)
+    assert counter.act("approve", OTHER)["decision"] == "approved"
     assert [event for event, _, _ in counter.trail()] == ["case.transferred"] * 2
 
 
@@ -203,13 +182,13 @@ def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
     "to", [{"to": "no-such-office"}, {"to": "civil-affairs"}, {"to": "civil-affairs", "region": "110101"}, {}]
 )
 def test_a_transfer_needs_another_competent_department_or_region(counter, to):
-    counter.file("civic-centre")
+    counter.file_at("civic-centre")
     with pytest.raises(InvalidInput):
-        counter.act(OFFICER, "transfer", note="x", **to)
+        counter.act("transfer", OFFICER, note="x", **to)
 
 
 def test_a_transfer_requires_the_expected_version(counter):
-    counter.file("civic-centre")
+    counter.file_at("civic-centre")
     with counter.database.transaction() as session, pytest.raises(VersionNeeded):
         case_actions.act_on_case(
             transaction(session, OFFICER, places=PLACES, now=NOW),
@@ -230,25 +209,25 @@ AT_HOME, ABROAD = of_hall(OFFICER, "civic-centre"), of_hall(replace(OFFICER, sub
 
 
 def test_an_officer_sees_and_handles_only_cases_of_their_region(counter):
-    counter.file()
-    counter.act(of_hall(CLERK, "chengdu-centre"), "pass_on", papers=DOCUMENTS)
+    counter.file_at()
+    counter.act("pass_on", of_hall(CLERK, "chengdu-centre"), papers=DOCUMENTS)
     for action in ("receive_papers", "accept", "claim", "transfer"):
         with pytest.raises(NotPermitted):
-            counter.act(ABROAD, action, note="x")
+            counter.act(action, ABROAD, note="x")
     with pytest.raises(NotFound):
-        counter.file_of(ABROAD)
-    counter.act(AT_HOME, "receive_papers")
-    counter.act(AT_HOME, "accept")
-    assert counter.act(AT_HOME, "approve")["decision"] == "approved"
+        counter.read_case(ABROAD)
+    counter.act("receive_papers", AT_HOME)
+    counter.act("accept", AT_HOME)
+    assert counter.act("approve", AT_HOME)["decision"] == "approved"
     with pytest.raises(NotPermitted):
-        counter.act(ABROAD, "reopen", note="x")
+        counter.act("reopen", ABROAD, note="x")
 
 
 def test_lists_and_the_worklist_are_those_of_the_region(counter):
     with counter.database.transaction() as session:
         # move the cases of other tests to another region, because they would fill the first page
         session.execute(text("UPDATE cases SET region = '110101'"))
-    counter.file()
+    counter.file_at()
 
     def numbers(actor):
         with counter.database.transaction() as session:
@@ -265,41 +244,41 @@ def test_lists_and_the_worklist_are_those_of_the_region(counter):
 
 
 def test_a_case_is_assigned_to_nobody_of_another_region(counter):
-    counter.file("civic-centre")
+    counter.file_at("civic-centre")
     for officer in (AT_HOME, ABROAD):
         with counter.database.transaction() as session:
             assignable_officers.remember(transaction(session, officer, datetime.now(UTC)))
-    counter.act(AT_HOME, "accept")
-    assert "gus" not in str(counter.file_of(AT_HOME)["choices"].get("assign"))
+    counter.act("accept", AT_HOME)
+    assert "gus" not in str(counter.read_case(AT_HOME)["choices"].get("assign"))
     with pytest.raises(InvalidInput):
-        counter.act(AT_HOME, "assign", to="gus")
+        counter.act("assign", AT_HOME, to="gus")
 
 
 def test_a_clerk_of_a_third_region_does_nothing_and_one_of_the_filing_hall_passes_on_only(counter):
-    counter.file()
+    counter.file_at()
     third = of_hall(replace(CLERK, subject="ida"), "chongqing-centre")
     filing = of_hall(CLERK, "chengdu-centre")
     for clerk in (third, filing):
         for action in ("accept", "claim"):
             with pytest.raises(NotPermitted):
-                counter.act(clerk, action)
-    assert counter.file_of(third)["actions"] == []
-    assert counter.file_of(filing)["actions"] == ["pass_on"]
-    counter.act(of_hall(LOCAL_CLERK, "civic-centre"), "accept")
+                counter.act(action, clerk)
+    assert counter.read_case(third)["actions"] == []
+    assert counter.read_case(filing)["actions"] == ["pass_on"]
+    counter.act("accept", of_hall(LOCAL_CLERK, "civic-centre"))
 
 
 def test_after_a_transfer_only_the_new_region_can_accept(counter):
-    counter.file("civic-centre")
-    counter.act(AT_HOME, "transfer", note="lives in Chengdu", to="civil-affairs", region="510104")
+    counter.file_at("civic-centre")
+    counter.act("transfer", AT_HOME, note="lives in Chengdu", to="civil-affairs", region="510104")
     with pytest.raises(NotPermitted):
-        counter.act(AT_HOME, "accept")
-    counter.act(ABROAD, "accept")
+        counter.act("accept", AT_HOME)
+    counter.act("accept", ABROAD)
 
 
 def test_a_case_transferred_to_the_filing_region_can_be_accepted_at_its_counter(counter):
-    counter.file()
-    counter.act(OFFICER, "transfer", note="lives in Chengdu", to="civil-affairs", region="510104")
-    assert counter.act(of_hall(CLERK, "chengdu-centre"), "accept")["status"] == "accepted"
+    counter.file_at()
+    counter.act("transfer", OFFICER, note="lives in Chengdu", to="civil-affairs", region="510104")
+    assert counter.act("accept", of_hall(CLERK, "chengdu-centre"))["status"] == "accepted"
 
 
 @pytest.mark.parametrize(("clerk", "may_accept"), [(CLERK, False), (LOCAL_CLERK, True)], ids=["elsewhere", "local"])
@@ -310,5 +289,5 @@ def test_a_draft_says_whether_the_clerk_may_accept_the_case(counter, clerk, may_
         tx = transaction(session, visit, places=PLACES, now=NOW)
         drafts.save_draft(tx, draft, "birth-registration", {}, 0)
         assert draft_queries.get_draft(tx, draft)["may_accept"] is may_accept
-    counter.file(clerk.hall)
-    assert ("accept" in counter.file_of(clerk)["actions"]) is may_accept
+    counter.file_at(clerk.hall)
+    assert ("accept" in counter.read_case(clerk)["actions"]) is may_accept

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 
 from chassis.domain.department_filter import department_values, in_department
-from chassis.util import clock
+from chassis.runtime.service import ANONYMOUS
 from cli.doctor import unstaffed_services
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
@@ -25,6 +25,7 @@ from services.cases.city import commands
 from services.cases.city.edit_context import Editing
 from services.cases.documents.results.licences import family
 from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.servers.command_line import call_command
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
@@ -32,15 +33,16 @@ NOTIFY = Actor("notify", "notify", scopes=("contacts",))
 REGION = "511602"
 
 
-class Town:
+class Town(LiveDriver):
     """The departments `old`, `new` and `third`. The first has the imported services `meals` and `visits`."""
 
+    note = "理由"
+    versions = "*"
+
     def __init__(self, database, environment, folder):
-        self.database = database
+        super().__init__(database, ANONYMOUS, Replica(database))
         self.environment = environment
-        self.file = folder / "guides.csv"
-        self.replica = Replica(database)
-        self.call = self.replica.call
+        self.guides = folder / "guides.csv"
         mark = uuid.uuid4().hex[:6]
         self.old, self.new, self.third, self.meals, self.visits = (
             f"{name}-{mark}" for name in ("old", "new", "third", "meals", "visits")
@@ -51,10 +53,7 @@ class Town:
             departments=list(map(self.department, self.names)), offices=list(map(self.office, self.names))
         )["errors"]
         self.import_list(self.old)
-        plan = publishing.plan_opening(database, [self.meals, self.visits], online=True)
-        with database.transaction() as session:
-            publishing.apply(session, plan, clock.now())
-        self.call("refresh_catalogue")
+        self.apply(publishing.plan_opening(database, [self.meals, self.visits], online=True))
 
     def run(self, *arguments):
         code, output, *errors = call_command(self.environment, *arguments)
@@ -66,8 +65,8 @@ class Town:
         rows = ["实施编码,事项名称,实施主体,事项类型,行政区划代码,服务对象,法定办结时限,承诺办结时限"]
         for item, department in ((self.meals, of_meals), (self.visits, self.old)):
             rows.append(f"{item},补贴{item},{self.names[department]},行政许可,{REGION},自然人,20个工作日,5个工作日")
-        self.file.write_text("\n".join(rows), encoding="utf-8")
-        self.run("catalogue", "import", str(self.file))
+        self.guides.write_text("\n".join(rows), encoding="utf-8")
+        self.run("catalogue", "import", str(self.guides))
 
     def department(self, code, **fields):
         return {"code": code, "name": {"zh-Hans": self.names[code]}, **fields}
@@ -87,9 +86,6 @@ class Town:
         citizen = Actor(str(uuid.uuid4()), "web", acr=2)
         form = {"full_name": "王芳", "id_number": "11010519491231002X", "telephone": "13800138000"}
         return self.call("submit_case", item, form, actor=citizen)["number"]
-
-    def act(self, department, number, action, **details):
-        return self.call("act_on_case", number, action, "理由", None, details or None, "*", actor=officer(department))
 
     def worklist(self, department):
         work = self.call("list_work", None, None, 20, None, actor=officer(department))
@@ -138,9 +134,9 @@ def town(cases_database, seeded, servers, tmp_path):
 
 def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town):
     decided, waiting, elsewhere = (town.file_case(town.meals) for _ in range(3))
-    town.act(town.old, decided, "accept_and_approve")
+    town.act(decided, "accept_and_approve", officer(town.old))
     town.change(offices=[town.office(town.old, "511603")])
-    town.act(town.old, elsewhere, "transfer", to=town.old, region="511603")
+    town.act(elsewhere, "transfer", officer(town.old), to=town.old, region="511603")
     stored = town.query("SELECT * FROM cases WHERE item = :item ORDER BY number", item=town.meals)
 
     refused = town.change(offices=[town.office(town.old, closed=True)])
@@ -171,8 +167,8 @@ def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town)
     assert rules(town.change(departments=[town.department(town.new, closed=True)])) == ["successor-needed"]
     assert town.change(delete={"offices": [closed["code"]]})["errors"]
 
-    town.act(town.new, waiting, "assign", to=officer(town.new).subject)
-    assert town.act(town.new, waiting, "accept_and_approve")["department"] == town.new
+    town.act(waiting, "assign", officer(town.new), to=officer(town.new).subject)
+    assert town.act(waiting, "accept_and_approve", officer(town.new))["department"] == town.new
     issuers = dict(
         town.query("SELECT number, issuer_name ->> 'zh-Hans' FROM results WHERE item = :item", item=town.meals)
     )
@@ -189,7 +185,7 @@ def test_an_office_with_work_closes_only_with_a_successor_who_then_does_it(town)
 def test_a_service_moves_with_its_own_cases_by_command_or_by_list(town):
     meal = town.file_case(town.meals)
     visit = town.file_case(town.visits)
-    town.act(town.old, meal, "claim")
+    town.act(meal, "claim", officer(town.old))
     assert rules(town.change(move={"no-such": town.new, town.meals: "nobody"})) == ["line-item", "unknown-department"]
     assert "open cases 1" in town.run("city", "move", town.meals, "--to", "社会事务局", "--dry-run")
     assert town.worklist(town.new) == set()
@@ -198,9 +194,9 @@ def test_a_service_moves_with_its_own_cases_by_command_or_by_list(town):
     town.call("release_moved_cases")
     assert town.visible(town.new, meal, visit) == town.worklist(town.new) == {meal}
     assert town.visible(town.old, meal, visit) == town.worklist(town.old) == {visit}
-    town.act(town.new, meal, "accept")
+    town.act(meal, "accept", officer(town.new))
     with pytest.raises(InvalidInput):
-        town.act(town.new, meal, "transfer", to=town.old)
+        town.act(meal, "transfer", officer(town.new), to=town.old)
     town.call("get_item_draft", town.meals, actor=officer(town.new))
     with pytest.raises((NotFound, NotPermitted)):
         town.call("get_item_draft", town.meals, actor=officer(town.old))
@@ -298,22 +294,22 @@ def test_a_merger_with_100000_cases_holds_up_no_filing(town):
         result = commands.change_directory(editing, change, revision, {"departments": [], "halls": []})
         # the merger still has all its locks, so a filing or an action that needed one would never return
         during = town.file_case(town.meals)
-        town.act(town.old, first, "accept")
+        town.act(first, "accept", officer(town.old))
     assert result["usage"][0]["cases"] == 100_001
     town.call("refresh_catalogue")
     assert len(town.worklist(town.new)) == 20
-    assert town.act(town.new, during, "accept")["department"] == town.new
+    assert town.act(during, "accept", officer(town.new))["department"] == town.new
 
 
 def test_a_list_that_still_names_a_merged_department_moves_a_service_without_a_code(town):
     def import_list(department):
         rows = ["事项名称,实施主体,行政区划代码", f"助浴{town.meals},{town.names[department]},{REGION}"]
         rows += [f"{name}{town.meals},{town.names[town.old]},{REGION}" for name in ("助行", "助洁")]
-        town.file.write_text("\n".join(rows), encoding="utf-8")
-        return town.run("catalogue", "import", str(town.file))
+        town.guides.write_text("\n".join(rows), encoding="utf-8")
+        return town.run("catalogue", "import", str(town.guides))
 
-    town.file.write_text(f"事项名称,实施主体,行政区划代码\n助医{town.meals},{town.names[town.new]},{REGION}", "utf-8")
-    town.run("catalogue", "import", str(town.file))
+    town.guides.write_text(f"事项名称,实施主体,行政区划代码\n助医{town.meals},{town.names[town.new]},{REGION}", "utf-8")
+    town.run("catalogue", "import", str(town.guides))
     import_list(town.old)
     assert not town.change(departments=[town.department(town.old, closed=True, successor=town.new)])["errors"]
     assert "0 new, 1 changed" in import_list(town.third)

@@ -22,7 +22,8 @@ from services.cases.filing.drafts import commands as drafts
 from services.cases.lists import export, person_search, queries, worklist
 from services.cases.lists.my_cases.link_owner import get_link_owner
 from services.cases.lists.my_cases.queries import list_by_state
-from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
+from tests.support.cases.driver import NOW
+from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.transactions import opened
 from tests.support.servers.old_schemas import stored_before
 
@@ -172,7 +173,7 @@ def test_the_owner_of_a_link_is_named_only_to_whom_it_opens(birth, do):
         ("joint case", birth.number),
         ("draft", draft),
         ("draft", filed_draft),
-        ("attachment", birth.add({"draft": draft}, "household-register")),
+        ("attachment", birth.upload({"draft": draft}, "household-register")),
     ):
         assert do(birth.citizen, get_link_owner, *link, {}) == owner
         assert do(member, get_link_owner, *link, {"other": [], owner: ["birth"]}) == owner

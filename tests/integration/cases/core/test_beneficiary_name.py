@@ -2,47 +2,33 @@
 
 import uuid
 from dataclasses import replace
-from datetime import UTC, datetime
 
 import pytest
 
 from onehall.contracts.actors import Actor, Mandate
-from services.cases.casework import case_actions
 from services.cases.casework.progress.queries import list_standing
 from services.cases.core.beneficiary_name import list_named, mask_name
 from services.cases.documents.results.queries import list_certificates
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts.queries import list_drafts
 from services.cases.filing.drafts.start_page import get_start
 from services.cases.lists.my_cases import queries as overview
 from services.cases.lists.queries import list_cases
-from tests.support.cases.transactions import SHIPPED, opened
+from tests.support.cases.driver import OFFICER, Driver
+from tests.support.cases.transactions import SHIPPED
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 BIRTH = "birth-registration"
 TWINS = {"林子晴": "Q440000021", "林子雨": "Q440000022"}
-OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 SENDER = Actor("notify", "notify", scopes=("contacts",))
 
 
-class Parent:
-    def __init__(self, database):
-        self.database, self.actor = database, Actor(str(uuid.uuid4()), "web", acr=3)
-
-    def call(self, work, *arguments, actor=None, **more):
-        with opened(self.database, actor=actor or self.actor, now=NOW) as tx:
-            return work(tx, *arguments, **more)
-
-    def file(self, name, certificate, item=BIRTH):
-        form = SHIPPED.get(item).description["example"] | {"child_name": name, "birth_certificate_number": certificate}
-        filing = application_checks.prepare_filing(SHIPPED, self.actor, Application(item, form))
-        return self.call(submission.submit_case, filing)["number"]
+class Parent(Driver):
+    def register(self, name, certificate, item=BIRTH):
+        return self.file(item, child_name=name, birth_certificate_number=certificate)
 
     def decide(self, number, action):
-        for each in ("accept", action):
-            self.call(case_actions.act_on_case, number, each, actor=OFFICER, note="because")
+        self.act(number, "accept")
+        self.act(number, action)
 
 
 @pytest.fixture
@@ -52,7 +38,7 @@ def parent(cases_database):
 
 @pytest.fixture
 def numbers(parent):
-    return {name: parent.file(name, certificate) for name, certificate in TWINS.items()}
+    return {name: parent.register(name, certificate) for name, certificate in TWINS.items()}
 
 
 def named(entries):
@@ -61,53 +47,53 @@ def named(entries):
 
 def test_every_list_of_the_applicant_names_the_child(parent, numbers):
     by_number = {number: name for name, number in numbers.items()}
-    assert named(parent.call(overview.get_overview, None)["under_way"]["items"]) == by_number
-    assert named(parent.call(overview.list_by_state)["under_way"]["items"]) == by_number
-    assert named(parent.call(list_cases, None, 20, {"status": "open"})["items"]) == by_number
-    assert named(parent.call(get_start, BIRTH, None, {})["existing"]) == by_number
+    assert named(parent.do(overview.get_overview, None)["under_way"]["items"]) == by_number
+    assert named(parent.do(overview.list_by_state)["under_way"]["items"]) == by_number
+    assert named(parent.do(list_cases, None, 20, {"status": "open"})["items"]) == by_number
+    assert named(parent.do(get_start, BIRTH, None, {})["existing"]) == by_number
     first, second = numbers.values()
     parent.decide(first, "refuse")
     parent.decide(second, "approve")
-    assert named(parent.call(overview.list_by_state)["done"]["items"]) == by_number
-    assert {each["case"]: each["named"] for each in parent.call(list_certificates, None, 20)["to_fetch"]} == {
+    assert named(parent.do(overview.list_by_state)["done"]["items"]) == by_number
+    assert {each["case"]: each["named"] for each in parent.do(list_certificates, None, 20)["to_fetch"]} == {
         second: by_number[second]
     }
 
 
 def test_a_draft_has_the_name_as_soon_as_it_was_typed(parent):
     for form in ({"child_name": "林子晴"}, {}):
-        parent.call(drafts.save_draft, str(uuid.uuid4()), BIRTH, form, 0)
-    assert {each["named"] for each in parent.call(list_drafts)["items"]} == {"林子晴", None}
-    waiting = parent.call(overview.get_overview, None)["waiting"]
+        parent.do(drafts.save_draft, str(uuid.uuid4()), BIRTH, form, 0)
+    assert {each["named"] for each in parent.do(list_drafts)["items"]} == {"林子晴", None}
+    waiting = parent.do(overview.get_overview, None)["waiting"]
     assert {each["named"] for each in waiting} == {"林子晴", None}
 
 
 def test_a_corrected_name_is_the_new_one(parent, numbers):
     number = numbers["林子晴"]
-    parent.call(case_actions.act_on_case, number, "request_correction", actor=OFFICER, note="name")
+    parent.act(number, "request_correction", OFFICER, note="name")
     form = SHIPPED.get(BIRTH).description["example"] | {"child_name": "林之晴"}
-    parent.call(case_actions.act_on_case, number, "correct", form=form)
-    assert parent.call(list_named, [number]) == {number: "林之晴"}
+    parent.act(number, "correct", parent.citizen, form=form, note=None)
+    assert parent.do(list_named, [number]) == {number: "林之晴"}
 
 
 def test_worklists_and_strangers_get_no_name(parent, numbers, cases_database):
-    shown = parent.call(list_cases, None, 20, {"status": "open"}, actor=OFFICER)["items"]
+    shown = parent.do(list_cases, None, 20, {"status": "open"}, actor=OFFICER)["items"]
     assert not any("named" in each for each in shown)
-    assert Parent(cases_database).call(list_named, list(numbers.values())) == {}
-    agent = replace(parent.actor, act="bob", mandate=Mandate(item="sole-trader"))
-    assert parent.call(list_named, list(numbers.values()), actor=agent) == {}
+    assert Parent(cases_database).do(list_named, list(numbers.values())) == {}
+    agent = replace(parent.citizen, act="bob", mandate=Mandate(item="sole-trader"))
+    assert parent.do(list_named, list(numbers.values()), actor=agent) == {}
 
 
 def test_a_message_has_the_part_of_the_name_that_tells_the_children_apart(parent, numbers):
-    statuses = parent.call(list_standing, list(numbers.values()), actor=SENDER)
+    statuses = parent.do(list_standing, list(numbers.values()), actor=SENDER)
     assert {statuses[number]["named"] for number in numbers.values()} == {"林*晴", "林*雨"}
 
 
 def test_a_message_learns_who_has_acted_for_the_applicant(parent, numbers):
     """Their name is not here: whoever sends the message asks for it."""
     first, second = numbers.values()
-    parent.call(case_actions.act_on_case, second, "withdraw", actor=replace(parent.actor, act="bob"))
-    statuses = parent.call(list_standing, [first, second], actor=SENDER)
+    parent.act(second, "withdraw", replace(parent.citizen, act="bob"), note=None)
+    statuses = parent.do(list_standing, [first, second], actor=SENDER)
     assert [statuses[number]["helpers"] for number in (first, second)] == [{}, {"case.withdrawn": "bob"}]
 
 
@@ -117,10 +103,10 @@ def test_nobody_is_named_for_what_somebody_else_has_done(parent, numbers, second
     number = numbers["林子晴"]
     for helper in ("bob", second):
         details = {"missing": [{"text": "Which hospital?"}]}
-        parent.call(case_actions.act_on_case, number, "request_correction", actor=OFFICER, note="so", details=details)
-        who = replace(parent.actor, act=helper)
-        parent.call(case_actions.act_on_case, number, "correct", note="The first one.", actor=who)
-    assert parent.call(list_standing, [number], actor=SENDER)[number]["helpers"] == {}
+        parent.act(number, "request_correction", OFFICER, note="so", details=details)
+        who = replace(parent.citizen, act=helper)
+        parent.act(number, "correct", who, note="The first one.")
+    assert parent.do(list_standing, [number], actor=SENDER)[number]["helpers"] == {}
 
 
 @pytest.mark.parametrize(

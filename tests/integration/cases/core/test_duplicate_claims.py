@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims import commands as duplicate_commands
@@ -31,6 +31,7 @@ from services.cases.filing.joint import commands as joint_commands
 from services.cases.lists.my_cases import at_counter
 from services.cases.lists.my_cases.queries import get_overview
 from services.cases.rules.counted_answers import normalize_answer
+from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -39,33 +40,26 @@ NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 REFUND, BIRTH, PERMIT = "medical-reimbursement", "birth-registration", "residence-permit"
 OFFICER = Actor("dan", "web", roles=("officer",), department="market-regulation")
 REGISTRAR = Actor("eve", "web", roles=("officer",), department="civil-affairs")
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 OTHER_KEY = "B" * 43
 
 
-class City:
-    def __init__(self, database):
-        self.database, self.now, self.catalogue = database, NOW, SHIPPED
-
-    def within(self, actor, work, *arguments, ciphers=CIPHERS, **more):
-        with self.database.transaction() as session:
-            tx = replace(transaction(session, actor, self.now, self.catalogue), ciphers=ciphers)
-            return work(tx, *arguments, **more)
+class Claims(Driver):
+    now = NOW
+    officer = OFFICER
+    note = None
 
     def file(self, item, citizen=None, **answers):
-        citizen = replace(citizen or Actor(str(uuid.uuid4()), "web"), acr=3)
-        form = self.catalogue.get(item).description["example"] | answers
-        filing = case_application_checks.prepare_filing(self.catalogue, citizen, Application(item, form))
-        return self.within(citizen, submission.submit_case, filing)["number"]
+        """Each claim is another citizen's, unless the test names one."""
+        return super().file(item, replace(citizen or Actor(str(uuid.uuid4()), "web"), acr=3), **answers)
 
-    def act(self, number, actor, *actions, **more):
-        for action in actions:
-            self.within(actor, case_actions.act_on_case, number, action, **more)
+    def decide(self, number, action, actor, **options):
+        self.act(number, "accept", actor, **options)
+        self.act(number, action, actor, **options)
 
     def duplicates(self, number, actor=OFFICER, **more):
-        found = self.within(actor, case_file.get_case, number, **more).get("repeats", [])
+        found = self.do(case_file.get_case, number, actor=actor, **more).get("repeats", [])
         if actor.subject != actor.client:
-            assert found == self.within(actor, case_file.get_case_file, number, **more)["repeats"]
+            assert found == self.do(case_file.get_case_file, number, actor=actor, **more)["repeats"]
         return [each["number"] for each in found]
 
     def count_older(self, catalogue=None, hashes=CIPHERS.answers, keys=None, read=None):
@@ -74,7 +68,7 @@ class City:
 
 @pytest.fixture
 def city(cases_database):
-    return City(cases_database)
+    return Claims(cases_database)
 
 
 @pytest.fixture
@@ -86,21 +80,21 @@ def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     first = city.file(REFUND, citizen, invoice_number=invoice)
     assert city.duplicates(first) == []
-    city.act(first, OFFICER, "accept", "approve")
+    city.decide(first, "approve", OFFICER)
     second, third = city.file(REFUND, citizen, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
     assert city.duplicates(second) == [third, first]
     assert city.duplicates(third) == [second, first]
-    (one, _) = city.within(OFFICER, case_file.get_case, third)["repeats"]
+    (one, _) = city.do(case_file.get_case, third, actor=OFFICER)["repeats"]
     assert one["answers"] == ["invoice_number"]
     assert (one["may_open"], one["status"]) == (True, "submitted")
     api_client = Actor("dept", "dept", department="market-regulation", scopes=("cases",))
     assert city.duplicates(third, api_client) == [second, first]
-    city.act(third, OFFICER, "accept", "approve")
+    city.decide(third, "approve", OFFICER)
 
 
 def list_warnings(city, number, confirmed):
     try:
-        city.act(number, OFFICER, "approve", details={"confirmed": confirmed})
+        city.act(number, "approve", OFFICER, details={"confirmed": confirmed})
     except InvalidInput as error:
         return [fault["value"] for fault in error.faults]
     return []
@@ -109,22 +103,22 @@ def list_warnings(city, number, confirmed):
 def test_an_officer_confirms_each_case_with_the_same_invoice_and_the_applicant_does_not_learn_it(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     first, own = city.file(REFUND, invoice_number=invoice), city.file(REFUND, citizen, invoice_number=invoice)
-    city.act(own, OFFICER, "accept")
+    city.act(own, "accept", OFFICER)
     shown = list_warnings(city, own, [])
     assert shown == [f"repeat:{first}"]
     meanwhile = city.file(REFUND, invoice_number=invoice)
     assert list_warnings(city, own, shown) == [f"repeat:{meanwhile}"]
     assert list_warnings(city, own, [*shown, f"repeat:{meanwhile}"]) == []
-    history = city.within(citizen, case_file.get_history, own)["items"]
+    history = city.do(case_file.get_history, own, actor=citizen)["items"]
     assert [entry.get("details") for entry in history if entry["event"] == "case.approved"] == [None]
 
 
 def test_a_second_permit_of_one_person_takes_no_confirmation(city):
     first, second = city.file(PERMIT), city.file(PERMIT)
-    city.act(second, replace(OFFICER, roles=("clerk",)), "accept")
+    city.act(second, "accept", replace(OFFICER, roles=("clerk",)))
     officer = replace(OFFICER, department=SHIPPED.get(PERMIT).department)
     assert first in city.duplicates(second, officer)
-    city.act(second, officer, "approve", details={"confirmed": []})
+    city.act(second, "approve", officer, details={"confirmed": []})
 
 
 def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
@@ -134,7 +128,7 @@ def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
     at_the_counter = replace(citizen, act="carol", channel="hall", client="hall")
     for reader in (citizen, agent, at_the_counter):
         assert city.duplicates(second, reader) == []
-        assert first not in str(city.within(reader, case_file.get_case_file, second))
+        assert first not in str(city.do(case_file.get_case_file, second, actor=reader))
 
 
 @pytest.mark.parametrize("spelled", ["x 510-0000 {}", "Ｘ５１０００００{}", "x5100000\u200b{}", "X５１０ 0000—{}"])
@@ -166,9 +160,9 @@ def test_cases_that_ended_without_an_approval_are_no_duplicates(city, invoice):
     refused, not_accepted, withdrawn = (city.file(REFUND, citizen, invoice_number=invoice) for _ in range(3))
     last = city.file(REFUND, invoice_number=invoice)
     assert len(city.duplicates(last)) == 3
-    city.act(refused, OFFICER, "accept", "refuse", note="The invoice cannot be read.")
-    city.act(not_accepted, OFFICER, "not_accept", note="This is another department's.")
-    city.act(withdrawn, citizen, "withdraw")
+    city.decide(refused, "refuse", OFFICER, note="The invoice cannot be read.")
+    city.act(not_accepted, "not_accept", OFFICER, note="This is another department's.")
+    city.act(withdrawn, "withdraw", citizen)
     assert city.duplicates(last) == []
 
 
@@ -176,8 +170,8 @@ def test_a_corrected_number_counts_instead_of_the_previous_one(city, invoice):
     citizen, right = Actor(str(uuid.uuid4()), "web"), secrets.token_hex(9).upper()
     mistyped = city.file(REFUND, citizen, invoice_number=invoice)
     of_previous, of_right = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=right)
-    city.act(mistyped, OFFICER, "request_correction", note="Check the number of the invoice.")
-    city.act(mistyped, citizen, "correct", form=SHIPPED.get(REFUND).description["example"] | {"invoice_number": right})
+    city.act(mistyped, "request_correction", OFFICER, note="Check the number of the invoice.")
+    city.act(mistyped, "correct", citizen, form=SHIPPED.get(REFUND).description["example"] | {"invoice_number": right})
     assert city.duplicates(of_previous) == []
     assert city.duplicates(of_right) == [mistyped]
     assert city.duplicates(mistyped) == [of_right]
@@ -186,7 +180,7 @@ def test_a_corrected_number_counts_instead_of_the_previous_one(city, invoice):
 def test_a_permit_counts_while_it_is_valid_until_it_may_be_renewed(city):
     holder = {"id_document": "home_return_permit", "id_number": f"H{secrets.randbelow(10**8):08}"}
     first = city.file(PERMIT, **holder)
-    city.act(first, REGISTRAR, "accept", "approve")
+    city.decide(first, "approve", REGISTRAR)
     second = city.file(PERMIT, **holder)
     assert city.duplicates(second, REGISTRAR) == [first]
     city.now = NOW + timedelta(days=340)
@@ -202,7 +196,7 @@ def test_who_may_not_see_the_other_case_learns_whom_to_ask(city, invoice):
     city.catalogue = Catalogue([*others, ServiceItem(here), ServiceItem(elsewhere)])
     first, second = city.file(REFUND, invoice_number=invoice), city.file("medical-aid", invoice_number=invoice)
     insurer = replace(REGISTRAR, department="medical-insurance")
-    (seen,) = city.within(insurer, case_file.get_case, second)["repeats"]
+    (seen,) = city.do(case_file.get_case, second, actor=insurer)["repeats"]
     assert {name: value for name, value in seen.items() if value is not None} == {
         "answers": ["invoice_number"],
         "number": first,
@@ -229,11 +223,13 @@ def test_a_case_in_another_district_counts_even_if_filed_before_this_one_had_the
     citizen, insurer = Actor(str(uuid.uuid4()), "web"), replace(REGISTRAR, department="medical-insurance")
     first = city.file(REFUND, citizen, invoice_number=invoice)
     city.catalogue = with_sibling(REFUND, **changes)
-    (existing,) = city.within(citizen, list_existing, city.catalogue.get(f"{REFUND}-there"))
+    (existing,) = city.do(list_existing, city.catalogue.get(f"{REFUND}-there"), actor=citizen)
     assert (existing["number"], existing["region_name"]["zh-Hans"]) == (first, "四川省广安区")
     second = city.file(f"{REFUND}-there", invoice_number=invoice)
     assert (city.duplicates(second, insurer), city.duplicates(first)) == ([first], [second])
-    listed = city.within(insurer, lambda tx: duplicate_queries.find_repeated(tx, [cases.load_case(tx.session, second)]))
+    listed = city.do(
+        lambda tx: duplicate_queries.find_repeated(tx, [cases.load_case(tx.session, second)]), actor=insurer
+    )
     assert [each["number"] for each in listed[second]] == [first]
 
 
@@ -241,7 +237,7 @@ def test_a_service_is_suggested_once_and_not_after_an_application_in_another_dis
     citizen, city.catalogue = Actor(str(uuid.uuid4()), "web"), with_sibling("elderly-card")
 
     def offers(district):
-        return [each["item"] for each in city.within(citizen, get_overview, 70, district)["offers"]]
+        return [each["item"] for each in city.do(get_overview, 70, district, actor=citizen)["offers"]]
 
     assert (len(offers(None)), offers("511602"), offers("511603")) == (1, ["elderly-card"], ["elderly-card-there"])
     city.file("elderly-card", citizen)
@@ -274,13 +270,13 @@ def test_the_clerk_sees_duplicates_before_filing_and_in_the_list_of_the_visit(ci
     first, citizen = city.file(REFUND, invoice_number=invoice), Actor(str(uuid.uuid4()), "hall", "hall")
     visit, form = replace(citizen, act="carol"), {"invoice_number": invoice.lower()}
     draft = str(uuid.uuid4())
-    (found,) = city.within(visit, duplicate_queries.list_typed, REFUND, form, draft)
+    (found,) = city.do(duplicate_queries.list_typed, REFUND, form, draft, actor=visit)
     assert (found["number"], found["may_open"]) == (first, True)
     for stranger in (citizen, OFFICER, replace(visit, mandate=Mandate(REFUND))):
         with pytest.raises(NotPermitted):
-            city.within(stranger, duplicate_queries.list_typed, REFUND, form, draft)
+            city.do(duplicate_queries.list_typed, REFUND, form, draft, actor=stranger)
     second = city.file(REFUND, citizen, invoice_number=invoice)
-    (entry,) = city.within(visit, at_counter.get_counter)
+    (entry,) = city.do(at_counter.get_counter, actor=visit)
     assert (entry["number"], entry["next"], [each["number"] for each in entry["repeats"]]) == (
         second,
         "accept",
@@ -292,9 +288,9 @@ def test_a_form_that_was_just_filed_is_not_its_own_duplicate(city, invoice):
     visit, draft = Actor(str(uuid.uuid4()), "hall", "hall", act="carol", acr=3), str(uuid.uuid4())
     form = SHIPPED.get(REFUND).description["example"] | {"invoice_number": invoice}
     filing = case_application_checks.prepare_filing(SHIPPED, visit, Application(REFUND, form, draft))
-    city.within(visit, submission.submit_case, filing)
-    assert city.within(visit, duplicate_queries.list_typed, REFUND, form, draft) == []
-    assert len(city.within(visit, duplicate_queries.list_typed, REFUND, form, str(uuid.uuid4()))) == 1
+    city.do(submission.submit_case, filing, actor=visit)
+    assert city.do(duplicate_queries.list_typed, REFUND, form, draft, actor=visit) == []
+    assert len(city.do(duplicate_queries.list_typed, REFUND, form, str(uuid.uuid4()), actor=visit)) == 1
 
 
 def test_the_clerk_sees_duplicates_before_filing_a_joint_form_too(city):
@@ -305,16 +301,16 @@ def test_the_clerk_sees_duplicates_before_filing_a_joint_form_too(city):
     # cases of other tests may have the other answers of the example
     found = {
         each["number"]: each["answers"]
-        for each in city.within(visit, duplicate_queries.list_typed, "birth", form, draft)
+        for each in city.do(duplicate_queries.list_typed, "birth", form, draft, actor=visit)
     }
     assert found[first] == ["birth_certificate_number"]
     filing = application_checks.prepare(SHIPPED, visit, Application("birth", form, draft))
-    city.within(visit, joint_commands.submit_joint_case, filing)
-    saved_draft = city.within(visit, drafts.save_draft, str(uuid.uuid4()), "birth", form, 0)["id"]
-    assert first in [each["number"] for each in city.within(visit, draft_queries.get_draft, saved_draft)["repeats"]]
+    city.do(joint_commands.submit_joint_case, filing, actor=visit)
+    saved_draft = city.do(drafts.save_draft, str(uuid.uuid4()), "birth", form, 0, actor=visit)["id"]
+    assert first in [each["number"] for each in city.do(draft_queries.get_draft, saved_draft, actor=visit)["repeats"]]
     citizen = replace(visit, act=None, client="web", channel="web")
-    assert city.within(citizen, draft_queries.get_draft, saved_draft)["repeats"] == []
-    again = city.within(visit, duplicate_queries.list_typed, "birth", form, draft)
+    assert city.do(draft_queries.get_draft, saved_draft, actor=citizen)["repeats"] == []
+    again = city.do(duplicate_queries.list_typed, "birth", form, draft, actor=visit)
     assert {each["number"] for each in again} == found.keys(), "a form that was just filed is not its own repeat"
 
 
@@ -397,7 +393,8 @@ def test_duplicates_are_found_during_and_after_key_rotation(city, invoice):
     both, new = ciphers_of(OTHER_KEY, KEY), ciphers_of(OTHER_KEY)
 
     def duplicates(ciphers):
-        found = city.within(OFFICER, case_file.get_case, numbers[0], ciphers=ciphers).get("repeats", [])
+        with city.transaction(OFFICER) as tx:
+            found = case_file.get_case(replace(tx, ciphers=ciphers), numbers[0]).get("repeats", [])
         return [each["number"] for each in found]
 
     assert duplicates(both) == [numbers[1]]
@@ -436,8 +433,8 @@ def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
 def test_a_payment_still_counts_after_its_case_was_reopened(city, invoice, ending):
     citizen = Actor(str(uuid.uuid4()), "web")
     paid = city.file(REFUND, citizen, invoice_number=invoice)
-    city.act(paid, OFFICER, "accept", "approve")
-    city.act(paid, OFFICER, "reopen", note="The sum is wrong.", versions="*")
-    city.act(paid, citizen if ending == "withdraw" else OFFICER, ending, note="It ends here.")
-    (other,) = city.within(OFFICER, case_file.get_case, city.file(REFUND, invoice_number=invoice))["repeats"]
+    city.decide(paid, "approve", OFFICER)
+    city.act(paid, "reopen", OFFICER, note="The sum is wrong.", versions="*")
+    city.act(paid, ending, citizen if ending == "withdraw" else OFFICER, note="It ends here.")
+    (other,) = city.do(case_file.get_case, city.file(REFUND, invoice_number=invoice), actor=OFFICER)["repeats"]
     assert (other["number"], other["was_approved"]) == (paid, True)

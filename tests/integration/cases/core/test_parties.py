@@ -2,13 +2,11 @@
 
 import json
 import uuid
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 import pytest
-from sqlalchemy import text
 
 from chassis.db import feature_gates, job_scheduler
-from chassis.db.database import Database
 from chassis.util import clock
 from cli.doctor import wrongly_issued_results
 from onehall.contracts.actors import Actor
@@ -26,10 +24,8 @@ from services.cases.core.store import load_case
 from services.cases.documents.applicant_identity import applicant_label
 from services.cases.documents.results.queries import get_result, verify
 from services.cases.documents.results.rate_limits import ResultKeys
-from services.cases.filing.application_checks import prepare_filing
-from services.cases.filing.application_payload import Application
-from services.cases.filing.submission import submit_case
 from services.cases.lists.person_search import list_cases_of
+from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.companies import new_credit_code
 
@@ -63,58 +59,50 @@ WORKER = {"full_name": "王铁柱", "id_number": "440524188001010014"}
 COLLEAGUE = {"full_name": "陈晓明", "id_number": "110101189001010016"}
 
 
-@dataclass
-class Hall:
-    database: Database
-    member: Actor
-    code: str
+class Hall(Driver):
+    catalogue = CATALOGUE
+    now = None
+    officer = OFFICER
+    note = None
 
-    def do(self, actor, command, *args, account=None, **kwargs):
-        with opened(self.database, actor=actor, catalogue=CATALOGUE, account=account) as tx:
-            return command(tx, *args, **kwargs)
-
-    def sql(self, statement, **values):
-        with self.database.transaction() as session:
-            return session.execute(text(statement), values).scalars().all()
+    def __init__(self, database, member, code):
+        super().__init__(database)
+        self.member, self.code = member, code
 
     def announce(self, version=1, name=NAME, state="registered", members="-"):
         event = CompanyChanged("notice", self.member.subject, version, self.code, name, "青竹路1号", state, members)
         with self.database.transaction() as session:
             company_copies.save_announced(session, event)
 
-    def account(self, name=NAME):
+    def known_facts(self, name=NAME):
         facts = {"name": name, "credit_code": self.code, "address": "青竹路1号", "is_deregistered": False}
         return {"name": "李桂芳", "documents": [], "company": facts}
 
     def verified(self, person):
         agent = {"name": person["full_name"], "verification": {"method": "counter", "at": "2026-01-05T02:00:00+00:00"}}
         documents = [["id_number", person["id_number"]]]
-        return self.account() | agent | {"agent": agent, "is_name_confirmed": True, "documents": documents}
+        return self.known_facts() | agent | {"agent": agent, "is_name_confirmed": True, "documents": documents}
 
-    def form(self, item, **answers):
+    def example(self, item, **answers):
         given = {"company_name": NAME, "credit_code": self.code} | answers
         return {name: given.get(name, value) for name, value in CATALOGUE.get(item).description["example"].items()}
 
-    def file(self, actor, item, account=None, **answers):
-        filing = prepare_filing(CATALOGUE, actor, Application(item, self.form(item, **answers)))
-        return self.do(actor, submit_case, filing, account=account)["number"]
-
     def correct(self, actor, number, account=None, **answers):
-        self.do(OFFICER, act_or_decide, number, "request_correction", note="sign it")
-        self.do(actor, act_or_decide, number, "correct", form=self.form("asking", **answers), account=account)
+        self.act(number, "request_correction", OFFICER, note="sign it")
+        self.act(number, "correct", actor, form=self.example("asking", **answers), account=account)
 
     def approve(self, number, **details):
-        self.do(OFFICER, act_or_decide, number, "accept_and_approve", details=details)
-        return self.do(OFFICER, get_result, number)
+        self.act(number, "accept_and_approve", OFFICER, details=details)
+        return self.do(get_result, number, actor=OFFICER)
 
     def verify(self, result):
-        return self.do(PERSON, verify, ResultKeys("k" * 43), result["code"])
+        return self.do(verify, ResultKeys("k" * 43), result["code"], actor=PERSON)
 
     def parties(self, number):
-        return {party["role"]: party for party in self.do(OFFICER, case_file.get_case, number)["parties"]}
+        return {party["role"]: party for party in self.do(case_file.get_case, number, actor=OFFICER)["parties"]}
 
     def find(self, account="nobody", code=None):
-        return [case["number"] for case in self.do(OFFICER, list_cases_of, account, code)["items"]]
+        return [case["number"] for case in self.do(list_cases_of, account, code, actor=OFFICER)["items"]]
 
     def notices(self):
         events = map(json.loads, self.sql("SELECT body FROM outbox WHERE body LIKE '%company.stated%'"))
@@ -133,7 +121,7 @@ def printed(result):
 
 @pytest.mark.parametrize("item", ["silent", "asking"])
 def test_a_result_keeps_the_name_that_the_company_had_at_the_decision(hall, item):
-    number = hall.file(hall.member, item)
+    number = hall.file(item, hall.member)
     hall.announce(2, NEW_NAME)
     hall.announce(1)
     hall.announce(2, NEW_NAME)
@@ -145,33 +133,35 @@ def test_a_result_keeps_the_name_that_the_company_had_at_the_decision(hall, item
     result = hall.approve(number, confirmed=[])
     assert printed(result) == [NEW_NAME, hall.code]
     hall.announce(3, "紫竹餐饮有限公司")
-    assert hall.do(OFFICER, get_result, number) == result
+    assert hall.do(get_result, number, actor=OFFICER) == result
     assert hall.verify(result)["holder"] == NEW_NAME
 
 
 def test_a_filing_names_its_company_before_it_is_announced(hall):
-    number = hall.file(hall.member, "silent", hall.account())
+    number = hall.file("silent", hall.member, account=hall.known_facts())
     assert hall.parties(number)["applicant"]["state"] == "unknown"
     assert printed(hall.approve(number)) == [NAME, hall.code]
 
 
 def test_a_correction_may_keep_the_former_name(hall):
-    number = hall.file(hall.member, "asking", hall.account())
+    number = hall.file("asking", hall.member, account=hall.known_facts())
     hall.announce(1, NEW_NAME)
-    hall.correct(hall.member, number, hall.account(NEW_NAME))
+    hall.correct(hall.member, number, hall.known_facts(NEW_NAME))
     assert printed(hall.approve(number)) == [NEW_NAME, hall.code]
 
 
 def test_a_colleagues_certificate_replaces_one_that_names_an_employee(hall):
-    older = hall.approve(hall.file(hall.member, "silent"))
+    older = hall.approve(hall.file("silent", hall.member))
     hall.announce()
-    hall.approve(hall.file(hall.member, "silent", id_number="440524188001010014"))
+    hall.approve(hall.file("silent", hall.member, id_number="440524188001010014"))
     assert hall.verify(older)["status"] == "superseded"
 
 
 def test_a_company_holds_a_certificate_for_each_employee_whom_it_names(hall):
     people = [WORKER, COLLEAGUE, HANDLER, WORKER]
-    results = [hall.approve(hall.file(hall.member, "silent", hall.verified(HANDLER), **person)) for person in people]
+    results = [
+        hall.approve(hall.file("silent", hall.member, account=hall.verified(HANDLER), **person)) for person in people
+    ]
     assert printed(results[0])[:3] == [NAME, hall.code, "王铁柱"]
     assert WORKER["id_number"] in printed(results[0])
     assert printed(results[2]) == [NAME, hall.code]
@@ -184,7 +174,7 @@ def test_a_company_holds_a_certificate_for_each_employee_whom_it_names(hall):
     [("silent", {"full_name": "李桂方"}), ("silent", {"id_number": WORKER["id_number"]}), ("asking", WORKER)],
 )
 def test_a_typing_error_or_another_handler_is_no_beneficiary(hall, item, typed):
-    number = hall.file(hall.member, item, hall.verified(HANDLER), **HANDLER | typed)
+    number = hall.file(item, hall.member, account=hall.verified(HANDLER), **HANDLER | typed)
     assert printed(hall.approve(number)) == [NAME, hall.code]
 
 
@@ -192,7 +182,7 @@ def test_a_typing_error_or_another_handler_is_no_beneficiary(hall, item, typed):
     ("typed", "warning"), [(WORKER, "employee"), ({"id_number": WORKER["id_number"]}, "other-person")]
 )
 def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_member(hall, typed, warning):
-    number = hall.file(hall.member, "silent", hall.verified(HANDLER), **HANDLER | typed)
+    number = hall.file("silent", hall.member, account=hall.verified(HANDLER), **HANDLER | typed)
 
     def approve(*confirmed):
         with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE, verified_identity="required") as tx:
@@ -202,14 +192,14 @@ def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_memb
         approve()
     assert [fault["value"] for fault in asked.value.faults] == [warning]
     approve(warning)
-    history = hall.do(OFFICER, case_file.get_history, number)["items"]
+    history = hall.do(case_file.get_history, number, actor=OFFICER)["items"]
     (approval,) = [entry for entry in history if entry["event"] == "case.approved"]
     assert approval["details"] == {"other_person": "confirmed"}
 
 
 @pytest.mark.parametrize("how", [{}, {"channel": "hall", "act": "clerk", "visitor": "member"}], ids=["web", "counter"])
 def test_staff_learn_that_the_member_who_filed_has_left(hall, how):
-    number = hall.file(replace(hall.member, **how), "silent", hall.verified(HANDLER), **HANDLER)
+    number = hall.file("silent", replace(hall.member, **how), account=hall.verified(HANDLER), **HANDLER)
     assert hall.parties(number)["agent"]["is_member"] is None
     hall.announce(members="owner member")
     assert hall.parties(number)["agent"]["is_member"] is True
@@ -218,20 +208,22 @@ def test_staff_learn_that_the_member_who_filed_has_left(hall, how):
 
 
 def test_a_colleagues_correction_keeps_the_handlers_answers_confirmed(hall):
-    number = hall.file(hall.member, "silent", hall.verified(HANDLER), **HANDLER)
-    hall.do(OFFICER, act_or_decide, number, "request_correction", note="sign it")
+    number = hall.file("silent", hall.member, account=hall.verified(HANDLER), **HANDLER)
+    hall.act(number, "request_correction", OFFICER, note="sign it")
     colleague = replace(hall.member, act="colleague")
-    form = hall.form("silent", remark="signed", **HANDLER)
-    hall.do(colleague, act_or_decide, number, "correct", form=form, account=hall.verified(COLLEAGUE))
-    compared = hall.do(OFFICER, case_file.get_case, number)["filed_by"]["comparisons"]
+    form = hall.example("silent", remark="signed", **HANDLER)
+    hall.act(number, "correct", colleague, form=form, account=hall.verified(COLLEAGUE))
+    compared = hall.do(case_file.get_case, number, actor=OFFICER)["filed_by"]["comparisons"]
     assert (compared["full_name"], compared["id_number"]) == ("same", "same")
     assert printed(hall.approve(number)) == [NAME, hall.code]
 
 
 def test_messages_do_not_mask_a_companys_name_like_a_persons(hall):
-    numbers = [hall.file(hall.member, item, hall.account()) for item in ("silent", "asking")]
-    numbers.append(hall.file(PERSON, "silent"))
-    names = hall.do(OFFICER, lambda tx: list_masked_names(tx, [load_case(tx.session, number) for number in numbers]))
+    numbers = [hall.file(item, hall.member, account=hall.known_facts()) for item in ("silent", "asking")]
+    numbers.append(hall.file("silent", PERSON))
+    names = hall.do(
+        lambda tx: list_masked_names(tx, [load_case(tx.session, number) for number in numbers]), actor=OFFICER
+    )
     assert names == {numbers[2]: "李桂*"}
 
 
@@ -245,15 +237,15 @@ def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall, monkeypat
             version=item.version,
             content=json.dumps(item.description),
         )
-    unnamed = hall.approve(hall.file(hall.member, "supplier"))
-    others = [hall.approve(hall.file(hall.member, "asking")), hall.approve(hall.file(PERSON, "supplier"))]
+    unnamed = hall.approve(hall.file("supplier", hall.member))
+    others = [hall.approve(hall.file("asking", hall.member)), hall.approve(hall.file("supplier", PERSON))]
     hall.announce()
-    others.append(hall.approve(hall.file(hall.member, "supplier")))
-    assert hall.do(OFFICER, get_result, unnamed["case"]) == unnamed
+    others.append(hall.approve(hall.file("supplier", hall.member)))
+    assert hall.do(get_result, unnamed["case"], actor=OFFICER) == unnamed
     assert hall.verify(unnamed).items() >= {"holder": "李**", "company_name": NAME}.items()
     findings = str(wrongly_issued_results.find())
     assert [result for result in (unnamed, *others) if result["case"] in findings] == [unnamed]
-    hall.do(OFFICER, notes.add_note, unnamed["case"], "checked")
+    hall.do(notes.add_note, unnamed["case"], "checked", actor=OFFICER)
     assert unnamed["case"] not in str(wrongly_issued_results.find())
 
 
@@ -261,64 +253,64 @@ def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall, monkeypat
 def test_a_change_after_the_filing_needs_a_confirmation_with_a_reason(hall, warning, state):
     actor = hall.member if warning == "deregistered" else PERSON
     hall.announce(members=PERSON.subject)
-    number = hall.file(actor, "asking")
+    number = hall.file("asking", actor)
     hall.announce(2, state=state)
     with pytest.raises(InvalidInput, match=warning):
         hall.approve(number, confirmed=[])
     with pytest.raises(InvalidInput, match="/confirmed_reason"):
         hall.approve(number, confirmed=[warning], confirmed_reason=" ")
     hall.approve(number, confirmed=[warning], confirmed_reason="saw the papers")
-    assert "saw the papers" in str(hall.do(OFFICER, case_file.list_notes, number))
-    assert "saw the papers" not in str(hall.do(actor, case_file.get_case_file, number))
+    assert "saw the papers" in str(hall.do(case_file.list_notes, number, actor=OFFICER))
+    assert "saw the papers" not in str(hall.do(case_file.get_case_file, number, actor=actor))
 
 
 def test_a_company_learns_of_an_outsider_but_the_case_stays_the_persons(hall):
     hall.announce()
-    number = hall.file(PERSON, "asking")
+    number = hall.file("asking", PERSON)
     hall.correct(PERSON, number, full_name="王小红")
     assert hall.notices() == ["asking"]
     assert hall.parties(number)["stated-company"]["is_member"] is False
-    own = hall.do(PERSON, case_file.get_case, number)
+    own = hall.do(case_file.get_case, number, actor=PERSON)
     assert "parties" not in own
     assert hall.member.subject not in str(own)
     with pytest.raises(NotFound):
-        hall.do(hall.member, case_file.get_case, number)
+        hall.do(case_file.get_case, number, actor=hall.member)
     assert hall.verify(hall.approve(number)).items() >= {"holder": "王**", "is_held_by_person": True}.items()
 
 
 def test_a_person_holds_a_result_that_does_not_print_the_stated_code(hall):
-    result = hall.approve(hall.file(PERSON, "changing", firm=NAME))
+    result = hall.approve(hall.file("changing", PERSON, firm=NAME))
     assert printed(result) == [NAME]
     assert hall.verify(result).items() >= {"holder": "李**", "is_held_by_person": True}.items()
 
 
 def test_a_member_and_a_suppliers_code_warn_nobody(hall):
     hall.announce(members=PERSON.subject)
-    hall.approve(hall.file(PERSON, "asking"), confirmed=[])
-    assert list(hall.parties(hall.file(replace(PERSON, subject="other"), "supplier"))) == ["applicant"]
+    hall.approve(hall.file("asking", PERSON), confirmed=[])
+    assert list(hall.parties(hall.file("supplier", replace(PERSON, subject="other")))) == ["applicant"]
     assert hall.notices() == []
 
 
 def test_a_correction_states_another_company(hall):
     hall.announce()
     before = new_credit_code()
-    number = hall.file(PERSON, "asking", credit_code=before)
+    number = hall.file("asking", PERSON, credit_code=before)
     hall.correct(PERSON, number)
     assert (hall.find(code=before), hall.find(hall.member.subject), hall.notices()) == ([], [number], ["asking"])
 
 
 def test_a_company_that_gets_its_account_later_is_linked(hall):
-    number = hall.file(PERSON, "asking")
+    number = hall.file("asking", PERSON)
     assert hall.parties(number)["stated-company"].items() >= {"state": "unknown", "is_member": None}.items()
     assert hall.find(code=hall.code) == [number]
     hall.announce()
     with pytest.raises(NotFound):
-        hall.do(replace(OFFICER, represents=(hall.member.subject,)), case_file.get_case, number)
+        hall.do(case_file.get_case, number, actor=replace(OFFICER, represents=(hall.member.subject,)))
 
 
 def test_the_end_of_the_upgrade_finds_the_codes_of_open_cases(hall, monkeypatch):
     monkeypatch.setattr(stated_company, "BATCH_SIZE", 1)
-    earlier, closed, first, second = (hall.file(PERSON, "asking") for _ in range(4))
+    earlier, closed, first, second = (hall.file("asking", PERSON) for _ in range(4))
     hall.approve(closed)
     hall.sql("UPDATE cases SET stated_code = NULL WHERE stated_code = :code RETURNING 1", code=hall.code)
     hall.announce()
@@ -337,17 +329,17 @@ def test_a_companys_phone_is_that_of_the_member_at_the_counter_until_they_leave(
     sender = Actor("notify", "notify", scopes=("contacts",))
     clerk = replace(hall.member, client="hall", channel="hall", act="clerk", visitor="member", acr=3)
     hall.announce(members="member")
-    account = hall.account() | {"verification": None}
-    numbers = [hall.file(actor, "silent", account, telephone="13900001234") for actor in (clerk, hall.member)]
+    account = hall.known_facts() | {"verification": None}
+    numbers = [hall.file("silent", actor, account=account, telephone="13900001234") for actor in (clerk, hall.member)]
 
     def phones():
-        standing = hall.do(sender, list_standing, numbers)
+        standing = hall.do(list_standing, numbers, actor=sender)
         return [standing[number]["phone"] for number in numbers]
 
     assert phones() == ["+8613900001234", ""]
-    corrected = hall.form("silent", telephone="13900005678")
-    hall.do(OFFICER, act_or_decide, numbers[0], "request_correction", note="the phone")
-    hall.do(clerk, act_or_decide, numbers[0], "correct", form=corrected, account=account)
+    corrected = hall.example("silent", telephone="13900005678")
+    hall.act(numbers[0], "request_correction", OFFICER, note="the phone")
+    hall.act(numbers[0], "correct", clerk, form=corrected, account=account)
     assert phones() == ["+8613900005678", ""]
     hall.announce(2, members="successor")
     assert phones() == ["", ""]

@@ -4,9 +4,7 @@ import json
 import uuid
 
 import pytest
-from sqlalchemy import text
 
-from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue import cache
@@ -14,7 +12,7 @@ from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
-from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 ANN = Actor("ann", "web", scopes=("cases",), acr=2)
@@ -29,54 +27,32 @@ def read_guides(*rows):
     return ListReader().read([("list.csv", (header + lines).encode())]).sources
 
 
-class City:
-    def __init__(self, database):
-        self.database = database
-        self.replica = Replica(database, base_url="http://localhost:8000")
-
-    def apply(self, plan):
-        with self.database.transaction() as session:
-            publishing.apply(session, plan, clock.now())
-        self.replica.call("refresh_catalogue")
-
-    def publish(self, guides):
-        self.apply(publishing.plan_import(self.database, guides))
-        self.apply(publishing.plan_opening(self.database, [guide["code"] for guide in guides], online=True))
-
-    def call(self, actor, method, *arguments, **options):
-        return self.replica.call(method, *arguments, actor=actor, **options)
-
-    def begin(self, item, actor=ANN):
+class AbsenceDriver(LiveDriver):
+    def begin_with_example(self, item, actor=ANN):
         """Return a draft, and the code of its first document."""
-        draft = str(uuid.uuid4())
-        described = self.call(actor, "get_item", item)
-        self.call(actor, "save_draft", draft, item, described["example"], 0)
-        return draft, described["documents"][0]["code"]
+        described = self.call("get_item", item, actor=actor)
+        return self.begin(item, actor, **described["example"]), described["documents"][0]["code"]
 
     def file_without(self, item, actor=ANN):
-        draft, document = self.begin(item, actor)
-        self.call(actor, "save_absent_documents", draft, {document: REASON})
-        return self.call(actor, "submit_draft", draft)["number"], document
-
-    def execute(self, statement):
-        with self.database.transaction() as session:
-            session.execute(text(statement))
+        draft, document = self.begin_with_example(item, actor)
+        self.call("save_absent_documents", draft, {document: REASON}, actor=actor)
+        return self.call("submit_draft", draft, actor=actor)["number"], document
 
     def count_documents(self, smallest=1):
-        self.execute("UPDATE outbox SET position = id WHERE position IS NULL")
+        self.sql("UPDATE outbox SET position = id WHERE position IS NULL")
         self.replica.call("count_documents")
         return self.replica.call("get_document_figures", {"since": "2000-01", "until": "2999-01"}, smallest, {})
 
 
 @pytest.fixture(scope="module")
 def city(cases_database):
-    city = City(cases_database)
-    city.publish(read_guides("fund,公积金提取,结婚证或离婚证,", "rent,租房补贴,收入证明,", "loan,贷款,暂住证,必要"))
+    city = AbsenceDriver(cases_database, ANN)
+    city.publish(*read_guides("fund,公积金提取,结婚证或离婚证,", "rent,租房补贴,收入证明,", "loan,贷款,暂住证,必要"))
     return city
 
 
 def test_a_reason_replaces_the_file_until_it_is_taken_back(city):
-    draft, document = city.begin("fund")
+    draft, document = city.begin_with_example("fund")
     pages = staff_client(city.replica, None, (), ANN.subject)
 
     def press(fields):
@@ -84,24 +60,24 @@ def test_a_reason_replaces_the_file_until_it_is_taken_back(city):
 
     assert "请写明没有这份材料的原因" in press({"_save_absence": document, f"_absent.{document}": " "})
     assert "我&lt;未婚&gt;" in press({f"_absent.{document}": REASON})
-    assert city.call(ANN, "list_documents", {"draft": draft})["missing"] == []
-    assert city.call(ANN, "list_own_drafts")[0]["absent_documents"] == {document: REASON}
+    assert city.call("list_documents", {"draft": draft}, actor=ANN)["missing"] == []
+    assert city.call("list_own_drafts", actor=ANN)[0]["absent_documents"] == {document: REASON}
     assert "我没有这份材料" in press({"_remove_absence": document})
     with pytest.raises(InvalidInput, match=document):
-        city.call(ANN, "submit_draft", draft)
+        city.call("submit_draft", draft, actor=ANN)
 
 
 def test_a_reason_is_taken_only_from_the_owner_and_where_necessity_was_guessed(city):
-    draft, document = city.begin("loan")
+    draft, document = city.begin_with_example("loan")
     with pytest.raises(InvalidInput, match="mayBeAbsent"):
-        city.call(ANN, "save_absent_documents", draft, {document: REASON})
-    draft, document = city.begin("fund")
+        city.call("save_absent_documents", draft, {document: REASON}, actor=ANN)
+    draft, document = city.begin_with_example("fund")
     with pytest.raises(NotFound):
-        city.call(COMPANY, "save_absent_documents", draft, {document: REASON})
+        city.call("save_absent_documents", draft, {document: REASON}, actor=COMPANY)
     for reasons in ({document: "长" * 301}, {document: REASON, "unknown": REASON}):
         with pytest.raises(InvalidInput):
-            city.call(ANN, "save_absent_documents", draft, reasons)
-    assert city.call(ANN, "get_draft", draft)["documents"]["missing"] == [document]
+            city.call("save_absent_documents", draft, reasons, actor=ANN)
+    assert city.call("get_draft", draft, actor=ANN)["documents"]["missing"] == [document]
 
 
 def test_the_officer_reads_the_reason_first_and_can_still_ask(city):
@@ -112,10 +88,10 @@ def test_the_officer_reads_the_reason_first_and_can_still_ask(city):
     assert f'value="{document}"' in first
     assert "checked" not in first
 
-    city.call(OFFICER, "act_on_case", number, "request_correction", details={"missing": [{"document": document}]})
-    assert city.call(ANN, "list_documents", {"number": number})["missing"] == [document]
+    city.call("act_on_case", number, "request_correction", actor=OFFICER, details={"missing": [{"document": document}]})
+    assert city.call("list_documents", {"number": number}, actor=ANN)["missing"] == [document]
     with pytest.raises(InvalidInput, match=document):
-        city.call(ANN, "act_on_case", number, "correct")
+        city.call("act_on_case", number, "correct", actor=ANN)
 
 
 def test_each_part_of_a_bundle_gets_its_own_reasons(city, tmp_path):
@@ -125,12 +101,12 @@ def test_each_part_of_a_bundle_gets_its_own_reasons(city, tmp_path):
     with city.database.transaction() as session:
         report = check_files([path], [item.description for item in cache.load(session).all()])
     city.apply(publishing.plan_files(city.database, report.files))
-    draft, _ = city.begin("home")
-    codes = city.call(ANN, "get_draft", draft)["documents"]["may_be_absent"]
-    city.call(ANN, "save_absent_documents", draft, dict(zip(codes, ("未婚", "无业"), strict=True)))
-    joint = city.call(ANN, "submit_joint_draft", draft)
-    assert city.call(ANN, "list_documents", {"joint": joint["number"]})["missing"] == []
-    parts = [city.call(OFFICER, "list_documents", {"number": part["number"]}) for part in joint["parts"]]
+    draft, _ = city.begin_with_example("home")
+    codes = city.call("get_draft", draft, actor=ANN)["documents"]["may_be_absent"]
+    city.call("save_absent_documents", draft, dict(zip(codes, ("未婚", "无业"), strict=True)), actor=ANN)
+    joint = city.call("submit_joint_draft", draft, actor=ANN)
+    assert city.call("list_documents", {"joint": joint["number"]}, actor=ANN)["missing"] == []
+    parts = [city.call("list_documents", {"number": part["number"]}, actor=OFFICER) for part in joint["parts"]]
     assert [list(part["absent"].values()) for part in parts] == [["未婚"], ["无业"]]
 
 
@@ -140,17 +116,17 @@ def test_decided_cases_are_counted_once_for_the_public_and_the_editor(city):
         "licence": {"name": "营业执照", "proofs": ["company-licence"], "holder": "applicant"},
         "plan": {"name": "平面图", "optional": True},
     }
-    city.publish([guide])
+    city.publish(guide)
     for action in ("approve", "approve", "approve", "refuse"):
         number, document = city.file_without("shop", COMPANY)
-        city.call(OFFICER, "act_on_case", number, "accept", details={"seen": ["licence"] * (action == "refuse")})
-        decided = city.call(OFFICER, "act_on_case", number, action, note="已核实")
+        city.call("act_on_case", number, "accept", actor=OFFICER, details={"seen": ["licence"] * (action == "refuse")})
+        decided = city.call("act_on_case", number, action, actor=OFFICER, note="已核实")
     city.file_without("shop", COMPANY)
 
     figures = city.count_documents()
     assert (figures["total"]["needed"], figures["total"]["spared"]) == (8, 3)
     assert [*figures["months"].values(), figures["departments"]["civil-affairs"]] == [figures["total"]] * 2
-    city.execute("DELETE FROM document_figures_counted")
+    city.sql("DELETE FROM document_figures_counted")
     assert city.count_documents() == figures
     hidden = city.count_documents(5)["total"]
     assert (hidden["needed"], hidden["spared"]) == (10, None)
@@ -160,10 +136,10 @@ def test_decided_cases_are_counted_once_for_the_public_and_the_editor(city):
     page = editor.get(url).text
     assert "4 个已决定办件中，3 个" in page
     editor.post(url, data=PageForm(page, "editor").fields | {"do": f"absent-{document}:drop"}, headers=HEADERS)
-    assert list(city.call(OFFICER, "get_item_draft", "shop")["source"]["documents"]) == ["licence", "plan"]
-    assert len(city.call(ANN, "get_item", "shop")["documents"]) == 3
+    assert list(city.call("get_item_draft", "shop", actor=OFFICER)["source"]["documents"]) == ["licence", "plan"]
+    assert len(city.call("get_item", "shop", actor=ANN)["documents"]) == 3
 
-    city.call(OFFICER, "act_on_case", number, "reopen", note="误操作", versions=[decided["sequence"]])
+    city.call("act_on_case", number, "reopen", actor=OFFICER, note="误操作", versions=[decided["sequence"]])
     assert city.count_documents()["total"]["needed"] == 6
 
 
@@ -177,7 +153,7 @@ def test_circles_and_dead_ends_are_published_and_reported(city):
     first, second, third = [code for code in shipped_types() if code.startswith("cn-")][:3]
     guides = [service("hen", first, second, "issues"), service("egg", second, first, "issues")]
     city.apply(publishing.plan_import(city.database, [*guides, service("change", third, third, "replaces")]))
-    report = city.call(OFFICER, "get_document_report")
+    report = city.call("get_document_report", actor=OFFICER)
     assert [[need["services"][0]["code"] for need in circle] for circle in report["circles"]] == [["egg", "hen"]]
     assert [material["name"] for material in report["discontinued"]] == ["暂住证"]
     assert "收入证明" in [material["name"] for material in report["committee"]]
@@ -185,9 +161,9 @@ def test_circles_and_dead_ends_are_published_and_reported(city):
     assert "办理hen" in staff_client(city.replica, None, ("operator",)).get(url).text
     assert "办理hen" not in staff_client(city.replica, "commerce", OFFICER.roles).get(url).raise_for_status().text
     with pytest.raises(NotPermitted):
-        city.call(ANN, "get_document_report")
+        city.call("get_document_report", actor=ANN)
 
     guides[0]["situations"] = [{"code": "usual", "name": "一般"}, {"code": "first", "name": "首次"}]
     guides[0]["documents"]["needed"]["if"] = {"situation": ["usual"]}
     city.apply(publishing.plan_import(city.database, guides))
-    assert city.call(OFFICER, "get_document_report")["circles"] == []
+    assert city.call("get_document_report", actor=OFFICER)["circles"] == []

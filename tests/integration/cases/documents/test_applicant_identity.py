@@ -1,27 +1,23 @@
 """Staff learn who has filed a case, and nothing counts as checked that nobody has checked."""
 
-import uuid
 from dataclasses import replace
 
 import pytest
 from sqlalchemy import text
 
-from onehall.contracts.actors import Actor, Mandate
+from onehall.contracts.actors import Mandate
 from onehall.contracts.errors import VERIFIED_APPLICANT, VERIFIED_IDENTITY, InvalidInput, NotPermitted
-from services.cases.casework.case_actions import act_on_case
 from services.cases.casework.case_file import get_case, get_case_file, get_history
-from services.cases.casework.one_step_decision import decide_at_once
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.id_card_waiver import is_about_account
-from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
 from services.cases.filing.joint import application_checks as joint_checks
 from services.cases.filing.joint.commands import submit_joint_case
-from services.cases.filing.submission import submit_case
 from services.cases.lists.worklist import list_work
 from services.cases.rules.workflow.permissions import ANY_VERSION
-from tests.support.cases.transactions import SHIPPED, opened
+from tests.support.cases.driver import CLERK, OFFICER, Driver
+from tests.support.cases.transactions import SHIPPED
 
 ITEM = "residence-permit"
 FORM = SHIPPED.get(ITEM).description["example"]
@@ -41,46 +37,37 @@ COMPANY = {
     "representative": None,
     "is_deregistered": False,
 }
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
-OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 AS_AGENT = {"act": "son", "mandate": Mandate(item=ITEM)}
 AT_COUNTER = {"act": "carol", "channel": "hall", "acr": 3}
 
 
-class Office:
-    def __init__(self, database):
-        self.database = database
-        # level 2, as everybody has who signs in with two factors
-        self.citizen = Actor(str(uuid.uuid4()), "web", acr=2)
-        self.city_choice = None
+class Filer(Driver):
+    now = None
+    assurance = 2  # as everybody has who signs in with two factors
+    note = None
+    versions = ANY_VERSION
 
-    def run(self, actor, function, *arguments, account=None, **named):
-        with opened(self.database, actor=actor, account=account, verified_identity=self.city_choice) as tx:
-            return function(tx, *arguments, **named)
-
-    def file(self, account, key=None, **how):
-        actor = replace(self.citizen, **how)
-        filing = prepare_filing(SHIPPED, actor, Application(ITEM, FORM, key))
-        return self.run(actor, submit_case, filing, account=account)["number"]
+    def file_with(self, account, key=None, **how):
+        return self.file(actor=replace(self.citizen, **how), key=key, account=account)
 
     def filed_by(self, number):
-        return self.run(CLERK, get_case, number)["filed_by"]
+        return self.do(get_case, number, actor=CLERK)["filed_by"]
 
     def approve(self, number, **details):
-        return self.run(OFFICER, decide_at_once, number, "accept_and_approve", details=details, versions=ANY_VERSION)
+        return self.act(number, "accept_and_approve", details=details)
 
     def confirmations(self, number, kind="unverified"):
-        entries = self.run(OFFICER, get_history, number)["items"]
+        entries = self.do(get_history, number, actor=OFFICER)["items"]
         return [entry["event"] for entry in entries if kind in entry.get("details", {})]
 
     def correct(self, number, actor, account, **answers):
-        self.run(OFFICER, act_on_case, number, "request_correction", note="Check it", versions=ANY_VERSION)
-        self.run(actor, act_on_case, number, "correct", form=FORM | answers, account=account, versions=ANY_VERSION)
+        self.act(number, "request_correction", note="Check it")
+        self.act(number, "correct", actor, form=FORM | answers, account=account)
 
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return Filer(cases_database)
 
 
 def agent(verification):
@@ -104,26 +91,26 @@ def agent(verification):
     ],
 )
 def test_each_way_to_file_is_recorded_and_meets_the_demand_or_not(office, account, how, route, identity, name, refusal):
-    filed_by = office.filed_by(office.file(account, **how))
+    filed_by = office.filed_by(office.file_with(account, **how))
     assert (filed_by["route"], filed_by["identity"], filed_by["comparisons"]["full_name"]) == (route, identity, name)
-    office.city_choice = "required"
+    office.verified_identity = "required"
     if refusal is None:
-        assert office.file(account, **how)
+        assert office.file_with(account, **how)
         return
     with pytest.raises(NotPermitted, match=refusal):
-        office.file(account, **how)
+        office.file_with(account, **how)
 
 
 def test_a_repeated_filing_gets_its_case_although_the_city_has_changed_its_choice(office):
-    number = office.file(UNVERIFIED, "key-of-the-client")
-    office.city_choice = "required"
-    assert office.file(UNVERIFIED, "key-of-the-client") == number
+    number = office.file_with(UNVERIFIED, "key-of-the-client")
+    office.verified_identity = "required"
+    assert office.file_with(UNVERIFIED, "key-of-the-client") == number
 
 
 def test_the_record_is_encrypted_and_only_for_staff(office):
-    number = office.file(UNVERIFIED)
+    number = office.file_with(UNVERIFIED)
     assert office.filed_by(number)["person"] == {"name": "周小梅", "verification": None}
-    assert "filed_by" not in office.run(office.citizen, get_case, number)
+    assert "filed_by" not in office.do(get_case, number)
     with office.database.transaction() as session:
         stored = session.execute(text("SELECT content FROM case_filers WHERE number = :n"), {"n": number}).scalar_one()
     assert "周小梅".encode() not in bytes(stored)
@@ -140,19 +127,19 @@ def test_the_record_is_encrypted_and_only_for_staff(office):
     ids=["person", "by-agent", "company", "not-recorded"],
 )
 def test_the_worklist_has_only_a_family_name_or_a_company(office, account, how, label):
-    number = office.file(account, **how)
-    listed = office.run(OFFICER, list_work, "all", None, 100, None, sort="filed")["items"]
+    number = office.file_with(account, **how)
+    listed = office.do(list_work, "all", None, 100, None, actor=OFFICER, sort="filed")["items"]
     [row] = [row for row in listed if row["number"] == number]
     assert row["applicant_label"] == label
     assert not [name for name in ("周小梅", "欧阳建国", "王小海", FORM["full_name"]) if name in str(row)]
-    assert office.run(OFFICER, get_case_file, number)["applicant_label"] == label
+    assert office.do(get_case_file, number, actor=OFFICER)["applicant_label"] == label
 
 
 def test_an_approval_for_an_unverified_applicant_waits_for_a_confirmation(office):
-    number = office.file(UNVERIFIED)
+    number = office.file_with(UNVERIFIED)
     with pytest.raises(InvalidInput, match="unverified"):
         office.approve(number, confirmed=[])
-    assert office.run(OFFICER, get_case, number)["status"] == "submitted"
+    assert office.do(get_case, number, actor=OFFICER)["status"] == "submitted"
     assert office.approve(number, confirmed=["unverified"])["decision"] == "approved"
     assert office.confirmations(number) == ["case.approved"]
 
@@ -167,14 +154,14 @@ def test_an_approval_for_an_unverified_applicant_waits_for_a_confirmation(office
     ],
 )
 def test_other_approvals_have_no_confirmation(office, account, details):
-    number = office.file(account)
+    number = office.file_with(account)
     assert office.approve(number, **details)["decision"] == "approved"
     assert office.confirmations(number) == []
 
 
 def test_an_identity_that_is_not_recorded_takes_a_confirmation_where_verification_is_demanded(office):
-    number = office.file(None)
-    office.city_choice = "required"
+    number = office.file_with(None)
+    office.verified_identity = "required"
     with pytest.raises(InvalidInput, match="not-recorded"):
         office.approve(number, confirmed=[])
     assert office.approve(number, confirmed=["not-recorded"])["decision"] == "approved"
@@ -182,27 +169,27 @@ def test_an_identity_that_is_not_recorded_takes_a_confirmation_where_verificatio
 
 
 def test_a_verified_account_does_not_vouch_for_another_person_in_the_form(office):
-    office.city_choice = "required"
-    number = office.file(VERIFIED | {"documents": [["id_number", "110101189001010016"]]})
+    office.verified_identity = "required"
+    number = office.file_with(VERIFIED | {"documents": [["id_number", "110101189001010016"]]})
     with pytest.raises(InvalidInput, match="other-person"):
         office.approve(number, confirmed=[])
     office.approve(number, confirmed=["other-person"])
     assert office.confirmations(number, "other_person") == ["case.approved"]
     assert office.confirmations(number) == []
-    renamed = office.file(VERIFIED | {"name": "王大海"})
+    renamed = office.file_with(VERIFIED | {"name": "王大海"})
     office.approve(renamed, confirmed=[])
     assert office.confirmations(renamed) == office.confirmations(renamed, "other_person") == []
 
 
 def test_a_correction_records_a_later_verification(office):
-    number = office.file(UNVERIFIED)
+    number = office.file_with(UNVERIFIED)
     office.correct(number, office.citizen, VERIFIED)
     filed_by = office.filed_by(number)
     assert (filed_by["identity"], filed_by["comparisons"]["id_number"]) == ("verified", "same")
 
 
 def test_an_answer_that_changes_without_an_account_is_no_longer_the_same(office):
-    number = office.file(VERIFIED)
+    number = office.file_with(VERIFIED)
     office.correct(number, office.citizen, None, full_name="王芳")
     comparisons = office.filed_by(number)["comparisons"]
     assert (comparisons["full_name"], comparisons["id_number"]) == ("not-compared", "same")
@@ -211,11 +198,11 @@ def test_an_answer_that_changes_without_an_account_is_no_longer_the_same(office)
 def test_the_parts_of_a_joint_case_share_its_record_and_its_demand(office):
     application = Application("birth", SHIPPED.get("birth").description["example"])
     filing = joint_checks.prepare(SHIPPED, office.citizen, application)
-    office.city_choice = "required"
+    office.verified_identity = "required"
     with pytest.raises(NotPermitted, match=VERIFIED_IDENTITY):
-        office.run(office.citizen, submit_joint_case, filing, account=UNVERIFIED)
-    office.city_choice = "optional"
-    parts = office.run(office.citizen, submit_joint_case, filing, account=UNVERIFIED)["parts"]
+        office.given(account=UNVERIFIED).do(submit_joint_case, filing)
+    office.verified_identity = "optional"
+    parts = office.given(account=UNVERIFIED).do(submit_joint_case, filing)["parts"]
     assert {office.filed_by(part["number"])["identity"] for part in parts if part["number"]} == {"unverified"}
 
 

@@ -32,7 +32,7 @@ from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core import encryption
-from services.cases.documents.attachments import begin_upload, commands, domain
+from services.cases.documents.attachments import commands, domain
 from services.cases.documents.evidence import applicant_decisions, consent
 from services.cases.documents.evidence import commands as evidence
 from services.cases.filing import submission
@@ -40,16 +40,15 @@ from services.cases.filing.drafts import commands as drafts
 from tests.support.cases.attachments import (
     BYTES,
     CATALOGUE,
-    ENTRYPOINTS,
     EXAMPLE,
     ITEM,
-    OFFICER,
     OTHER_OFFICER,
     Hall,
     hall,
     with_documents,
 )
-from tests.support.cases.transactions import opened, transaction
+from tests.support.cases.driver import OFFICER
+from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.sample_files import PDF, damaged_photo, docx, photo, picture
 from tests.support.gateway.fakes import bearer
@@ -226,10 +225,10 @@ def test_bytes_received_before_a_disconnect_are_stored(hall):
         # this is what the server sees if a client disconnects
         raise ClientDisconnect
 
-    upload = hall.do("get_upload", hall.actor, url.rpartition("/")[2])
+    upload = hall.call("get_upload", url.rpartition("/")[2])
     part = part_name(0)
     received = asyncio.run(receive(breaking(), hall.files.store, upload["id"], part, upload["length"]))
-    hall.do("receive_part", hall.actor, upload["id"], 0, part, received)
+    hall.call("receive_part", upload["id"], 0, part, received)
     assert hall.tus("HEAD", url).headers["upload-offset"] == "30"
 
 
@@ -238,13 +237,13 @@ def test_of_two_parts_at_the_same_offset_only_one_is_stored(hall):
     gateway reports."""
     file = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"][-36:]
     one, other = part_name(0), part_name(0)
-    hall.do("receive_part", hall.actor, file, 0, one, 10)
+    hall.call("receive_part", file, 0, one, 10)
     with pytest.raises(UploadMoved) as moved:
-        hall.do("receive_part", hall.actor, file, 0, other, 10)
+        hall.call("receive_part", file, 0, other, 10)
     assert moved.value.args == (10,)
     with pytest.raises(InvalidInput):
-        hall.do("receive_part", hall.actor, file, 10, part_name(10), len(PDF))
-    assert hall.do("get_upload", hall.actor, file)["parts"] == [[one, 10]]
+        hall.call("receive_part", file, 10, part_name(10), len(PDF))
+    assert hall.call("get_upload", file)["parts"] == [[one, 10]]
 
 
 def test_parts_per_upload_and_concurrent_uploads_are_limited(hall, monkeypatch):
@@ -315,7 +314,7 @@ def test_unchecked_files_and_their_allowed_types_are_fetched_in_two_statements(h
 
     event.listen(Engine, "before_cursor_execute", note)
     try:
-        taken = hall.do("take_unchecked", SYSTEM)
+        taken = hall.call("take_unchecked", actor=SYSTEM)
     finally:
         event.remove(Engine, "before_cursor_execute", note)
     types = list(domain.documents_of(CATALOGUE.get(ITEM).description)["identity"].types)
@@ -340,17 +339,17 @@ def test_a_virus_found_later_is_reported_and_the_content_is_deleted(hall):
 def test_filing_takes_the_files_along_and_asks_for_those_that_lack(hall):
     draft = hall.begin(**EXAMPLE)
     with pytest.raises(InvalidInput) as refused:
-        hall.do("submit_draft", hall.actor, draft)
+        hall.call("submit_draft", draft)
     # the photograph may follow after a provisional acceptance, and the applicant need not bring documents that
     # departments have
     assert [each["pointer"] for each in refused.value.faults] == ["/documents/identity"]
     hall.send(PDF, f"drafts/{draft}")
-    number = hall.do("submit_draft", hall.actor, draft)["number"]
+    number = hall.call("submit_draft", draft)["number"]
     there = hall.listed({"number": number})
     assert (len(there["asked"][0]["files"]), there["missing"], there["may_follow"]) == (1, [], ["photo"])
-    assert hall.do("submit_draft", hall.actor, draft)["number"] == number
+    assert hall.call("submit_draft", draft)["number"] == number
     with pytest.raises(ActionNotAllowed):
-        hall.do("delete_attachment", hall.actor, there["asked"][0]["files"][0]["id"])
+        hall.call("delete_attachment", there["asked"][0]["files"][0]["id"])
 
 
 def filed(hall: Hall, **body: Any) -> Any:
@@ -404,16 +403,16 @@ def test_filing_with_a_drafts_id_as_key_takes_its_files_and_deletes_it(hall):
 def test_files_that_come_while_their_draft_is_filed_wait_for_it(hall):
     draft = hall.begin(**EXAMPLE)
     hall.send(PDF, f"drafts/{draft}")
-    under_way = hall.do("begin_attachment", hall.actor, {"draft": draft}, "identity", "b.pdf", 9)["id"]
+    under_way = hall.call("begin_attachment", {"draft": draft}, "identity", "b.pdf", 9)["id"]
     outcome = {"media_type": "application/pdf", "sha256": "00" * 32}
     waiting = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
     with ThreadPoolExecutor(2) as pool:
         with hall.database.transaction() as session:
-            drafts.lock_draft(transaction(session, hall.actor), draft)
-            whole = pool.submit(hall.do, "receive_part", hall.actor, under_way, 0, part_name(0), 9, True, outcome)
-            late = pool.submit(hall.do, "begin_attachment", hall.actor, {"draft": draft}, "identity", "c.pdf", 9)
+            drafts.lock_draft(transaction(session, hall.citizen), draft)
+            whole = pool.submit(hall.call, "receive_part", under_way, 0, part_name(0), 9, True, outcome)
+            late = pool.submit(hall.call, "begin_attachment", {"draft": draft}, "identity", "c.pdf", 9)
             wait_until("both wait", lambda: session.execute(waiting).scalar_one() == 2)
-            case = submission.submit_draft(transaction(session, hall.actor, catalogue=CATALOGUE, now=hall.now), draft)
+            case = submission.submit_draft(transaction(session, hall.citizen, catalogue=CATALOGUE, now=hall.now), draft)
         assert whole.result()["status"] == "clean"
         with pytest.raises(NotFound):
             late.result()
@@ -451,14 +450,14 @@ def test_what_is_needed_by_the_acceptance_may_be_brought_until_then(hall):
 def test_an_upload_that_cannot_be_handed_in_is_named_and_nothing_is_filed(hall):
     mine, other = hall.begin(), Hall(hall.database)
     theirs = other.send(PDF, f"drafts/{other.begin()}").json()["id"]
-    elsewhere = hall.do("save_draft", hall.actor, str(uuid.uuid4()), "sole-trader", {}, 0)["id"]
+    elsewhere = hall.call("save_draft", str(uuid.uuid4()), "sole-trader", {}, 0)["id"]
     foreign = hall.send(PDF, f"drafts/{elsewhere}", document="premises").json()["id"]
     deleted = hall.send(PDF, f"drafts/{mine}").json()["id"]
-    hall.do("delete_attachment", hall.actor, deleted)
+    hall.call("delete_attachment", deleted)
     begun = hall.create(len(PDF), filename="a.pdf", document="identity", draft=mine).headers["location"]
     virus = hall.create(len(EICAR), filename="b.pdf", document="identity", draft=mine).headers["location"]
     refused = virus.rpartition("/")[2]
-    hall.do("receive_part", hall.actor, refused, 0, part_name(0), len(EICAR), True, {"fault": "virus"})
+    hall.call("receive_part", refused, 0, part_name(0), len(EICAR), True, {"fault": "virus"})
     good = hall.send(PDF, f"drafts/{mine}").json()["id"]
     before = snapshot(hall)
     wrong = [str(uuid.uuid4()), "no-id", theirs, foreign, deleted, begun.rpartition("/")[2], refused]
@@ -482,11 +481,8 @@ def test_files_of_several_drafts_are_not_more_than_a_case_takes(hall, monkeypatc
 
 
 @pytest.mark.bad_input("a file that is too large, or one too many")
-def test_the_maximum_file_size_of_a_document_is_enforced(hall, monkeypatch):
-    def begin(tx, *args):
-        return begin_upload.begin_attachment(replace(tx, read_catalogue=lambda: SHIPPED), *args)
-
-    monkeypatch.setitem(ENTRYPOINTS, "begin_attachment", begin)
+def test_the_maximum_file_size_of_a_document_is_enforced(hall):
+    hall.catalogue = SHIPPED
     draft = hall.begin()
     large = PDF[:-6] + b" " * (10 * 2**20) + PDF[-6:]
     sent = hall.send(large, f"drafts/{draft}")
@@ -504,17 +500,17 @@ def test_a_draft_and_its_files_stay_when_another_item_is_filed_with_its_key(hall
     other = "residence-permit"
     example = CATALOGUE.get(other).description["example"]
     # the clerk has seen the documents, so no files are needed at the counter
-    agent = replace(hall.actor, act="bob", mandate=Mandate(item=other), acr=3, channel="hall")
-    number = hall.do("submit_case", agent, other, example, draft)["number"]
+    agent = replace(hall.citizen, act="bob", mandate=Mandate(item=other), acr=3, channel="hall")
+    number = hall.call("submit_case", other, example, draft, actor=agent)["number"]
     assert hall.listed({"draft": draft})["asked"][0]["files"][0]["id"] == file
     with pytest.raises(NotFound):
-        hall.do("get_attachment", agent, file)
+        hall.call("get_attachment", file, actor=agent)
     assert not any(each["files"] for each in hall.listed({"number": number})["asked"])
 
 
 def test_filing_at_the_counter_needs_no_uploads(hall):
-    clerk = replace(hall.actor, client="hall", channel="hall", act="clerk-1")
-    assert hall.do("submit_draft", clerk, hall.begin(**EXAMPLE))["number"]
+    clerk = replace(hall.citizen, client="hall", channel="hall", act="clerk-1")
+    assert hall.call("submit_draft", hall.begin(**EXAMPLE), actor=clerk)["number"]
 
 
 def test_a_document_follows_after_filing_while_the_case_is_open(hall):
@@ -524,26 +520,24 @@ def test_a_document_follows_after_filing_while_the_case_is_open(hall):
     assert hall.listed({"number": number})["missing"] == []
     with hall.database.transaction() as session:
         case_actions.act_on_case(
-            transaction(session, hall.actor, catalogue=CATALOGUE, now=hall.now), number, "withdraw"
+            transaction(session, hall.citizen, catalogue=CATALOGUE, now=hall.now), number, "withdraw"
         )
     assert hall.send(PDF, f"cases/{number}").status_code == 409
 
 
 def test_what_a_case_was_accepted_without_is_supplied_with_its_files_or_at_the_counter(hall):
-    def act(number, actor, action, details=None):
-        with hall.database.transaction() as session:
-            tx = transaction(session, actor, hall.now, CATALOGUE)
-            return case_actions.act_on_case(tx, number, action, note="so", details=details)["status"]
-
     first, second = hall.file(), hall.file()
     for number in (first, second):
-        act(number, OFFICER, "accept_provisionally", {"missing": [{"document": "photo"}]})
+        hall.act(number, "accept_provisionally", OFFICER, details={"missing": [{"document": "photo"}]})
     with pytest.raises(InvalidInput) as refused:
-        act(first, hall.actor, "supply")
+        hall.act(first, "supply", hall.citizen)
     assert [each["pointer"] for each in refused.value.faults] == ["/documents/photo"]
     assert hall.send(picture(), f"cases/{first}", "photo.png", "photo").status_code == 201
-    assert act(first, hall.actor, "supply") == "accepted"
-    assert act(second, replace(hall.actor, client="hall", channel="hall", act="clerk-1"), "supply") == "accepted"
+    assert hall.act(first, "supply", hall.citizen)["status"] == "accepted"
+    assert (
+        hall.act(second, "supply", replace(hall.citizen, client="hall", channel="hall", act="clerk-1"))["status"]
+        == "accepted"
+    )
 
 
 def test_earlier_uploads_of_a_document_are_offered_across_items_for_a_year(hall):
@@ -552,18 +546,18 @@ def test_earlier_uploads_of_a_document_are_offered_across_items_for_a_year(hall)
         hall.send(PDF, f"cases/{case}", name, "photo").raise_for_status()
         hall.now += timedelta(seconds=1)
     form = SHIPPED.get("residence-permit").description["example"]
-    permit = hall.do("save_draft", hall.actor, str(uuid.uuid4()), "residence-permit", form, 0)["id"]
-    found = hall.do("list_earlier_files", hall.actor, {"draft": permit})
+    permit = hall.call("save_draft", str(uuid.uuid4()), "residence-permit", form, 0)["id"]
+    found = hall.call("list_earlier_files", {"draft": permit})
     assert {code: [each["name"] for each in files] for code, files in found.items()} == {
         "photo": ["front.pdf", "back.pdf"]
     }
-    assert hall.do("list_earlier_files", hall.actor, {"number": number})["photo"][0]["name"] == "old.pdf"
+    assert hall.call("list_earlier_files", {"number": number})["photo"][0]["name"] == "old.pdf"
     hall.now += timedelta(days=366)
     again = hall.begin()
-    assert hall.do("list_earlier_files", hall.actor, {"draft": again}) == {}
-    stranger = replace(hall.actor, subject=str(uuid.uuid4()))
+    assert hall.call("list_earlier_files", {"draft": again}) == {}
+    stranger = replace(hall.citizen, subject=str(uuid.uuid4()))
     with pytest.raises(NotFound):
-        hall.do("list_earlier_files", stranger, {"draft": permit})
+        hall.call("list_earlier_files", {"draft": permit}, actor=stranger)
 
 
 def test_what_is_fetched_need_not_be_supplied(cases_database):
@@ -574,30 +568,24 @@ def test_what_is_fetched_need_not_be_supplied(cases_database):
     documents = [each | {"may_follow": each["code"] == document} for each in described["documents"]]
     open_to_it = described | {"documents": documents, "provisional_acceptance": {"open": True, "days": 5}}
     catalogue = Catalogue([*(each for each in SHIPPED.all() if each.code != code), ServiceItem(open_to_it)])
-    hall = Hall(cases_database, catalogue=catalogue)
-    citizen, officer = replace(hall.actor, acr=3), replace(OFFICER, department=described["department"])
-    number = hall.do("submit_case", citizen, code, described["example"])["number"]
+    hall = Hall(cases_database)
+    hall.catalogue = catalogue
+    citizen, officer = replace(hall.citizen, acr=3), replace(OFFICER, department=described["department"])
+    number = hall.file(code, citizen)
 
-    def do(command, actor, *args, **kwargs):
-        with opened(cases_database, actor=actor, now=hall.now, catalogue=catalogue) as tx:
-            return command(tx, *args, **kwargs)
-
-    def act(actor, action, details=None):
-        return do(case_actions.act_on_case, actor, number, action, note="so", details=details)["status"]
-
-    act(officer, "accept_provisionally", {"missing": [{"document": document}]})
+    hall.act(number, "accept_provisionally", officer, details={"missing": [{"document": document}]})
     with pytest.raises(InvalidInput):
-        act(citizen, "supply")
-    request_id = do(consent.consent, citizen, number, document)["id"]
+        hall.act(number, "supply", citizen)
+    request_id = hall.do(consent.consent, number, document, actor=citizen)["id"]
     payload = {
         "number": number,
         "result": "provided",
         "fields": {"full_name": "刘建国", "current_address": "春熙路 1 号"},
     }
     source = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
-    do(evidence.answer, source, request_id, payload)
-    assert act(citizen, "supply") == "accepted"
-    assert do(applicant_decisions.decide, citizen, number, document, "use")["status"] == "used"
+    hall.do(evidence.answer, request_id, payload, actor=source)
+    assert hall.act(number, "supply", citizen)["status"] == "accepted"
+    assert hall.do(applicant_decisions.decide, number, document, "use", actor=citizen)["status"] == "used"
 
 
 def test_who_may_read_a_file_and_that_access_is_logged(hall, cases_database):
@@ -606,7 +594,7 @@ def test_who_may_read_a_file_and_that_access_is_logged(hall, cases_database):
     strangers = [
         Actor(subject=str(uuid.uuid4()), client="web"),
         OTHER_OFFICER,
-        replace(hall.actor, act="bob", mandate=Mandate(item="sole-trader")),
+        replace(hall.citizen, act="bob", mandate=Mandate(item="sole-trader")),
     ]
     for stranger in strangers:
         for method, arguments in (
@@ -617,17 +605,17 @@ def test_who_may_read_a_file_and_that_access_is_logged(hall, cases_database):
             ("get_upload", (file,)),
         ):
             with pytest.raises(NotFound):
-                hall.do(method, stranger, *arguments)
-    assert hall.do("get_attachment", OFFICER, file)["id"] == file
-    assert hall.do("get_attachment", OFFICER, file, "complaint")["id"] == file
+                hall.call(method, *arguments, actor=stranger)
+    assert hall.call("get_attachment", file, actor=OFFICER)["id"] == file
+    assert hall.call("get_attachment", file, "complaint", actor=OFFICER)["id"] == file
     for method, arguments in (
         ("begin_attachment", ({"number": number}, "identity", "a.pdf", 5)),
         ("get_upload", (file,)),
     ):
         with pytest.raises(NotFound):
-            hall.do(method, OFFICER, *arguments)
-    agent = replace(hall.actor, act="bob", mandate=Mandate(item=ITEM))
-    assert hall.do("get_attachment", agent, file)["id"] == file
+            hall.call(method, *arguments, actor=OFFICER)
+    agent = replace(hall.citizen, act="bob", mandate=Mandate(item=ITEM))
+    assert hall.call("get_attachment", file, actor=agent)["id"] == file
     with cases_database.transaction() as session:
         rows = session.execute(text("SELECT body FROM outbox WHERE body LIKE :it"), {"it": f"%{hall.sub}%"})
         accesses = [Envelope.from_json(body).data for (body,) in rows if '"data.viewed"' in body]
@@ -640,7 +628,7 @@ def test_who_may_read_a_file_and_that_access_is_logged(hall, cases_database):
 
 def test_only_the_system_saves_scan_results_and_cleans_up(hall):
     file = hall.send(PDF, f"drafts/{hall.begin()}").json()["id"]
-    for actor in (hall.actor, OFFICER, Actor(subject="", client="")):
+    for actor in (hall.citizen, OFFICER, Actor(subject="", client="")):
         for method, arguments in (
             ("save_checked", (file, {"fault": "virus"})),
             ("take_unchecked", ()),
@@ -648,8 +636,8 @@ def test_only_the_system_saves_scan_results_and_cleans_up(hall):
             ("forget_attachments", ([file],)),
         ):
             with pytest.raises(NotPermitted):
-                hall.do(method, actor, *arguments)
-    assert hall.do("save_checked", SYSTEM, file, {"fault": "virus"})["status"] == "clean"
+                hall.call(method, *arguments, actor=actor)
+    assert hall.call("save_checked", file, {"fault": "virus"}, actor=SYSTEM)["status"] == "clean"
 
 
 def test_orphaned_and_expired_uploads_are_deleted_with_their_content(hall, cases_database):
@@ -658,7 +646,7 @@ def test_orphaned_and_expired_uploads_are_deleted_with_their_content(hall, cases
     stays = hall.send(picture("JPEG"), f"drafts/{remaining}", "photo.jpg", "photo").json()["id"]
     expired = hall.create(len(PDF), filename="a.pdf", document="identity", draft=remaining).headers["location"]
     hall.patch(expired, 0, PDF[:5])
-    hall.do("delete_draft", hall.actor, deleted)
+    hall.call("delete_draft", deleted)
     hall.work()
     assert lost not in hall.objects
     assert {stays, expired.rpartition("/")[2]} <= hall.objects
@@ -681,11 +669,11 @@ def test_file_names_are_encrypted_in_the_database(hall, cases_database):
 @pytest.mark.parametrize("name", ["a" * 201 + ".pdf", "a\u202efdp.exe.pdf", " ", ""])
 def test_invalid_file_names_are_refused(hall, name):
     with pytest.raises(InvalidInput):
-        hall.do("begin_attachment", hall.actor, {"draft": hall.begin()}, "identity", name, 5)
+        hall.call("begin_attachment", {"draft": hall.begin()}, "identity", name, 5)
 
 
 def test_the_path_is_stripped_from_a_file_name(hall):
-    begun = hall.do("begin_attachment", hall.actor, {"draft": hall.begin()}, "identity", "..\\../etc/a.pdf", 5)
+    begun = hall.call("begin_attachment", {"draft": hall.begin()}, "identity", "..\\../etc/a.pdf", 5)
     assert begun["name"] == "a.pdf"
 
 
@@ -696,6 +684,6 @@ def test_earlier_files_of_many_cases_take_as_many_statements_as_one(hall):
             hall.send(PDF, f"cases/{hall.file()}", "front.pdf", "photo").raise_for_status()
         draft = hall.begin()
         with counting(hall.database) as statements:
-            assert hall.do("list_earlier_files", hall.actor, {"draft": draft})
+            assert hall.call("list_earlier_files", {"draft": draft})
         made.append(len(statements))
     assert made[0] == made[1]

@@ -12,9 +12,8 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db import job_scheduler
 from chassis.domain.calendars import UniformCalendars
 from chassis.domain.working_days import WEEKDAYS
-from onehall.contracts.actors import SYSTEM, Actor, Mandate
+from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions, case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core import encryption, store
 from services.cases.documents.attachments import store as files
@@ -23,47 +22,26 @@ from services.cases.documents.declarations import commands as declaration_comman
 from services.cases.documents.declarations import verification
 from services.cases.documents.requirements import queries as documents
 from services.cases.documents.results import store as results
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
-from tests.support.cases.transactions import opened, transaction
+from tests.support.cases.driver import NOW, OFFICER, SUPERVISOR, Driver
+from tests.support.cases.transactions import transaction
 from tests.support.factories.encryption_keys import KEY, RESULTS
 
 CATALOGUE = shipped()
 FILES = DataCipher(KEY, encryption.FILES)
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 ITEM, DOCUMENT = "residence-permit", "ground-proof"
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
-SUPERVISOR = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")
 FOREIGNER = Actor(subject="eve", client="web", roles=("officer",), department="market-regulation")
 
 
-class Office:
-    def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def do(self, command, *args, actor=SYSTEM, now=NOW, **kwargs):
-        with opened(self.database, actor=actor, now=now) as tx:
-            return command(tx, *args, **kwargs)
+class DeclarationDriver(Driver):
+    versions = "*"
 
     def store(self, command, *args):
         with self.database.transaction() as session:
             return command(session, *args)
 
-    def file(self, *declared, item=ITEM, key=None, actor=None, is_whole=False):
-        form = dict(CATALOGUE.get(item).description["example"])
-        filing = application_checks.prepare_filing(
-            CATALOGUE, actor or self.citizen, Application(item, form, key, declarations=list(declared) or None)
-        )
-        return self.do(submission.submit_case, filing, is_whole=is_whole)["number"]
-
     def declare(self, number, *codes, actor=None):
         self.do(declaration_commands.declare, number, list(codes), actor=actor or self.citizen)
-
-    def act(self, number, action, actor=OFFICER, note="because", **kwargs):
-        kwargs = {"versions": "*"} | kwargs
-        return self.do(case_actions.act_on_case, number, action, actor=actor, note=note, **kwargs)
 
     def hand_in(self, number, document=DOCUMENT, *, is_checked=True):
         about = (str(uuid.uuid4()), self.citizen.subject, None, number, document, "a.pdf", 1, 1, (), "uploading")
@@ -82,19 +60,16 @@ class Office:
         self.do(verification.record, number, outcome, note, actor=actor)
 
     def documents(self, number):
-        return self.do(documents.list_documents, {"number": number}, actor=self.citizen)
-
-    def read(self, number, actor=OFFICER):
-        return self.do(case_file.get_case_file, number, actor=actor)
+        return self.do(documents.list_documents, {"number": number})
 
     def history(self, number):
-        return [(each["event"], each.get("details"), each["note"]) for each in self.read(number)["history"]]
+        return [(each["event"], each.get("details"), each["note"]) for each in self.read_case(number)["history"]]
 
     def to_check(self, actor=OFFICER, now=NOW, limit=100):
         found, cursor = [], None
         while True:
             kwargs = {"shown": "to-check", "cursor": cursor, "limit": limit, "name": None}
-            page = self.do(worklist.list_work, actor=actor, now=now, **kwargs)
+            page = self.do(worklist.list_work, actor=actor, at=now, **kwargs)
             found += page["items"]
             if (cursor := page["next"]) is None:
                 return found
@@ -106,7 +81,7 @@ class Office:
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return DeclarationDriver(cases_database)
 
 
 def rules(refused):
@@ -117,10 +92,10 @@ def test_a_declaration_stands_in_for_the_document(office):
     """A case that is filed as complete is accepted only if each document is there or declared."""
     for declared, lacking in (((), ["operator-identity", "premises"]), (("premises",), ["operator-identity"])):
         with pytest.raises(InvalidInput) as refused:
-            office.file(*declared, item="sole-trader", is_whole=True)
+            office.file(declarations=list(declared), item="sole-trader", documents=[])
         assert rules(refused) == [(f"/documents/{code}", "document") for code in lacking]
 
-    number = office.file(DOCUMENT)
+    number = office.file(declarations=[DOCUMENT])
     found = office.documents(number)
     assert DOCUMENT not in [*found["missing"], *found["may_follow"], *found["declarable"]]
     [declared] = found["declared"]
@@ -146,8 +121,8 @@ def test_a_clerk_or_an_agent_declares_for_the_applicant_and_the_row_says_who(off
     of = {"subject": office.citizen.subject, "acr": 3, "act": "carol"}
     clerk = Actor(client="hall", channel="hall", hall="guangan-centre", **of)
     numbers = [
-        office.file(DOCUMENT, actor=clerk),
-        office.file(DOCUMENT, actor=Actor(client="web", **of)),
+        office.file(declarations=[DOCUMENT], actor=clerk),
+        office.file(declarations=[DOCUMENT], actor=Actor(client="web", **of)),
         office.file(),
     ]
     office.declare(numbers[2], DOCUMENT, actor=clerk)
@@ -167,7 +142,7 @@ def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(office):
         (ITEM, [DOCUMENT] * 31, [("/declarations", "maxItems")]),
     ):
         with pytest.raises(InvalidInput) as refused:
-            office.file(*codes, item=item)
+            office.file(declarations=list(codes), item=item)
         assert rules(refused) == expected
     number = office.file()
     office.hand_in(number)
@@ -181,8 +156,8 @@ def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(office):
 
 def test_an_idempotency_key_files_with_one_list_of_declarations(office):
     key = str(uuid.uuid4())
-    number = office.file(DOCUMENT, key=key)
-    assert office.file(DOCUMENT, DOCUMENT, key=key) == number
+    number = office.file(declarations=[DOCUMENT], key=key)
+    assert office.file(declarations=[DOCUMENT, DOCUMENT], key=key) == number
     assert len(office.history(number)) == 2
     with pytest.raises(IdempotencyKeyReused):
         office.file(key=key)
@@ -191,7 +166,7 @@ def test_an_idempotency_key_files_with_one_list_of_declarations(office):
 @pytest.mark.bad_input("a declaration of a document that is there, may not be declared, or was asked for by staff")
 @pytest.mark.parametrize("action", ["request_correction", "accept_provisionally"])
 def test_staff_ask_for_the_document_itself_with_a_reason(office, action):
-    number = office.file(DOCUMENT)
+    number = office.file(declarations=[DOCUMENT])
     kwargs = {"details": {"missing": [{"document": DOCUMENT}]}}
     with pytest.raises(InvalidInput) as refused:
         office.act(number, action, note=None, **kwargs)
@@ -217,7 +192,7 @@ def test_a_document_that_staff_have_requested_cannot_be_declared(office, action)
 
 
 def test_what_a_grant_rests_on_is_to_be_checked_within_the_days_of_the_item(office):
-    number = office.approve(office.file(DOCUMENT))
+    number = office.approve(office.file(declarations=[DOCUMENT]))
     [found] = [each for each in office.to_check() if each["number"] == number]
     # twenty working days after Monday, 2 March
     assert (found["check_by"], found["is_late"]) == ("2026-03-30", False)
@@ -235,12 +210,12 @@ def test_what_a_grant_rests_on_is_to_be_checked_within_the_days_of_the_item(offi
 
 
 def test_nothing_is_checked_where_no_grant_rests_on_a_declaration(office):
-    proved = office.file(DOCUMENT)
+    proved = office.file(declarations=[DOCUMENT])
     office.hand_in(proved)
-    refused = office.file(DOCUMENT)
+    refused = office.file(declarations=[DOCUMENT])
     office.act(refused, "accept")
     office.act(refused, "refuse")
-    reopened = office.approve(office.file(DOCUMENT))
+    reopened = office.approve(office.file(declarations=[DOCUMENT]))
     office.act(reopened, "reopen")
     numbers = {office.approve(proved), office.approve(office.file()), refused, reopened}
     assert not numbers.intersection(each["number"] for each in office.to_check())
@@ -253,14 +228,14 @@ def test_nothing_is_checked_where_no_grant_rests_on_a_declaration(office):
 
 def test_an_unscanned_file_does_not_cancel_the_check_of_a_declaration(office):
     """The virus scanner may still refuse the file. Then the approval would rest on the declaration alone."""
-    number = office.file(DOCUMENT)
+    number = office.file(declarations=[DOCUMENT])
     office.hand_in(number, is_checked=False)
     assert office.approve(number) in [each["number"] for each in office.to_check()]
 
 
 @pytest.mark.bad_input("a declaration by somebody who has declared something untrue")
 def test_a_false_declaration_revokes_the_result_and_bars_further_declarations(office):
-    number, before = office.approve(office.file(DOCUMENT)), office.file()
+    number, before = office.approve(office.file(declarations=[DOCUMENT])), office.file()
     for outcome, note, actor, error in (
         ("untrue", None, OFFICER, InvalidInput),
         ("perhaps", "because", OFFICER, InvalidInput),
@@ -276,7 +251,7 @@ def test_a_false_declaration_revokes_the_result_and_bars_further_declarations(of
     checked, revoked = office.history(number)[-2:]
     assert checked == ("case.declaration-checked", {"outcome": "untrue"}, None)
     assert revoked == ("case.result-revoked", {"reason": "false-statement"}, "nobody lives there")
-    for declare in (lambda: office.declare(before, DOCUMENT), lambda: office.file(DOCUMENT)):
+    for declare in (lambda: office.declare(before, DOCUMENT), lambda: office.file(declarations=[DOCUMENT])):
         with pytest.raises(InvalidInput) as refused:
             declare()
         assert rules(refused) == [("/declarations", "declaration.barred")]
@@ -291,7 +266,7 @@ def test_a_false_declaration_revokes_the_result_and_bars_further_declarations(of
 
 
 def test_an_overdue_check_is_recorded_once(office, cases_database):
-    late, done = (office.approve(office.file(DOCUMENT)) for _ in range(2))
+    late, done = (office.approve(office.file(declarations=[DOCUMENT])) for _ in range(2))
     office.check(done)
     last = datetime(2026, 3, 30, 15, 59, tzinfo=UTC)
     for now in (last, last + timedelta(minutes=1), last + timedelta(days=9)):
@@ -309,7 +284,7 @@ def test_an_overdue_check_is_recorded_once(office, cases_database):
 
 
 def test_an_overdue_check_of_a_locked_case_is_recorded_once(office, cases_database):
-    number = office.approve(office.file(DOCUMENT))
+    number = office.approve(office.file(declarations=[DOCUMENT]))
     after, calendars = datetime(2026, 3, 30, 16, 1, tzinfo=UTC), UniformCalendars(WEEKDAYS, revision=1)
 
     def pass_limit(now):
@@ -327,7 +302,7 @@ def test_an_overdue_check_of_a_locked_case_is_recorded_once(office, cases_databa
 
 
 def test_events_name_the_document_and_contain_no_free_text(office, cases_database):
-    number = office.approve(office.file(DOCUMENT))
+    number = office.approve(office.file(declarations=[DOCUMENT]))
     office.check(number, "untrue", "nobody lives there", SUPERVISOR)
     with cases_database.transaction() as session:
         bodies = session.execute(

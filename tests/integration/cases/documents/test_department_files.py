@@ -11,10 +11,13 @@ from sqlalchemy import text
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from services.cases.casework import case_actions
 from services.cases.core import store
+from services.cases.core.base import rpc_in_transaction
 from services.cases.core.handling import assignable_officers
 from services.cases.documents.attachments import begin_upload, commands
 from services.cases.integrations.case_system_officials.commands import hand_in_for_official
-from tests.support.cases.attachments import BYTES, CATALOGUE, OFFICER, TUS, Hall
+from services.cases.service import CasesService
+from tests.support.cases.attachments import BYTES, TUS, Hall
+from tests.support.cases.driver import OFFICER, CaseDriver
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer
 from tests.support.servers.processes import wait_until
@@ -24,26 +27,20 @@ OURS, THEIRS = "marriage-certificate", "household-register"
 OUYANG = {"official_id": "8017", "official_name": "欧阳明"}
 
 
-class Office(Hall):
-    def __post_init__(self):
-        super().__post_init__()
+class CaseOfSystem(CaseDriver, Hall):
+    note = None
+    versions = "*"
+
+    def __init__(self, database):
+        super().__init__(database)
         self.system = f"system-{uuid.uuid4()}"
         self.as_system = Actor(self.system, self.system, department=OFFICER.department, scopes=(WORK_SCOPE,))
-        self.do("remember", self.as_system)
-        self.number = self.do("submit_case", self.actor, ITEM, CATALOGUE.get(ITEM).description["example"])["number"]
+        self.do(assignable_officers.remember, actor=self.as_system)
+        self.number = self.file(ITEM)
         self.give(self.system)
 
-    def _remember(self, tx):
-        assignable_officers.remember(tx)
-
-    def _act(self, tx, action, **kwargs):
-        case_actions.act_on_case(tx, self.number, action, versions="*", **kwargs)
-
-    def _hand_in_for_official(self, tx, *sent):
-        return hand_in_for_official(tx, *sent)
-
     def give(self, system):
-        self.do("act", OFFICER, "assign", details={"to": system})
+        self.act("assign", to=system)
 
     def hand_in(self, name="report.pdf", document=OURS, key=None, fields=OUYANG, content=PDF, **claims):
         """Send a file as a generated client does: the other fields follow it."""
@@ -70,7 +67,7 @@ class Office(Hall):
 
 @pytest.fixture
 def office(cases_database):
-    office = Office(cases_database)
+    office = CaseOfSystem(cases_database)
     yield office
     # remove what was refused, because the tests of other files count what is in the store
     office.work()
@@ -104,7 +101,7 @@ def test_an_upload_is_idempotent_by_its_key(office):
 
 def test_a_retried_upload_succeeds_after_the_case_has_ended(office):
     first = office.hand_in(key="17")
-    office.do("act", office.actor, "withdraw")
+    office.act("withdraw", office.citizen)
     again = office.hand_in(key="17")
     assert (again.status_code, again.json()["id"]) == (201, first.json()["id"])
     assert office.hand_in(key="18").status_code == 409
@@ -112,7 +109,7 @@ def test_a_retried_upload_succeeds_after_the_case_has_ended(office):
 
 def test_a_retried_upload_succeeds_after_the_case_was_taken_back(office):
     first = office.hand_in(key="17")
-    office.do("act", OFFICER, "release")
+    office.act("release")
     again = office.hand_in(key="17")
     assert (again.status_code, again.json()["id"]) == (201, first.json()["id"])
     assert office.hand_in(key="18").status_code == 403
@@ -120,23 +117,23 @@ def test_a_retried_upload_succeeds_after_the_case_was_taken_back(office):
 
 def test_an_interrupted_upload_restarts(office):
     begun = ({"number": office.number}, OURS, "report.pdf", 1_000)
-    office.do("begin_attachment", office.as_system, *begun, idempotency_key="17")
+    office.call("begin_attachment", *begun, actor=office.as_system, idempotency_key="17")
     assert office.hand_in(key="17").status_code == 201
     assert office.names() == ["report.pdf"]
 
 
 def test_a_concurrent_retry_waits_and_returns_the_first_upload(office, monkeypatch):
     waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
-    sent = (office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
+    sent = ({"number": office.number}, OURS, "report.pdf", len(PDF))
     again = []
 
-    def arrive_and_send_again(hall, tx, *arguments):
+    def arrive_and_send_again(tx, *arguments):
         file = hand_in_for_official(tx, *arguments)
-        again.append(pool.submit(office.do, "begin_attachment", *sent, idempotency_key="17"))
+        again.append(pool.submit(office.call, "begin_attachment", *sent, actor=office.as_system, idempotency_key="17"))
         wait_until("the second request waits for the first", lambda: tx.session.execute(waits_for_me).scalar())
         return file
 
-    monkeypatch.setattr(Office, "_hand_in_for_official", arrive_and_send_again)
+    monkeypatch.setattr(CasesService, "hand_in_for_official", rpc_in_transaction(arrive_and_send_again))
     with ThreadPoolExecutor(1) as pool:
         first = office.hand_in(key="17").json()
     second = again[0].result()
@@ -167,17 +164,17 @@ def test_an_invalid_upload_gets_422_with_a_pointer_and_stores_nothing(office, se
 
 
 def test_a_case_that_was_taken_back_gets_no_file(office, monkeypatch):
-    office.do("act", OFFICER, "release")
+    office.act("release")
     assert office.hand_in().json()["needs"] == "assignment"
     # while the file is on its way, too
     office.give(office.system)
 
-    def take_back(hall, tx, *sent):
+    def take_back(tx, *sent):
         begun = begin_upload.begin_attachment(tx, *sent)
         case_actions.act_on_case(tx.acting_as(OFFICER), office.number, "release", versions="*")
         return begun
 
-    monkeypatch.setattr(Office, "_begin_attachment", take_back, raising=False)
+    monkeypatch.setattr(CasesService, "begin_attachment", rpc_in_transaction(take_back))
     assert office.hand_in().status_code == 403
     assert office.names() == []
 
@@ -205,7 +202,9 @@ def test_a_system_cannot_use_resumable_uploads_which_name_no_official(office):
     assert (begun.status_code, office.names()) == (422, [])
     assert "official_id" in begun.json()["errors"][0]["detail"]
     # nor does the rest of a file whose first request was interrupted
-    left = office.do("begin_attachment", office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
+    left = office.call(
+        "begin_attachment", {"number": office.number}, OURS, "report.pdf", len(PDF), actor=office.as_system
+    )
     headers = token | TUS | {name.replace("_", "-"): value for name, value in BYTES.items()} | {"Upload-Offset": "0"}
     response = office.client.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
     assert (response.status_code, left["id"] in office.objects) == (422, False)

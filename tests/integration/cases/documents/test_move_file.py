@@ -8,22 +8,15 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions, case_file
-from services.cases.documents.attachments import move_file
-from tests.support.cases.attachments import ENTRYPOINTS, OFFICER, OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures
+from tests.support.cases.attachments import OTHER_OFFICER, Hall, hall  # noqa: F401 - fixtures
+from tests.support.cases.driver import OFFICER
 from tests.support.factories.sample_files import PDF, picture
 
 OUTCOME = {"media_type": "application/pdf", "sha256": "00" * 32}
-ENTRYPOINTS |= {
-    "get_attachment_for": move_file.get_attachment_for,
-    "move_attachment": move_file.move_attachment,
-    "act_on_case": case_actions.act_on_case,
-    "get_case_file": case_file.get_case_file,
-}
 
 
 def move(hall: Hall, file: str, document: str, actor: Actor | None = None) -> str:  # noqa: F811
-    moved = hall.do("move_attachment", actor or hall.actor, file, document, OUTCOME)
+    moved = hall.call("move_attachment", file, document, OUTCOME, actor=actor or hall.citizen)
     return str(moved["document"])
 
 
@@ -38,7 +31,7 @@ def test_the_owner_moves_a_drafts_file_to_another_document_of_the_item_only(hall
     with pytest.raises(InvalidInput):
         move(hall, sent["id"], "x")
     with pytest.raises(NotFound):
-        move(hall, sent["id"], first, replace(hall.actor, subject="somebody-else"))
+        move(hall, sent["id"], first, replace(hall.citizen, subject="somebody-else"))
 
 
 def test_an_officer_moves_a_submitted_file_and_the_history_records_it(hall: Hall) -> None:  # noqa: F811
@@ -50,10 +43,10 @@ def test_an_officer_moves_a_submitted_file_and_the_history_records_it(hall: Hall
     with pytest.raises(NotFound):
         move(hall, sent["id"], other, OTHER_OFFICER)
     assert move(hall, sent["id"], other, OFFICER) == other
-    last = hall.do("get_case_file", OFFICER, number)["history"][-1]
+    last = hall.call("get_case_file", number, actor=OFFICER)["history"][-1]
     assert (last["event"], last["actor"]) == ("work.document-moved", "officer")
     assert last["details"] == {"document": other, "former": first}
-    hall.do("act_on_case", replace(OFFICER, subject="erin"), number, "claim")
+    hall.call("act_on_case", number, "claim", actor=replace(OFFICER, subject="erin"))
     with pytest.raises(NotPermitted):
         move(hall, sent["id"], first, OFFICER)
 
@@ -63,9 +56,9 @@ def test_a_moved_file_satisfies_a_correction_request(hall: Hall) -> None:  # noq
     first, other = [each["code"] for each in hall.listed({"number": number})["asked"]][:2]
     sent = hall.send(PDF, f"cases/{number}", document=first).json()
     details = {"missing": [{"document": other}]}
-    hall.do("act_on_case", OFFICER, number, "request_correction", details=details)
+    hall.call("act_on_case", number, "request_correction", actor=OFFICER, details=details)
     assert move(hall, sent["id"], other) == other
-    assert hall.do("act_on_case", hall.actor, number, "correct")["status"] == "submitted"
+    assert hall.call("act_on_case", number, "correct")["status"] == "submitted"
 
 
 def test_a_document_takes_no_more_files_than_it_may_have(hall: Hall) -> None:  # noqa: F811

@@ -3,27 +3,24 @@ may get them."""
 
 import uuid
 from dataclasses import replace
-from datetime import UTC, datetime
 
 import pytest
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import NotPermitted
-from services.cases.casework import case_actions, case_file
+from services.cases.casework import case_file
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.prefilling.queries import get_known_answers
-from services.cases.filing import application_checks as case_application_checks
 from services.cases.filing import submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
-from tests.support.cases.transactions import opened
+from tests.support.cases.driver import CLERK, OFFICER, Driver
 
 CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 ITEM = "residence-permit"
 EXAMPLE = CATALOGUE.get(ITEM).description["example"]
 ACCOUNT = {
@@ -34,29 +31,17 @@ ACCOUNT = {
     "email": None,
     "postal_address": None,
 }
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 
 
-class Citizen:
+class Citizen(Driver):
     """A citizen whose forms the platform fills in. Its methods can also be called by people who act for the citizen."""
 
-    def __init__(self, database):
-        self.database = database
-        self.actor = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def do(self, function, *arguments, actor=None, account=ACCOUNT, **named):
-        with opened(self.database, actor=actor or self.actor, now=NOW, account=account) as tx:
-            return function(tx, *arguments, **named)
-
-    def file(self, item=ITEM, actor=None, **answers):
-        form = CATALOGUE.get(item).description["example"] | answers
-        prepared = case_application_checks.prepare_filing(CATALOGUE, actor or self.actor, Application(item, form))
-        return self.do(submission.submit_case, prepared, actor=actor)["number"]
+    account = ACCOUNT
+    note = None
 
     def approve(self, number):
-        self.do(case_actions.act_on_case, number, "accept", actor=CLERK)
-        self.do(case_actions.act_on_case, number, "approve", actor=OFFICER, note="because")
+        self.act(number, "accept", CLERK)
+        self.act(number, "approve", OFFICER, note="because")
 
     def known(self, item=ITEM, actor=None):
         return self.do(get_known_answers, item, ACCOUNT, actor=actor)
@@ -67,7 +52,7 @@ class Citizen:
     def access_events(self):
         found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :subject")
         with self.database.transaction() as session:
-            return list(session.execute(found, {"subject": f"%{self.actor.subject}%"}).scalars())
+            return list(session.execute(found, {"subject": f"%{self.citizen.subject}%"}).scalars())
 
 
 @pytest.fixture
@@ -98,16 +83,16 @@ def test_the_account_wins_then_the_certificate_then_the_last_case(citizen):
 def test_a_withdrawn_case_is_not_used_for_prefilling(citizen):
     number = citizen.file()
     assert citizen.known()["sources"]["current_address"] == "case"
-    citizen.do(case_actions.act_on_case, number, "withdraw")
+    citizen.act(number, "withdraw", citizen.citizen)
     assert "current_address" not in citizen.known()["answers"]
 
 
 def test_a_third_party_client_gets_no_id_or_phone_numbers_and_is_logged(citizen):
     citizen.file()
-    own = citizen.known(actor=replace(citizen.actor, client="app-pages", channel="app"))
+    own = citizen.known(actor=replace(citizen.citizen, client="app-pages", channel="app"))
     assert "id_number" in own["answers"]
     assert citizen.access_events() == []
-    foreign = citizen.known(actor=replace(citizen.actor, client="rp-test"))
+    foreign = citizen.known(actor=replace(citizen.citizen, client="rp-test"))
     assert foreign["answers"].keys() == {"full_name", "registered_address", "current_address", "lived_here_since"}
     (access,) = citizen.access_events()
     assert '"what":"profile"' in access.replace(" ", "")
@@ -115,7 +100,7 @@ def test_a_third_party_client_gets_no_id_or_phone_numbers_and_is_logged(citizen)
 
 def test_who_acts_for_somebody_gets_what_the_mandate_covers(citizen):
     citizen.file("elderly-card")
-    agent = replace(citizen.actor, act="agent", mandate=Mandate(item=ITEM))
+    agent = replace(citizen.citizen, act="agent", mandate=Mandate(item=ITEM))
     found = citizen.known(actor=agent)
     assert found["answers"]["full_name"] == ACCOUNT["name"]
     assert "current_address" not in found["answers"], "the address is known from a case that the agent may not see"
@@ -142,8 +127,8 @@ def test_the_officer_sees_where_a_form_differs_from_the_account(citizen):
     changed = {"full_name": "张晓", "telephone": "13900000000"}
     number = citizen.file(**changed)
     assert citizen.differing(number) == ["full_name", "telephone"]
-    assert citizen.differing(number, citizen.actor) == []
-    by_clerk = replace(citizen.actor, act="carol", client="hall", channel="hall", hall="hall-1")
+    assert citizen.differing(number, citizen.citizen) == []
+    by_clerk = replace(citizen.citizen, act="carol", client="hall", channel="hall", hall="hall-1")
     assert citizen.differing(citizen.file(actor=by_clerk, **changed)) == ["full_name", "telephone"]
     # a draft at the counter needs no files, because the clerk has the documents
     draft = citizen.do(drafts.begin_draft, str(uuid.uuid4()), ITEM, ACCOUNT, EXAMPLE | changed)["id"]
@@ -162,15 +147,15 @@ def test_events_do_not_reveal_differences_from_the_account(citizen):
 def test_a_corrected_form_is_compared_again(citizen):
     number = citizen.file(full_name="张晓")
     missing = {"missing": [{"field": "full_name"}], "until": "2026-03-20"}
-    citizen.do(case_actions.act_on_case, number, "request_correction", actor=CLERK, note="name", details=missing)
-    citizen.do(case_actions.act_on_case, number, "correct", form=EXAMPLE)
+    citizen.act(number, "request_correction", CLERK, note="name", details=missing)
+    citizen.act(number, "correct", citizen.citizen, form=EXAMPLE)
     assert citizen.differing(number) == []
 
 
 def test_parts_are_compared_with_the_account_by_the_applicant_fields_of_the_joint_form(citizen):
     """The insurance asks who applies. The joint form always gives the mother there, even if somebody else files it."""
     form = CATALOGUE.get("birth").description["example"] | {"telephone": "13900000000"}
-    filing = application_checks.prepare(CATALOGUE, citizen.actor, Application("birth", form))
+    filing = application_checks.prepare(CATALOGUE, citizen.citizen, Application("birth", form))
     joint = citizen.do(joint_commands.submit_joint_case, filing)
     cases = {part["item"]: part["number"] for part in joint["parts"]}
     assert citizen.differing(cases["birth-registration"]) == ["telephone"]

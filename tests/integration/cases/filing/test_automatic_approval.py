@@ -15,12 +15,11 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.catalogue.source import publishing
 from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.documents.results import official_seals
 from services.cases.filing.automatic import checks
 from services.cases.item_editing.linking import commands as linking
-from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_id_number
@@ -60,26 +59,22 @@ GUIDES = [
 ]
 
 
-class City(Replica):
-    def apply(self, plan):
-        with self.database.transaction() as session:
-            publishing.apply(session, plan, clock.now())
-
-    def sql(self, statement, **values):
-        with self.database.transaction() as session:
-            return session.execute(text(statement), values)
+class ApprovalDriver(LiveDriver):
+    officer = SUPERVISOR
+    note = "理由"
+    versions = "*"
 
     def events(self, case):
         bodies = self.sql("SELECT body FROM outbox WHERE body LIKE :like ORDER BY id", like=f"%{case['number']}%")
-        return [event for event in map(json.loads, bodies.scalars()) if event["type"].startswith(("case.", "result."))]
+        return [event for event in map(json.loads, bodies) if event["type"].startswith(("case.", "result."))]
 
     def reasons(self, case):
-        reasons = self.call("get_case_file", case["number"], actor=SUPERVISOR)["referral_reasons"]
+        reasons = self.read_case(case["number"])["referral_reasons"]
         assert (case["status"], case["decision"]) == (("submitted", None) if reasons else ("closed", "approved"))
         return reasons
 
     def decide(self, case, action):
-        self.call("act_on_case", case["number"], action, note="理由", versions="*", actor=SUPERVISOR)
+        self.act(case["number"], action)
 
     def revoke(self, case):
         self.call("revoke_result", case["number"], "misused", "理由", actor=SUPERVISOR)
@@ -101,12 +96,9 @@ class Applicant:
         return self.city.call(method, *arguments, actor=self.actor, **options)
 
     def begin(self, item, *uploads, **answers):
-        draft = str(uuid.uuid4())
-        self.call("save_draft", draft, item, self.form | answers, 0)
+        draft = self.city.begin(item, self.actor, **self.form | answers)
         for document in uploads:
-            file = self.call("begin_attachment", {"draft": draft}, document, "scan.jpg", 3)
-            checked = {"media_type": "image/jpeg", "sha256": "0" * 64}
-            self.call("receive_part", file["id"], 0, "000000000000-0123456789abcdef", 3, True, checked)
+            self.city.upload({"draft": draft}, document, self.actor, name="scan.jpg", media_type="image/jpeg")
         return draft
 
     def submit(self, draft, **options):
@@ -118,10 +110,10 @@ class Applicant:
 
 @pytest.fixture(scope="module")
 def city(cases_database):
-    city = City(cases_database, base_url="http://localhost:8000")
-    city.apply(publishing.plan_import(cases_database, GUIDES))
-    city.apply(publishing.plan_opening(cases_database, [guide["code"] for guide in GUIDES], online=True))
+    city = ApprovalDriver(cases_database)
+    city.publish(*GUIDES)
     linking.confirm_all_sure(cases_database, "olga")
+    city.refresh()
     return city
 
 
@@ -138,7 +130,7 @@ def test_a_proved_application_is_approved_once_with_the_usual_events(city):
         *((name, "system") for name in ("case.accepted", "case.approved", "case.closed", "result.issued")),
     ]
     assert events[0]["data"]["decision"] == "approved"
-    assert not city.sql("SELECT 1 FROM case_staff WHERE subject = 'system'").all()
+    assert not city.sql("SELECT 1 FROM case_staff WHERE subject = 'system'")
 
 
 AT_COUNTER = {"channel": "hall", "act": "clerk"}
@@ -207,7 +199,7 @@ def test_two_accounts_that_file_one_invoice_at_once_get_one_approval(city, monke
         return lock_repeats(*arguments)
 
     monkeypatch.setattr(checks, "lock_repeats", meet)
-    with city.as_this_process(), ThreadPoolExecutor(2) as pool:
+    with city.replica.as_this_process(), ThreadPoolExecutor(2) as pool:
         cases = list(pool.map(Applicant.submit, people, drafts))
     assert sorted(map(city.reasons, cases)) == [[], ["repeat"]]
 
@@ -230,7 +222,7 @@ def test_an_error_while_issuing_leaves_a_submitted_case(city, monkeypatch):
     case = Applicant(city).file("plain")
     assert city.reasons(case) == ["error"]
     assert [(event["type"], event["data"]["decision"]) for event in city.events(case)] == [("case.submitted", "-")]
-    assert city.sql("SELECT 1 FROM schedule WHERE name = 'case-clock' AND key = :key", key=case["number"]).all()
+    assert city.sql("SELECT 1 FROM schedule WHERE name = 'case-clock' AND key = :key", key=case["number"])
     monkeypatch.undo()
     city.decide(case, "accept_and_approve")
     assert "is_automatic" not in city.call("get_case", case["number"], actor=SUPERVISOR)
@@ -263,7 +255,7 @@ def test_other_services_pay_no_statement(city, monkeypatch):
 
 
 def test_one_tick_and_a_review_make_a_suggested_guide_automatic(city):
-    editor = staff_client(city, "civil-affairs")
+    editor = staff_client(city.replica, "civil-affairs")
     home = "/department/items/manual"
     assert f"{home}/procedure#automatic" in editor.get("/department/items?tab=automatic").text
     city.decide(Applicant(city).file("manual", SHEET), "accept_and_approve")
@@ -293,7 +285,7 @@ def test_one_tick_and_a_review_make_a_suggested_guide_automatic(city):
 
 
 def test_a_supervisor_stops_it_with_one_press_and_lists_its_cases(city):
-    pages = staff_client(city, "civil-affairs", SUPERVISOR.roles)
+    pages = staff_client(city.replica, "civil-affairs", SUPERVISOR.roles)
     with pytest.raises(NotPermitted):
         city.call("set_automatic_stopped", "record", True, actor=replace(SUPERVISOR, roles=("officer", "editor")))
     with pytest.raises(NotFound):

@@ -8,7 +8,6 @@ from datetime import date
 from functools import partial
 
 import pytest
-from sqlalchemy import text
 
 from chassis.db.job_scheduler import Due
 from chassis.util import clock
@@ -24,7 +23,7 @@ from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.documents.registries.kind_lookup import KindLookup
 from services.cases.documents.registries.worker import RegistryWorker
 from services.cases.item_editing.linking import commands as linking
-from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.cases.registries import serving
 from tests.support.cases.transactions import transaction
 from tests.support.factories.companies import new_credit_code
@@ -60,20 +59,11 @@ GUIDES = [
 BUNDLE = {"code": "both", "name": "联办", "summary": "联办", "department": "agriculture", "region": "511602"}
 
 
-class City:
+class LibraryDriver(LiveDriver):
     def __init__(self, database, register, url):
-        self.database = database
-        self.replica = Replica(database, base_url="http://localhost:8000")
+        super().__init__(database)
         self.library = register.others["/library"]
         self.url = f"{url}/library"
-
-    def apply(self, plan):
-        with self.database.transaction() as session:
-            publishing.apply(session, plan, clock.now())
-
-    def sql(self, statement, **values):
-        with self.database.transaction() as session:
-            return session.execute(text(statement), values)
 
     def run(self, *arguments):
         environment = {"ONEHALL_ENVIRONMENT": "local", "ONEHALL_CASES_DATABASE_URL": self.database.url}
@@ -136,10 +126,10 @@ class Applicant:
 def imported(cases_database):
     register = Register()
     with serving(register) as url:
-        city = City(cases_database, register, url)
-        city.apply(publishing.plan_import(cases_database, GUIDES))
-        city.apply(publishing.plan_opening(cases_database, [source["code"] for source in GUIDES], online=True))
+        city = LibraryDriver(cases_database, register, url)
+        city.publish(*GUIDES)
         linking.confirm_all_sure(cases_database, "olga")
+        city.refresh()
         yield city
 
 
@@ -181,8 +171,7 @@ def test_an_item_outside_a_family_says_which_fields_its_result_has(city):
     kinds = KindLookup(city.database, cache.LiveCatalogue())
     assert "holder_name" in kinds.find("cn-driving-licence").fields
     result = {"code": "cn-driving-licence", "name": "驾驶证", "form": "certificate", "electronic": True}
-    city.apply(publishing.plan_import(city.database, [guide("driving", result=result)]))
-    city.apply(publishing.plan_opening(city.database, ["driving"], online=True))
+    city.publish(guide("driving", result=result))
     assert "full_name" in kinds.find("cn-driving-licence").fields
 
 
@@ -195,7 +184,7 @@ def test_without_a_response_the_upload_works_and_nobody_gets_a_request(city, bor
         ann.file()
     ann.upload("m-0")
     assert city.requests(ann.file()) == []
-    assert city.sql("SELECT count(*) FROM registry_questions WHERE outcome IS NULL").scalar() == 0
+    assert city.sql("SELECT count(*) FROM registry_questions WHERE outcome IS NULL") == [0]
 
 
 def test_consent_with_the_filing_asks_only_the_register(city):
@@ -208,7 +197,7 @@ def test_consent_with_the_filing_asks_only_the_register(city):
         pass_limit(transaction(session), Due(evidence["id"], clock.now(), {}))
     assert ann.call("list_documents", {"number": number})["missing"] == ["m-0"]
     assert city.requests(number) == []
-    assert city.sql("SELECT sequence FROM evidence WHERE number = :number", number=number).scalar() == 0
+    assert city.sql("SELECT sequence FROM evidence WHERE number = :number", number=number) == [0]
 
 
 def test_staff_are_asked_only_if_their_department_has_opted_in(city):
@@ -303,7 +292,6 @@ def test_each_part_of_a_bundle_gets_its_documents(city, tmp_path):
     with city.database.transaction() as session:
         report = check_files([path], [item.description for item in cache.load(session).all()])
     city.apply(publishing.plan_files(city.database, report.files))
-    city.replica.call("refresh_catalogue")
     ann = Applicant(city, "both")
     ann.choose(dict.fromkeys(ann.documents()["missing"]))
     city.ask_library()
@@ -316,9 +304,7 @@ def test_an_earlier_file_fits_by_type_and_holder_without_a_confirmed_link(city):
         guide("before", "广东省居民户口簿", "护照或驾驶证"),
         guide("after", "户口本", "配偶的户口本", "护照", "驾驶证或护照或居住证"),
     ]
-    city.apply(publishing.plan_import(city.database, guides))
-    city.apply(publishing.plan_opening(city.database, ["before", "after"], online=True))
-    city.replica.call("refresh_catalogue")
+    city.publish(*guides)
     ann = Applicant(city, "before")
     ann.upload("m-0")
     ann.upload("m-1")

@@ -20,12 +20,12 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, N
 from services.cases import account_erasure, account_merge
 from services.cases.catalogue.cache import load as load_catalogue
 from services.cases.catalogue.data_import.importer import ListReader
-from services.cases.catalogue.source import publishing
 from services.cases.catalogue.validation import joint_items
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.offers import store
 from services.cases.item_editing.offer_lists import jobs
 from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.city_workbooks import workbook
@@ -44,8 +44,12 @@ AMOUNT = {"title": "补贴金额", "kind": "amount"}
 LAST_DAY = (clock.now().date() + timedelta(days=30)).isoformat()
 
 
-class City(Replica):
-    def publish(self, code, amount=AMOUNT):
+class OfferDriver(LiveDriver):
+    officer = OFFICER
+    note = "理由"
+    versions = "*"
+
+    def publish_subsidy(self, code, amount=AMOUNT):
         guide = "实施编码,事项名称,事项类型,实施主体,行政区划代码,法定办结时限,承诺办结时限\n"
         guide += f"{code},取暖补贴{code},行政给付,民政局,511602,20个工作日,5个工作日\n"
         source = ListReader().read([("list.csv", guide.encode())]).sources[0]
@@ -54,15 +58,11 @@ class City(Replica):
             "result": {"name": "核定书", "asks": {"amount": amount}},
         }
         source["asks"] = {"收款": {"card": "银行卡号"}}
-        self.run(publishing.apply, publishing.plan_import(self.database, [source]), clock.now())
-        self.run(publishing.apply, publishing.plan_opening(self.database, [code], online=True), clock.now())
+        self.publish(source)
 
     def run(self, work, *arguments):
         with self.database.transaction() as session:
             return work(session, *arguments)
-
-    def sql(self, statement, **values):
-        return self.run(lambda session: session.execute(text(statement), values).scalars().all())
 
     def upload(self, *people, item=ITEM, is_matched=True, **changes):
         version = self.call("get_listed_item", item, actor=EDITOR)["version"]
@@ -84,9 +84,6 @@ class City(Replica):
 
     def case_file(self, case):
         return self.call("get_case_file", case["number"], actor=OFFICER)
-
-    def act(self, case, action, actor=OFFICER, **details):
-        return self.call("act_on_case", case["number"], action, note="理由", details=details, versions="*", actor=actor)
 
     def run_jobs(self, name, handler, later):
         now = clock.now() + later
@@ -133,9 +130,7 @@ class Person:
         return [todo["kind"] for todo in self.call("get_overview", None)["waiting"] if todo["kind"] != "fetch"]
 
     def begin(self, item=ITEM):
-        draft = str(uuid.uuid4())
-        self.call("save_draft", draft, item, self.form, 0)
-        return draft
+        return self.city.begin(item, self.actor, **self.form)
 
     def file(self, draft=None):
         return self.call("submit_draft", draft or self.begin(), account=self.account)
@@ -143,15 +138,15 @@ class Person:
 
 @pytest.fixture(scope="module")
 def city(cases_database):
-    city = City(cases_database, base_url="http://localhost:8000")
-    city.publish(ITEM)
+    city = OfferDriver(cases_database)
+    city.publish_subsidy(ITEM)
     return city
 
 
 def open_pages(city, actor):
     session = web_session(roles=list(actor.roles), department=actor.department, sub=actor.subject)
     answers = {"identity.get_web_session": session, "identity.get_listed_accounts": {}}
-    client = make_gateway_client(ReplicaRpc(city, answers))
+    client = make_gateway_client(ReplicaRpc(city.replica, answers))
     client.cookies.set("onehall_web", "w-1")
     client.request = partial(client.request, headers=HEADERS | {"Accept-Language": "zh-Hans"})
     return client
@@ -311,7 +306,7 @@ def test_two_handlers_who_confirm_at_once_get_one_grant(city):
         barrier.wait()
         return handler.file(draft)
 
-    with city.as_this_process(), ThreadPoolExecutor(2) as pool:
+    with city.replica.as_this_process(), ThreadPoolExecutor(2) as pool:
         filed = list(pool.map(confirm, handlers, drafts))
     assert sorted(city.case_file(case)["referral_reasons"] for case in filed) == [[], ["offer-used"]]
     assert city.read(offer_list)["counts"] == {"granted": 1}
@@ -350,7 +345,7 @@ def test_a_merge_or_a_new_account_neither_loses_nor_doubles_an_offer(city):
 def test_a_key_rotation_neither_loses_nor_doubles_an_offer(city):
     new_key = "B" * 43
     keys = {"cases_key": SecretStr(new_key), "other_cases_key": SecretStr(KEY)}
-    rotating = City(city.database, base_url="http://localhost:8000", **keys)
+    rotating = OfferDriver(city.database, replica=Replica(city.database, base_url="http://localhost:8000", **keys))
     ann = Person(rotating)
     bob = Person(rotating)
     offer_list = city.offer(ann, bob)
@@ -404,7 +399,7 @@ def test_without_proof_nothing_is_seen_and_the_officer_gets_the_row(city, actor,
     file = city.case_file(case)
     assert "offer-unproved" in file["referral_reasons"]
     assert file["list_offer"]["granted"] == {"amount": "600.00"}
-    city.act(case, "accept_and_approve", granted={"amount": "400"})
+    city.act(case["number"], "accept_and_approve", granted={"amount": "400"})
     [row] = city.call("get_offer_export", offer_list, actor=EDITOR)
     assert (row["state"], row["granted"][0]["value"]) == ("granted", "400.00")
 
@@ -417,7 +412,7 @@ def test_a_withdrawal_or_a_strangers_refusal_frees_the_row_and_a_revocation_does
     for action, actor in (("withdraw", stranger.actor), ("accept_and_refuse", OFFICER)):
         case = stranger.file()
         assert city.read(offer_list)["counts"] == {"with-officer": 1}
-        city.act(case, action, actor)
+        city.act(case["number"], action, actor)
         assert city.read(offer_list)["counts"] == {"open": 1}
         assert ann.offers() == ["600.00"]
     city.call("revoke_result", ann.file()["number"], "misused", "理由", actor=SUPERVISOR)
@@ -443,7 +438,7 @@ def test_a_typed_number_keeps_nothing_from_the_listed_person(city, is_matched):
     assert ann.file()["decision"] == "approved"
     for sent in ({"confirmed": []}, {}):
         with pytest.raises(InvalidInput, match="not-listed"):
-            city.act(typed, "accept_and_approve", granted={"amount": "600"}, **sent)
+            city.act(typed["number"], "accept_and_approve", granted={"amount": "600"}, **sent)
     assert city.read(offer_list)["counts"] == {"granted": 1}
 
 
@@ -453,7 +448,7 @@ def test_an_officers_approval_uses_the_row_that_another_case_had_held(city):
     file_with_number_of(ann)
     ann.actor = replace(ann.actor, acr=2)
     own = ann.file()
-    city.act(own, "accept_and_approve", granted={"amount": "600"}, confirmed=["not-listed"])
+    city.act(own["number"], "accept_and_approve", granted={"amount": "600"}, confirmed=["not-listed"])
     assert [(row["state"], row["case"]) for row in city.read(offer_list)["rows"]] == [("granted", own["number"])]
 
 
@@ -471,8 +466,8 @@ def test_a_reopened_grant_is_not_offered_again(city):
     ann = Person(city)
     city.offer(ann)
     typed = file_with_number_of(ann)
-    city.act(typed, "accept_and_approve", granted={"amount": "600"})
-    city.act(typed, "reopen", SUPERVISOR)
+    city.act(typed["number"], "accept_and_approve", granted={"amount": "600"})
+    city.act(typed["number"], "reopen", SUPERVISOR)
     assert ann.offers() == ann.todos() == []
 
 
@@ -488,15 +483,15 @@ def test_a_cancelled_list_grants_nothing_and_warns_the_officer_of_a_running_case
     assert ann.todos() == []
     assert city.case_file(ann.file())["referral_reasons"] == ["not-listed"]
     with pytest.raises(InvalidInput, match="not-listed"):
-        city.act(running, "accept_and_approve", granted={"amount": "600"}, confirmed=[])
+        city.act(running["number"], "accept_and_approve", granted={"amount": "600"}, confirmed=[])
 
 
 def test_a_row_that_no_longer_fits_the_service_goes_to_an_officer(city):
-    city.publish("changing")
+    city.publish_subsidy("changing")
     ann = Person(city)
-    City(city.database).offer(ann, item="changing")
-    city.publish("changing", AMOUNT | {"unit": "万元"})
-    ann.city = City(city.database, base_url="http://localhost:8000")
+    OfferDriver(city.database).offer(ann, item="changing")
+    city.publish_subsidy("changing", AMOUNT | {"unit": "万元"})
+    ann.city = OfferDriver(city.database)
     file = ann.city.case_file(ann.file(ann.begin("changing")))
     assert (file["referral_reasons"], file["list_offer"]["granted"]) == (["offer-outdated"], {})
 

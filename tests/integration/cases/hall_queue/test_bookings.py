@@ -51,7 +51,7 @@ def person():
     return Actor(str(uuid.uuid4()), "web", acr=3)
 
 
-class City:
+class BookableHalls:
     def __init__(self, database):
         self.database = database
 
@@ -83,7 +83,7 @@ class City:
 def city(cases_database):
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM counters; DELETE FROM tickets; DELETE FROM hall_days; DELETE FROM outbox"))
-    return City(cases_database)
+    return BookableHalls(cases_database)
 
 
 @pytest.mark.no_retry

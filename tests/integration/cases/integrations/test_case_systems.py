@@ -2,7 +2,7 @@
 
 import uuid
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import text
@@ -22,16 +22,15 @@ from services.cases.integrations.case_systems import commands as systems
 from services.cases.integrations.case_systems.queries import get_systems
 from services.cases.lists import bulk_assignment, worklist
 from services.cases.lists import queries as lists
-from tests.support.cases.transactions import opened, transaction
+from tests.support.cases.driver import CLERK, NOW, Driver
+from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 
 CATALOGUE = shipped()
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 ITEM = "elderly-card"
 CIVIL_AFFAIRS = "civil-affairs"
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department=CIVIL_AFFAIRS)
 SUPERVISOR = Actor(subject="sue", client="web", roles=("officer", "supervisor"), department=CIVIL_AFFAIRS)
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 
 
 def a_system(**fields) -> Actor:
@@ -41,52 +40,43 @@ def a_system(**fields) -> Actor:
 
 @pytest.fixture
 def office(cases_database):
-    office = Office(cases_database)
+    office = SystemDriver(cases_database)
     yield office
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM system_choices"))
 
 
-class Office:
+class SystemDriver(Driver):
     """The department of civil affairs with its own case system, and a citizen who applies there."""
 
+    item = ITEM
+    assurance = 0
+    note = None
+    versions = "*"
+
     def __init__(self, database):
-        self.database, self.system = database, a_system()
-        self.citizen = Actor(subject=str(uuid.uuid4()), client="web")
+        super().__init__(database)
+        self.system = a_system()
 
-    def by(self, actor, at=NOW, **fields):
-        return opened(self.database, actor=actor, now=at, **fields)
-
-    def call(self, at=NOW, system=None) -> None:
+    def poll(self, at=NOW, system=None) -> None:
         """Let the system call, as it does all day."""
-        with self.by(system or self.system, at) as tx:
+        with self.transaction(system or self.system, at) as tx:
             lists.list_cases(tx, None, 1)
 
     def file(self, at=NOW, catalogue=None) -> str:
-        form = dict(CATALOGUE.get(ITEM).description["example"])
-        filing = application_checks.prepare_filing(CATALOGUE, self.citizen, Application(ITEM, form))
-        with self.by(self.citizen, at, catalogue=catalogue or self.catalogue()) as tx:
-            return submission.submit_case(tx, filing)["number"]
+        return Driver.file(self.given(catalogue=catalogue or self.load_catalogue()), at=at)
 
-    def catalogue(self) -> Catalogue:
+    def load_catalogue(self) -> Catalogue:
         """Return the catalogue as each process has it in memory, with the systems that were chosen."""
         with self.database.transaction() as session:
             return Catalogue(CATALOGUE.all(), systems=cache.systems_of(CATALOGUE.all(), store.list_systems(session)))
-
-    def act(self, actor, number, action, **kwargs):
-        with self.by(actor) as tx:
-            return case_actions.act_on_case(tx, number, action, versions="*", **kwargs)
-
-    def file_of(self, actor, number):
-        with self.by(actor) as tx:
-            return case_file.get_case_file(tx, number)
 
     def assignee_of(self, number) -> str | None:
         with self.database.transaction() as session:
             return session.execute(text("SELECT assignee FROM cases WHERE number = :n"), {"n": number}).scalar_one()
 
     def choose(self, system, **kwargs):
-        with self.by(SUPERVISOR) as tx:
+        with self.transaction(SUPERVISOR) as tx:
             return systems.choose_system(tx, [ITEM], system and system.subject, **kwargs)
 
 
@@ -95,10 +85,10 @@ def colleagues(tx):
 
 
 def test_a_case_is_assigned_to_a_system_and_the_worklist_names_it(office):
-    office.call()
+    office.poll()
     number = office.file()
-    office.act(OFFICER, number, "assign", details={"to": office.system.subject})
-    seen = office.file_of(OFFICER, number)
+    office.act(number, "assign", OFFICER, details={"to": office.system.subject})
+    seen = office.read_case(number, OFFICER)
     # released clients know three values
     assert (seen["assigned"], seen["assigned_name"]) == ("colleague", "民政业务系统")
     assert seen["system"] == {
@@ -106,18 +96,18 @@ def test_a_case_is_assigned_to_a_system_and_the_worklist_names_it(office):
         "name": "民政业务系统",
         "called_at": "2026-03-02T02:00:00Z",
     }
-    with office.by(SUPERVISOR) as tx:
+    with office.transaction(SUPERVISOR) as tx:
         listed = worklist.list_work(tx, None, None, 100, None, office.system.subject)
     assert [case["number"] for case in listed["items"]] == [number]
     mine = next(each for each in listed["colleagues"] if each["subject"] == office.system.subject)
     assert (mine["open"], mine["called_at"]) == (1, "2026-03-02T02:00:00Z")
-    with office.by(office.system) as tx:
+    with office.transaction(office.system) as tx:
         assert [case["number"] for case in lists.list_cases(tx, None, 10, {"assigned": "me"})["items"]] == [number]
         assert case_file.get_case(tx, number)["assigned"] == "me"
 
 
 def test_a_system_can_be_chosen_in_a_department_with_hundreds_of_officers(office):
-    office.call()
+    office.poll()
     with office.database.transaction() as session:
         many = (
             "INSERT INTO case_staff (subject, department, area, name, seen_at)"
@@ -126,51 +116,53 @@ def test_a_system_can_be_chosen_in_a_department_with_hundreds_of_officers(office
         session.execute(text(many), {"department": CIVIL_AFFAIRS, "now": NOW})
     number = office.file()
     for actor in (OFFICER, SUPERVISOR):
-        with office.by(actor) as tx:
+        with office.transaction(actor) as tx:
             assert office.system.subject in {each["subject"] for each in colleagues(tx)}
-        assert office.system.subject in {each["subject"] for each in office.file_of(actor, number)["choices"]["assign"]}
+        assert office.system.subject in {
+            each["subject"] for each in office.read_case(number, actor)["choices"]["assign"]
+        }
     with office.database.transaction() as session:
         session.execute(text("DELETE FROM case_staff WHERE subject LIKE 'crowd-%'"))
 
 
 def test_bulk_assignment_to_a_system_sends_no_notices(office):
-    office.call()
+    office.poll()
     numbers = [office.file(), office.file()]
-    with office.by(OFFICER) as tx:
+    with office.transaction(OFFICER) as tx:
         done = bulk_assignment.assign_cases(tx, [office.system.subject], dict.fromkeys(numbers, 1))
         notices = tx.session.execute(
             text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'work.%' AND body LIKE :whom"),
             {"whom": f"%{office.system.subject}%"},
         ).scalar_one()
     assert (done["given"], notices) == ({office.system.subject: 2}, 0)
-    assert all(office.file_of(OFFICER, number)["system"] for number in numbers)
+    assert all(office.read_case(number, OFFICER)["system"] for number in numbers)
 
 
 def test_only_a_system_that_has_called_for_the_department_gets_cases(office):
     number, stranger = office.file(), replace(a_system(), department="market-regulation")
-    office.call(system=stranger)
+    office.poll(system=stranger)
     for unknown in (office.system, stranger):
         with pytest.raises(InvalidInput):
-            office.act(OFFICER, number, "assign", details={"to": unknown.subject})
+            office.act(number, "assign", OFFICER, details={"to": unknown.subject})
 
 
 def test_a_system_keeps_its_case_in_each_new_step_until_it_is_taken_back(office):
-    office.call()
+    office.poll()
     number = office.file()
-    office.act(OFFICER, number, "assign", details={"to": office.system.subject})
+    office.act(number, "assign", OFFICER, details={"to": office.system.subject})
     # the clerk at the counter still accepts it, and the officer may not act beside the system
     with pytest.raises(NotPermitted):
-        office.act(OFFICER, number, "accept")
-    office.act(CLERK, number, "accept")
+        office.act(number, "accept", OFFICER)
+    office.act(number, "accept", CLERK)
     assert office.assignee_of(number) == office.system.subject
-    office.act(OFFICER, number, "release")
-    office.act(OFFICER, number, "request_correction", note="because", details={"missing": [{"field": "telephone"}]})
+    office.act(number, "release", OFFICER)
+    office.act(number, "request_correction", OFFICER, note="because", details={"missing": [{"field": "telephone"}]})
     assert office.assignee_of(number) is None
-    assert "system" not in office.file_of(OFFICER, number)
+    assert "system" not in office.read_case(number, OFFICER)
 
 
 def test_new_cases_go_to_the_system_that_the_supervisor_chose(office):
-    office.call()
+    office.poll()
     before = office.file()
     with counting(office.database) as usual:
         office.file()
@@ -186,9 +178,9 @@ def test_new_cases_go_to_the_system_that_the_supervisor_chose(office):
 
 def test_open_cases_go_to_the_system_too_if_that_is_ticked(office, monkeypatch):
     monkeypatch.setattr(systems, "BATCH_SIZE", 1)
-    office.call()
+    office.poll()
     taken, free = office.file(), [office.file(), office.file()]
-    office.act(OFFICER, taken, "claim")
+    office.act(taken, "claim", OFFICER)
     assert office.choose(office.system, with_open=True)["more"]
     run_scheduled_moves(office)
     assert [office.assignee_of(number) for number in (taken, *free)] == ["dan", *[office.system.subject] * 2]
@@ -196,13 +188,13 @@ def test_open_cases_go_to_the_system_too_if_that_is_ticked(office, monkeypatch):
 
 @pytest.mark.parametrize("is_taken_back", [True, False])
 def test_a_system_gets_no_more_open_cases_when_somebody_has_chosen_otherwise(office, monkeypatch, is_taken_back):
-    office.call()
+    office.poll()
     numbers = [office.file() for _ in range(3)]
     with monkeypatch.context() as slow:
         slow.setattr(systems, "BATCH_SIZE", 1)
         assert office.choose(office.system, with_open=True)["more"]
     if is_taken_back:
-        with office.by(OFFICER) as tx:
+        with office.transaction(OFFICER) as tx:
             assert not systems.take_back_cases(tx, office.system.subject)["more"]
     else:
         office.choose(None)
@@ -212,22 +204,22 @@ def test_a_system_gets_no_more_open_cases_when_somebody_has_chosen_otherwise(off
 
 def test_officers_take_all_cases_back_and_new_ones_come_to_them(office, monkeypatch):
     monkeypatch.setattr(systems, "BATCH_SIZE", 1)
-    office.call()
+    office.poll()
     office.choose(office.system)
     numbers = [office.file() for _ in range(3)]
-    with office.by(OFFICER) as tx:
+    with office.transaction(OFFICER) as tx:
         assert systems.take_back_cases(tx, office.system.subject) == {"moved": 1, "more": True}
     run_scheduled_moves(office)
     assert [office.assignee_of(number) for number in (*numbers, office.file())] == [None] * 4
-    entry = office.file_of(OFFICER, numbers[-1])["history"][-1]
+    entry = office.read_case(numbers[-1], OFFICER)["history"][-1]
     assert (entry["event"], entry["actor"]) == ("case.released", "officer")
 
 
 def test_a_case_that_another_process_still_gives_to_the_system_comes_back(office):
-    office.call()
+    office.poll()
     office.choose(office.system)
-    stale = office.catalogue()
-    with office.by(OFFICER) as tx:
+    stale = office.load_catalogue()
+    with office.transaction(OFFICER) as tx:
         systems.take_back_cases(tx, office.system.subject)
     number = office.file(at=NOW + timedelta(seconds=10), catalogue=stale)
     assert office.assignee_of(number) == office.system.subject
@@ -236,13 +228,13 @@ def test_a_case_that_another_process_still_gives_to_the_system_comes_back(office
 
 
 def test_a_case_that_is_just_being_filed_when_all_are_taken_back_comes_back(office):
-    office.call()
+    office.poll()
     office.choose(office.system)
     form = dict(CATALOGUE.get(ITEM).description["example"])
     filing = application_checks.prepare_filing(CATALOGUE, office.citizen, Application(ITEM, form))
-    with office.by(office.citizen, catalogue=office.catalogue()) as unfinished:
+    with office.transaction(office.citizen, catalogue=office.load_catalogue()) as unfinished:
         number = submission.submit_case(unfinished, filing)["number"]
-        with office.by(OFFICER, NOW + timedelta(milliseconds=5)) as tx:
+        with office.transaction(OFFICER, NOW + timedelta(milliseconds=5)) as tx:
             assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
     assert office.assignee_of(number) == office.system.subject
     run_scheduled_moves(office)
@@ -250,26 +242,26 @@ def test_a_case_that_is_just_being_filed_when_all_are_taken_back_comes_back(offi
 
 
 def test_a_case_that_an_officer_gives_to_the_system_again_stays_there(office):
-    office.call()
+    office.poll()
     office.choose(office.system)
     older = office.file()
-    with office.by(OFFICER) as tx:
+    with office.transaction(OFFICER) as tx:
         systems.take_back_cases(tx, office.system.subject)
     newer = office.file(at=NOW + timedelta(seconds=5))
     for number in (older, newer):
-        with office.by(OFFICER, NOW + timedelta(seconds=10)) as tx:
+        with office.transaction(OFFICER, NOW + timedelta(seconds=10)) as tx:
             case_actions.act_on_case(tx, number, "assign", versions="*", details={"to": office.system.subject})
     run_scheduled_moves(office)
     assert [office.assignee_of(older), office.assignee_of(newer)] == [office.system.subject] * 2
 
 
 def test_a_locked_case_is_taken_back_later(office):
-    office.call()
+    office.poll()
     office.choose(office.system)
     number = office.file()
-    with office.by(CLERK) as busy:
+    with office.transaction(CLERK) as busy:
         busy.session.execute(text("SELECT FROM cases WHERE number = :n FOR UPDATE"), {"n": number})
-        with office.by(OFFICER) as tx:
+        with office.transaction(OFFICER) as tx:
             assert systems.take_back_cases(tx, office.system.subject) == {"moved": 0, "more": True}
     run_scheduled_moves(office)
     assert office.assignee_of(number) is None
@@ -286,41 +278,41 @@ def run_scheduled_moves(office) -> None:
 
 
 def test_only_supervisors_choose_and_only_systems_and_items_of_their_department(office):
-    office.call()
-    with office.by(OFFICER) as tx, pytest.raises(NotPermitted):
+    office.poll()
+    with office.transaction(OFFICER) as tx, pytest.raises(NotPermitted):
         systems.choose_system(tx, [ITEM], office.system.subject)
-    with office.by(SUPERVISOR) as tx:
+    with office.transaction(SUPERVISOR) as tx:
         with pytest.raises(NotFound):
             systems.choose_system(tx, [ITEM], "system-of-nobody")
         with pytest.raises(InvalidInput):
             systems.choose_system(tx, ["sole-trader"], office.system.subject)
-    with office.by(office.system) as tx, pytest.raises(NotPermitted):
+    with office.transaction(office.system) as tx, pytest.raises(NotPermitted):
         get_systems(tx)
 
 
 def test_whoever_is_no_officer_of_the_department_takes_nothing_from_its_system(office):
-    office.call()
+    office.poll()
     elsewhere = replace(OFFICER, department="market-regulation")
-    with office.by(elsewhere) as tx, pytest.raises(NotFound):
+    with office.transaction(elsewhere) as tx, pytest.raises(NotFound):
         systems.take_back_cases(tx, office.system.subject)
     for stranger in (office.citizen, CLERK, office.system):
-        with office.by(stranger) as tx, pytest.raises(NotPermitted):
+        with office.transaction(stranger) as tx, pytest.raises(NotPermitted):
             systems.take_back_cases(tx, office.system.subject)
 
 
 def test_a_system_of_another_region_does_not_get_the_item(office):
     office.system = replace(office.system, hall="chengdu-centre", region="510100")
-    office.call()
+    office.poll()
     with pytest.raises(InvalidInput) as refused:
         office.choose(office.system)
     assert refused.value.faults[0]["rule"] == "systemRegion"
 
 
 def test_the_list_of_systems_shows_the_time_of_the_last_request(office):
-    office.call()
-    office.call(NOW + timedelta(minutes=5))
+    office.poll()
+    office.poll(NOW + timedelta(minutes=5))
     office.choose(office.system)
-    with office.by(OFFICER) as tx:
+    with office.transaction(OFFICER) as tx:
         shown = get_systems(tx)
     mine = next(each for each in shown["systems"] if each["subject"] == office.system.subject)
     assert mine == {
@@ -334,21 +326,21 @@ def test_the_list_of_systems_shows_the_time_of_the_last_request(office):
 
 
 def test_statistics_count_the_decisions_of_a_systems_officials(office):
-    office.call()
+    office.poll()
     number, official = office.file(), {"id": "0815", "name": "欧阳明"}
-    office.act(OFFICER, number, "assign", details={"to": office.system.subject})
-    with office.by(office.system) as tx:
+    office.act(number, "assign", OFFICER, details={"to": office.system.subject})
+    with office.transaction(office.system) as tx:
         officials.act_for_official(tx, number, "not_accept", official, note="because")
-    with office.by(SUPERVISOR) as tx:
+    with office.transaction(SUPERVISOR) as tx:
         mine = next(each for each in colleagues(tx) if each["subject"] == office.system.subject)
     assert (mine["open"], mine["done_today"]) == (0, 1)
-    assert "system" not in office.file_of(OFFICER, number)
+    assert "system" not in office.read_case(number, OFFICER)
 
 
 def test_a_case_of_a_system_counts_as_unassigned_for_warnings(office):
-    office.call()
+    office.poll()
     number = office.file()
-    office.act(OFFICER, number, "assign", details={"to": office.system.subject})
+    office.act(number, "assign", OFFICER, details={"to": office.system.subject})
     sender = Actor("notify", "notify", scopes=("contacts",))
-    with office.by(sender) as tx:
+    with office.transaction(sender) as tx:
         assert progress.list_standing(tx, [number])[number]["assignee"] is None

@@ -5,7 +5,7 @@ import re
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -29,57 +29,47 @@ from services.cases.casework import case_actions, case_file
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core.handling import assignable_officers, deadline_timers
 from services.cases.documents.results import queries as result_queries
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.integrations.case_system_officials import commands as officials
 from services.cases.lists import worklist
 from services.cases.rules.workflow import roles
+from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 LATER = NOW + timedelta(minutes=11)
 """After this time an official can no longer undo an approval alone."""
 CIVIL_AFFAIRS = "civil-affairs"
 REIMBURSEMENT = "medical-reimbursement"
 OUYANG = {"id": "8017", "name": "欧阳明"}
 SIMA = {"id": "8018", "name": "司马光"}
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 
 
-class Office:
+class OfficialDriver(Driver):
     """A department with its own system, which gets the cases of a citizen."""
 
+    item = "elderly-card"
+    note = None
+
     def __init__(self, database):
-        self.database = database
+        super().__init__(database)
         name = f"system-{uuid.uuid4()}"
         self.system = Actor(name, name, department=CIVIL_AFFAIRS, scopes=(WORK_SCOPE,), client_name="民政业务系统")
         self.officer = Actor(str(uuid.uuid4()), "web", roles=("officer",), department=CIVIL_AFFAIRS)
-        self.citizen = Actor(str(uuid.uuid4()), "web", acr=3)
-
-    def do(self, actor, command, *arguments, at=NOW, **more):
-        with opened(self.database, actor=actor, now=at) as tx:
-            return command(tx, *arguments, **more)
-
-    def file(self, item="elderly-card"):
-        form = SHIPPED.get(item).description["example"]
-        filing = application_checks.prepare_filing(SHIPPED, self.citizen, Application(item, form))
-        return self.do(self.citizen, submission.submit_case, filing)["number"]
 
     def give(self, item="elderly-card"):
         """File a case, and assign it to the system."""
         number = self.file(item)
-        self.do(self.system, assignable_officers.remember)
+        self.do(assignable_officers.remember, actor=self.system)
         details = {"to": self.system.subject}
-        self.do(self.officer, case_actions.act_on_case, number, "assign", details=details, versions="*")
+        super().act(number, "assign", details=details, versions="*")
         return number
 
     def act(self, number, action, official=OUYANG, system=None, versions="*", at=NOW, **kwargs):
         call = (officials.act_for_official, number, action, official)
-        return self.do(system or self.system, *call, versions=versions, at=at, **kwargs)
+        return self.do(*call, actor=system or self.system, versions=versions, at=at, **kwargs)
 
     def history(self, number, reader=None):
-        return self.do(reader or self.officer, case_file.get_history, number)["items"]
+        return super().history(number, reader or self.officer)
 
     def pass_time(self, number, until):
         """Let the clock write into the history what is due until then."""
@@ -97,7 +87,7 @@ class Office:
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return OfficialDriver(cases_database)
 
 
 def test_colleagues_read_who_did_it_and_where(office):
@@ -116,12 +106,12 @@ def test_a_reused_staff_number_renames_nothing(office):
     office.act(number, "accept_and_approve", official=zhang)
     office.act(number, "reopen", note="A mistake.", official=zhang, confirmed_by=SIMA, at=LATER)
     for official in (zhang, li):
-        office.do(office.system, officials.add_note_for_official, number, "Called.", official)
+        office.do(officials.add_note_for_official, number, "Called.", official, actor=office.system)
     office.act(number, "refuse", note="Too young.", official=li, at=LATER)
     entries = {each["event"]: each for each in office.history(number)}
     assert [entries[event]["actor_name"] for event in ("case.approved", "case.refused")] == ["张三", "李四"]
     assert entries["case.reopened"]["asked_by_name"] == "张三"
-    assert [each["name"] for each in office.do(office.officer, case_file.list_notes, number)["items"]] == [
+    assert [each["name"] for each in office.do(case_file.list_notes, number, actor=office.officer)["items"]] == [
         "张三",
         "李四",
     ]
@@ -151,7 +141,9 @@ def test_an_action_is_logged_as_access_to_the_applicants_data(office):
 def test_nobody_can_assign_a_case_to_an_official(office):
     number = office.give()
     office.act(number, "accept")
-    listed = {each["subject"] for each in office.do(office.officer, worklist.list_work, *[None] * 4)["colleagues"]}
+    listed = {
+        each["subject"] for each in office.do(worklist.list_work, *[None] * 4, actor=office.officer)["colleagues"]
+    }
     assert office.system.subject in listed
     official = roles.official_of(office.system.subject, *OUYANG.values())
     assert official not in listed
@@ -163,7 +155,7 @@ def test_a_system_decides_a_whole_case(office):
     number = office.give()
     office.act(number, "accept")
     office.act(number, "request_correction", note="The photo is dark.", details={"missing": [{"text": "a photo"}]})
-    office.do(office.citizen, case_actions.act_on_case, number, "correct", note="Here it is.", versions="*")
+    office.do(case_actions.act_on_case, number, "correct", note="Here it is.", versions="*")
     closed = office.act(number, "accept_and_approve", official=SIMA)
     assert (closed["status"], closed["decision"]) == ("closed", "approved")
 
@@ -181,18 +173,18 @@ def test_only_a_system_that_has_the_case_may_act(office):
             office.act(number, act, note="x")
         assert refused.value.args == (act, ASSIGNMENT)
     with pytest.raises(NotPermitted):
-        office.do(office.system, officials.add_note_for_official, number, "x", OUYANG)
+        office.do(officials.add_note_for_official, number, "x", OUYANG, actor=office.system)
 
 
 @pytest.mark.bad_input("a department's own system acts on a case that it does not have, or no longer has")
 def test_a_case_that_was_taken_back_does_not_change_any_more(office):
     number = office.give()
-    office.do(office.officer, case_actions.act_on_case, number, "release", versions="*")
+    office.do(case_actions.act_on_case, number, "release", actor=office.officer, versions="*")
     before = office.history(number)
     with pytest.raises(NotPermitted):
         office.act(number, "accept")
     with pytest.raises(NotPermitted):
-        office.do(office.system, officials.add_note_for_official, number, "x", OUYANG)
+        office.do(officials.add_note_for_official, number, "x", OUYANG, actor=office.system)
     assert office.history(number) == before
 
 
@@ -304,7 +296,7 @@ def test_a_refused_request_does_not_use_up_its_idempotency_key(office):
 
 def test_idempotency_keys_are_scoped_to_the_system(office, cases_database):
     office.act(office.give(), "accept", idempotency_key="17")
-    other = Office(cases_database)
+    other = OfficialDriver(cases_database)
     assert other.act(other.give(), "accept", idempotency_key="17")["status"] == "accepted"
 
 
@@ -312,22 +304,22 @@ def test_a_note_is_added_once(office):
     number = office.give()
     for _ in range(2):
         arguments = ("The son called.", OUYANG, "18")
-        office.do(office.system, officials.add_note_for_official, number, *arguments)
-    [note] = office.do(office.officer, case_file.list_notes, number)["items"]
+        office.do(officials.add_note_for_official, number, *arguments, actor=office.system)
+    [note] = office.do(case_file.list_notes, number, actor=office.officer)["items"]
     assert (note["text"], note["name"], note["role"], note["is_mine"]) == (
         "The son called.",
         "欧阳明",
         "officer",
         False,
     )
-    [note] = office.do(office.system, case_file.list_notes, number)["items"]
+    [note] = office.do(case_file.list_notes, number, actor=office.system)["items"]
     assert note["is_mine"]
 
 
 def test_a_version_conflict_lists_the_changes_since(office):
     number = office.give()
     read = office.history(number)[-1]["sequence"]
-    office.do(CLERK, case_actions.act_on_case, number, "accept")
+    office.do(case_actions.act_on_case, number, "accept", actor=CLERK)
     with pytest.raises(CaseChanged) as refused:
         office.act(number, "finish_step", versions=[read])
     changed, version, changes = refused.value.args
@@ -357,7 +349,9 @@ def test_deadline_events_cause_no_version_conflict(office, is_by_system):
     if is_by_system:
         accepted = office.act(number, "accept", versions=[read], at=later)
     else:
-        accepted = office.do(office.officer, case_actions.act_on_case, number, "accept", versions=[read], at=later)
+        accepted = office.do(
+            case_actions.act_on_case, number, "accept", actor=office.officer, versions=[read], at=later
+        )
     assert accepted["status"] == "accepted"
 
 
@@ -370,7 +364,7 @@ def approved(office):
 
 def revoke(office, number, reason="false-statement", **more):
     call = (officials.revoke_result_for_official, number, reason, "It was not true.", OUYANG)
-    return office.do(office.system, *call, at=LATER, **more)
+    return office.do(*call, actor=office.system, at=LATER, **more)
 
 
 def test_reopening_and_revoking_need_a_second_official(office, approved):
@@ -398,7 +392,7 @@ def test_colleagues_read_both_names(office, approved):
 def test_a_result_is_revoked_once(office, approved):
     for _ in range(2):
         revoke(office, approved, confirmed_by=SIMA, idempotency_key="19")
-    assert office.do(office.citizen, result_queries.get_result, approved, None)["status"] == "revoked"
+    assert office.do(result_queries.get_result, approved, None)["status"] == "revoked"
     entry = office.history(approved)[-1]
     assert (entry["event"], entry["asked_by_name"]) == ("case.result-revoked", "欧阳明")
     with pytest.raises(ActionNotAllowed):
@@ -413,14 +407,14 @@ def test_other_actions_refuse_a_second_official(office):
 
 @pytest.fixture
 def insurer(cases_database):
-    office = Office(cases_database)
+    office = OfficialDriver(cases_database)
     department = SHIPPED.get(REIMBURSEMENT).department
     office.system, office.officer = (replace(each, department=department) for each in (office.system, office.officer))
     return office
 
 
 def result_of(office, number):
-    return office.do(office.citizen, result_queries.get_result, number, None)
+    return office.do(result_queries.get_result, number, None)
 
 
 def test_the_result_has_the_systems_own_number_and_last_day(insurer):
@@ -446,12 +440,12 @@ def test_an_unknown_case_raises_not_found(office):
 def test_an_act_costs_three_statements_more(office):
     def accept(number, actor, command, *arguments, **more):
         with counting(office.database) as statements:
-            office.do(actor, command, number, "accept", *arguments, **more)
+            office.do(command, number, "accept", *arguments, actor=actor, **more)
         return len(statements)
 
     # names and the time of the last call are written once in a while
     office.act(office.give(), "accept", idempotency_key="20")
-    office.do(office.officer, assignable_officers.remember)
+    office.do(assignable_officers.remember, actor=office.officer)
     by_officer = accept(office.file(), office.officer, case_actions.act_on_case, versions="*")
     by_system = accept(
         office.give(), office.system, officials.act_for_official, OUYANG, versions="*", idempotency_key="21"

@@ -16,7 +16,7 @@ from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 DEPARTMENTS = {key: each["department"] for key, each in part_sources().items()} | {"bundle": "civil-affairs"}
 
 
-class City:
+class BundleDraft:
     """Three new services and the draft of their bundle. Methods take the key of an item, and act as its department."""
 
     def __init__(self, replica):
@@ -74,7 +74,7 @@ def replica(cases_database):
 
 @pytest.fixture
 def city(replica):
-    return City(replica)
+    return BundleDraft(replica)
 
 
 @pytest.mark.no_retry

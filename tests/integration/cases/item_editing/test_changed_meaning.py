@@ -19,6 +19,7 @@ from services.cases.catalogue.source import bundle_updates, publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.filing.drafts import commands as draft_commands
 from tests.support.cases.city import Replica
+from tests.support.cases.driver import LiveDriver
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.fakes import make_gateway_client
 from tests.support.gateway.item_editing import HEADERS, PageForm, ReplicaRpc, staff_client
@@ -32,23 +33,17 @@ YEARS = MONTHS | {"unit": "年"}
 HOME = {"title": "户籍情况", "choices": {"local": "本市户籍", "away": "外地户籍"}}
 
 
-class City:
+class TwoServices(LiveDriver):
     """Two services, their bundle, and one applicant."""
 
     def __init__(self, replica, folder):
-        self.replica = replica
+        super().__init__(replica.database, Actor(str(uuid.uuid4()), "web", roles=("citizen",)), replica)
         self.folder = folder
         self.rent, self.fare, self.bundle = (f"{name}-{uuid.uuid4().hex[:6]}" for name in ("rent", "fare", "both"))
-        self.applicant = Actor(str(uuid.uuid4()), "web", roles=("citizen",))
 
-    def call(self, method, *arguments, actor=None, **options):
-        self.replica.call("refresh_catalogue")
-        return self.replica.call(method, *arguments, actor=actor or self.applicant, **options)
-
-    def apply(self, plan):
-        with self.replica.database.transaction() as session:
-            publishing.apply(session, plan, clock.now())
-        self.replica.call("refresh_catalogue")
+    def call(self, entrypoint, /, *arguments, **options):
+        self.refresh()
+        return super().call(entrypoint, *arguments, **options)
 
     def publish_file(self, source):
         path = self.folder / f"{source['code']}.yaml"
@@ -86,9 +81,6 @@ class City:
             status = self.call("review_item_draft", code, action, revision, actor=actor)
         return status
 
-    def begin(self, code, **answers):
-        return self.call("save_draft", str(uuid.uuid4()), code, answers, 0)["id"]
-
     def asked_for(self, code, name):
         """Return the question of the bundle that answers this one of a part."""
         bundle = self.call("get_item", self.bundle)
@@ -96,7 +88,7 @@ class City:
         return bundle["form"]["properties"][part["fields"][name]]
 
     def browser(self, channel="web"):
-        session = session_of(channel, sub=self.applicant.subject)
+        session = session_of(channel, sub=self.citizen.subject)
         answers = {"identity.get_web_session": session, "identity.get_known_facts": {}}
         client = make_gateway_client(ReplicaRpc(self.replica, answers))
         client.cookies.set(f"onehall_{channel}", "w-1")
@@ -110,7 +102,7 @@ def replica(cases_database):
 
 @pytest.fixture
 def city(replica, tmp_path):
-    return City(replica, tmp_path)
+    return TwoServices(replica, tmp_path)
 
 
 def title(field):

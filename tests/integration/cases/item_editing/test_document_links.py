@@ -13,7 +13,7 @@ from services.cases.catalogue.links import model
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.item_editing.linking import commands
-from tests.support.cases.linking import COMPANY, OPERATOR, PERSON, SUPERVISOR, City, guide
+from tests.support.cases.linking import COMPANY, OPERATOR, PERSON, SUPERVISOR, LinkDriver, guide
 from tests.support.checks.sql_counter import counting
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
@@ -27,7 +27,7 @@ GUIDES = [
 
 @pytest.fixture(scope="module")
 def imported(cases_database):
-    return City(cases_database, GUIDES)
+    return LinkDriver(cases_database, GUIDES)
 
 
 @pytest.fixture
@@ -46,17 +46,17 @@ def test_one_press_spares_a_company_its_licence_until_the_link_is_taken_back(cit
     assert "count=2" in city.post("", ticked).headers["location"]
     assert city.post("", ticked).status_code == 409
 
-    number = city.file(COMPANY, "pond")
+    number = city.file("pond", COMPANY, documents=[])
     draft = str(uuid.uuid4())
-    city.call(COMPANY, "save_draft", draft, "pond", {}, 0)
-    assert city.call(COMPANY, "get_draft", draft)["documents"]["missing"] == []
+    city.call("save_draft", draft, "pond", {}, 0, actor=COMPANY)
+    assert city.call("get_draft", draft, actor=COMPANY)["documents"]["missing"] == []
     with pytest.raises(InvalidInput, match="/documents/m-0"):
-        city.file(PERSON, "pond")
+        city.file("pond", PERSON, documents=[])
 
     city.post("", {"take_back": city.row("confirmed", "营业执照")})
     with pytest.raises(InvalidInput, match="/documents/m-0"):
-        city.file(COMPANY, "pond")
-    assert city.call(COMPANY, "list_documents", {"number": number})["missing"] == []
+        city.file("pond", COMPANY, documents=[])
+    assert city.call("list_documents", {"number": number}, actor=COMPANY)["missing"] == []
     assert "由企业账号申报" in staff_client(city.replica, "agriculture").get(f"/cases/{number}").text
 
 
@@ -74,11 +74,11 @@ def test_if_publishing_times_out_the_page_says_what_is_saved_and_offers_to_go_on
 
 def test_imports_keep_links_also_if_they_were_planned_before(city):
     planned = publishing.plan_import(city.database, [guide("net", "渔网登记", "渔业捕捞许可证")])
-    assert city.call(OPERATOR, "get_catalogue_readiness")["materials_to_link"] == 4
+    assert city.call("get_catalogue_readiness", actor=OPERATOR)["materials_to_link"] == 4
     assert city.run("--confirm-sure")[0] == 0
     city.apply(planned)
     assert city.document("net")["proofs"] == city.document("boat", 1)["proofs"]
-    assert city.call(OPERATOR, "get_catalogue_readiness")["materials_to_link"] == 0
+    assert city.call("get_catalogue_readiness", actor=OPERATOR)["materials_to_link"] == 0
     assert not city.apply(publishing.plan_import(city.database, GUIDES))
     assert city.apply(publishing.plan_import(city.database, [GUIDES[0] | {"promised_days": 2}])) == ["pond"]
     assert city.document("pond")["holder"] == "applicant"
@@ -114,16 +114,16 @@ def test_a_supervisor_decides_only_for_their_own_services(city):
             ("publish_document_links",),
         ):
             with pytest.raises(NotPermitted):
-                city.call(actor, *request)
+                city.call(*request, actor=actor)
     with pytest.raises(NotFound):
-        city.call(SUPERVISOR, "save_document_link", row, [], "other", "", "stall")
-    city.call(SUPERVISOR, "confirm_document_links", [row])
+        city.call("save_document_link", row, [], "other", "", "stall", actor=SUPERVISOR)
+    city.call("confirm_document_links", [row], actor=SUPERVISOR)
     assert "还有 1 个事项" in city.pages.get("/department/document-links").text
     city.post("", {"publish": "1"})
     assert [city.document(code).get("holder") for code in ("pond", "stall")] == ["applicant", None]
     city.run("--confirm-sure")
     with pytest.raises(NotPermitted):
-        city.call(SUPERVISOR, "take_back_document_link", city.row("confirmed", "身份证", SUPERVISOR))
+        city.call("take_back_document_link", city.row("confirmed", "身份证", SUPERVISOR), actor=SUPERVISOR)
 
 
 def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path):
@@ -148,10 +148,10 @@ def test_an_editor_sees_the_link_and_can_name_another_holder(city):
     assert "按材料关联：渔业捕捞许可证" in page
     assert "其他部门提供" not in page
     editor.post(url, data=PageForm(page, "editor").fields | {"document-m-1.holder": "spouse"}, headers=HEADERS)
-    draft = city.call(SUPERVISOR, "get_item_draft", "boat")
+    draft = city.call("get_item_draft", "boat", actor=SUPERVISOR)
     written = draft["source"]["documents"]["m-1"]
     assert (written["holder"], written["proofs"]) == ("spouse", city.document("boat", 1)["proofs"])
-    assert city.call(SUPERVISOR, "review_item_draft", "boat", "submit", draft["revision"]) == "submitted"
+    assert city.call("review_item_draft", "boat", "submit", draft["revision"], actor=SUPERVISOR) == "submitted"
 
 
 def test_a_bundle_waives_the_licence_only_where_each_part_does(city, tmp_path):
@@ -162,11 +162,11 @@ def test_a_bundle_waives_the_licence_only_where_each_part_does(city, tmp_path):
         report = check_files([path], [item.description for item in cache.load(session).all()])
     city.apply(publishing.plan_files(city.database, report.files))
     city.run("--confirm-sure")
-    number = city.file(COMPANY, "farm", "submit_joint_case")
-    assert city.call(COMPANY, "list_documents", {"joint": number})["missing"] == []
+    number = city.file("farm", COMPANY, documents=[])
+    assert city.call("list_documents", {"joint": number}, actor=COMPANY)["missing"] == []
     assert city.post(f"/edit?row={city.row('confirmed', '营业执照')}", {"no_link": "1", "item": "stall"}).is_redirect
     with pytest.raises(InvalidInput, match="/documents/m-0"):
-        city.file(COMPANY, "farm", "submit_joint_case")
+        city.file("farm", COMPANY, documents=[])
 
 
 def test_more_links_take_no_more_statements(city):

@@ -8,7 +8,7 @@ from sqlalchemy import text
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.linking import commands
-from tests.support.cases.linking import OPERATOR, PERSON, SUPERVISOR, City, guide
+from tests.support.cases.linking import OPERATOR, PERSON, SUPERVISOR, LinkDriver, guide
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 URL = "/department/document-links/families"
@@ -23,7 +23,7 @@ GUIDES = [
 
 @pytest.fixture(scope="module")
 def imported(cases_database):
-    return City(cases_database, GUIDES, "families")
+    return LinkDriver(cases_database, GUIDES, "families")
 
 
 @pytest.fixture
@@ -35,12 +35,12 @@ def city(imported):
 
 
 def list_rows(city, state, name):
-    (family,) = city.call(OPERATOR, "list_families", state, name)["families"]
+    (family,) = city.call("list_families", state, name, actor=OPERATOR)["families"]
     return [member["id"] for member in family["members"]]
 
 
 def get_result(city, code):
-    return city.call(PERSON, "get_item", code)["result"]
+    return city.call("get_item", code, actor=PERSON)["result"]
 
 
 def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
@@ -58,7 +58,7 @@ def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
     assert city.document("end")["proofs"] == city.document("change")["proofs"]
     assert results[0]["granted"]["required"] == ["licence_number", "valid_until"]
     assert not city.document("new")["required"]
-    assert city.call(OPERATOR, "list_families", "confirmed")["outdated"] == 0
+    assert city.call("list_families", "confirmed", actor=OPERATOR)["outdated"] == 0
 
     city.post("/families", {"row": list_rows(city, "confirmed", "养蜂"), "unlimited": "1"})
     assert get_result(city, "new")["granted"]["required"] == ["licence_number"]
@@ -73,7 +73,7 @@ def test_each_situation_gets_its_effect(city):
     assert city.post(f"/families/edit?row={row}", form).status_code == 422
     for effects in ({"open": "pays"}, {"": "prints"}):
         with pytest.raises(InvalidInput, match="/effects"):
-            city.call(OPERATOR, "confirm_family", [row], {"effects": effects})
+            city.call("confirm_family", [row], {"effects": effects}, actor=OPERATOR)
     city.post(f"/families/edit?row={row}", form | {"new_type": "摊位卡"})
     assert get_result(city, "stall")["situation_effects"] == {"close": "ends"}
 
@@ -87,16 +87,16 @@ def test_a_supervisor_decides_only_about_their_own_services_and_licences(city):
         ("take_back_family", stall),
     ):
         with pytest.raises(NotPermitted):
-            city.call(replace(SUPERVISOR, roles=("officer", "editor")), *request)
+            city.call(*request, actor=replace(SUPERVISOR, roles=("officer", "editor")))
     with pytest.raises(NotFound):
-        city.call(SUPERVISOR, "confirm_family", stall, {})
-    city.call(SUPERVISOR, "confirm_family", list_rows(city, "proposed", "养蜂"), {})
+        city.call("confirm_family", stall, {}, actor=SUPERVISOR)
+    city.call("confirm_family", list_rows(city, "proposed", "养蜂"), {}, actor=SUPERVISOR)
     with pytest.raises(ActionNotAllowed, match="foreign-type"):
         city.call(
-            replace(SUPERVISOR, department="commerce"),
             "confirm_family",
             stall,
             {"new_type": "养蜂证", "effects": {"": "ends"}},
+            actor=replace(SUPERVISOR, department="commerce"),
         )
     assert list_rows(city, "unknown", "摊位") == stall
 
@@ -113,17 +113,17 @@ def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path):
 
 def test_an_editor_previews_the_licence_and_can_state_another_effect(city):
     city.run("--confirm", "养蜂证")
-    assert "证照编号" in str(city.call(SUPERVISOR, "get_item_preview", "new", "result", "", None)["printed"])
+    assert "证照编号" in str(city.call("get_item_preview", "new", "result", "", None, actor=SUPERVISOR)["printed"])
     editor = staff_client(city.replica, "agriculture")
     url = "/department/items/change/procedure"
     page = editor.get(url).text
     assert "按已确认的关联" in page
     editor.post(url, data=PageForm(page, "editor").fields | {"effect.result.effect": "renews"}, headers=HEADERS)
-    draft = city.call(SUPERVISOR, "get_item_draft", "change")
+    draft = city.call("get_item_draft", "change", actor=SUPERVISOR)
     written = draft["source"]["result"]
     assert (written["effect"], written["code"], written["electronic"]) == (
         "renews",
         get_result(city, "new")["code"],
         True,
     )
-    assert city.call(SUPERVISOR, "review_item_draft", "change", "submit", draft["revision"]) == "submitted"
+    assert city.call("review_item_draft", "change", "submit", draft["revision"], actor=SUPERVISOR) == "submitted"

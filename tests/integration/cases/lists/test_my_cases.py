@@ -1,8 +1,8 @@
 """The overview of a person: what waits for them and in which order, what is in progress and done, and which services
 they are offered."""
 
-import uuid
-from datetime import UTC, datetime, timedelta
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import text
@@ -12,17 +12,13 @@ from onehall.contracts.errors import NotFound, NotPermitted
 from services.cases import account_erasure
 from services.cases.casework import case_actions
 from services.cases.catalogue.home_page import TTL_SECONDS, Popular
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import commands as drafts
 from services.cases.lists.my_cases import at_counter as at_counter_queries
 from services.cases.lists.my_cases import commands as offers
 from services.cases.lists.my_cases import queries
+from tests.support.cases.driver import CLERK, NOW, OFFICER, Driver
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.checks.sql_counter import counting
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 COLUMNS = "number, item, item_version, department, region, kind, applicant, channel, submitted_at, updated_at, status"
 FILL = f"""
     INSERT INTO cases ({COLUMNS}, decision, sequence, form, request_digest, due_on, clock_from)
@@ -40,52 +36,33 @@ FETCHED = """
 """
 
 
-class Person:
+class Person(Driver):
     """A citizen with cases. Its methods also act for the departments that work on them."""
 
-    def __init__(self, database):
-        self.database = database
-        self.actor = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-
-    def submit(self, item="residence-permit", at=NOW):
-        form = SHIPPED.get(item).description["example"]
-        filing = application_checks.prepare_filing(SHIPPED, self.actor, Application(item, form))
-        with opened(self.database, now=at) as tx:
-            return submission.submit_case(tx, filing)["number"]
-
     def act(self, number, action, at=NOW, **details):
-        officer = Actor(
-            subject="dan", client="web", roles=("officer",), department=SHIPPED.get(self.item_of(number)).department
-        )
-        with opened(self.database, actor=officer, now=at) as tx:
-            case_actions.act_on_case(tx, number, action, note="because", details=details or None)
+        officer = replace(OFFICER, department=SHIPPED.get(self.item_of(number)).department)
+        super().act(number, action, officer, at, **details)
 
     def item_of(self, number):
         with self.database.transaction() as session:
             return session.execute(text("SELECT item FROM cases WHERE number = :n"), {"n": number}).scalar_one()
 
     def grant(self, item="residence-permit", at=NOW):
-        number = self.submit(item, at)
+        number = self.file(item, at=at)
         for action in ("accept", "approve"):
             self.act(number, action, at)
         return number
 
-    def begin(self, item="sole-trader", at=NOW):
-        draft = str(uuid.uuid4())
-        with opened(self.database, actor=self.actor, now=at) as tx:
-            drafts.save_draft(tx, draft, item, {}, 0)
-        return draft
-
     def run(self, statement, **values):
         with self.database.transaction() as session:
-            session.execute(text(statement), values | {"applicant": self.actor.subject})
+            session.execute(text(statement), values | {"applicant": self.citizen.subject})
 
     def overview(self, at=NOW, age=None, actor=None):
-        with opened(self.database, actor=actor or self.actor, now=at) as tx:
+        with opened(self.database, actor=actor or self.citizen, now=at) as tx:
             return queries.get_overview(tx, age)
 
     def by_state(self, at=NOW):
-        with opened(self.database, actor=self.actor, now=at) as tx:
+        with opened(self.database, actor=self.citizen, now=at) as tx:
             return queries.list_by_state(tx)
 
     def offered(self, at=NOW, age=None):
@@ -104,12 +81,12 @@ def kinds(overview):
 def test_what_an_office_waits_for_comes_first_and_then_what_ends(person):
     ending = person.grant("residence-permit", NOW - timedelta(days=350))
     person.run("UPDATE cases SET delivered_by = 'download' WHERE number = :number", number=ending)
-    person.begin()
+    person.begin("sole-trader")
     granted = person.grant("elderly-card")
-    later, sooner = person.submit("sole-trader"), person.submit("medical-reimbursement")
+    later, sooner = person.file("sole-trader"), person.file("medical-reimbursement")
     person.act(later, "request_correction", missing=[{"text": "call us"}], until="2026-03-20")
     person.act(sooner, "request_correction", missing=[{"text": "call us"}], until="2026-03-10")
-    seen = person.submit("birth-registration")
+    seen = person.file("birth-registration")
     person.run(FETCHED, number=seen)
     waiting = person.overview()["waiting"]
     assert [(each["kind"], each.get("number")) for each in waiting] == [
@@ -127,7 +104,7 @@ def test_what_an_office_waits_for_comes_first_and_then_what_ends(person):
 
 
 def test_the_overview_names_missing_documents_but_no_free_text_of_an_officer(person):
-    named, written = person.submit(), person.submit("sole-trader")
+    named, written = person.file(), person.file("sole-trader")
     person.act(named, "request_correction", missing=[{"document": "ground-proof"}])
     person.act(written, "request_correction", missing=[{"text": "call 0826-123"}])
     found = {each["number"]: each["missing"] for each in person.overview()["waiting"]}
@@ -138,11 +115,11 @@ def test_the_overview_names_missing_documents_but_no_free_text_of_an_officer(per
 
 
 def test_what_was_answered_fetched_or_applied_for_again_waits_no_longer(person):
-    number, granted = person.submit(), person.grant("elderly-card")
+    number, granted = person.file(), person.grant("elderly-card")
     person.grant("residence-permit", NOW - timedelta(days=350))
     person.act(number, "request_correction", missing=[{"text": "call us"}])
     assert {kind for kind, _ in kinds(person.overview())} == {"correct", "fetch"}
-    with opened(person.database, actor=person.actor, now=NOW) as tx:
+    with opened(person.database, actor=person.citizen, now=NOW) as tx:
         case_actions.act_on_case(tx, number, "correct")
     person.act(granted, "deliver", way="counter")
     person.run("UPDATE cases SET delivered_by = 'download' WHERE applicant = :applicant AND decision = 'approved'")
@@ -150,10 +127,10 @@ def test_what_was_answered_fetched_or_applied_for_again_waits_no_longer(person):
 
 
 def test_my_cases_are_in_three_parts_and_a_done_one_has_its_certificate(person):
-    waits, goes, granted, withdrawn = person.submit(), person.submit(), person.grant(), person.submit()
+    waits, goes, granted, withdrawn = person.file(), person.file(), person.grant(), person.file()
     person.act(waits, "request_correction", missing=[{"text": "call us"}])
     person.act(goes, "accept")
-    with opened(person.database, actor=person.actor, now=NOW) as tx:
+    with opened(person.database, actor=person.citizen, now=NOW) as tx:
         case_actions.act_on_case(tx, withdrawn, "withdraw")
     own = person.by_state()
     assert [each["number"] for each in own["waiting"]] == [waits, granted]
@@ -166,7 +143,7 @@ def test_my_cases_are_in_three_parts_and_a_done_one_has_its_certificate(person):
 
 
 def test_a_thousand_cases_cost_as_many_queries_as_one(person, cases_database):
-    person.submit()
+    person.file()
     with counting(cases_database) as few:
         person.overview(age=70)
         person.by_state()
@@ -186,13 +163,13 @@ def test_offers_match_the_person_and_are_hidden_when_declined(person):
     after = [("newborn-insurance", "result"), ("newborn-social-card", "result")]
     assert person.offered() == after
     assert person.offered(at=NOW + timedelta(days=91)) == after[1:]
-    with opened(person.database, actor=person.actor) as tx:
+    with opened(person.database, actor=person.citizen) as tx:
         offers.set_offer(tx, "newborn-insurance", is_wanted=False)
         offers.set_offer(tx, "newborn-insurance", is_wanted=False)
     assert person.offered() == after[1:]
-    person.submit("newborn-social-card", NOW + timedelta(hours=1))
+    person.file("newborn-social-card", at=NOW + timedelta(hours=1))
     assert person.offered(NOW + timedelta(hours=2)) == []
-    with opened(person.database, actor=person.actor) as tx:
+    with opened(person.database, actor=person.citizen) as tx:
         with counting(person.database) as statements:
             assert [each["item"] for each in offers.list_declined_offers(tx)] == ["newborn-insurance"]
         assert len(statements) == 1
@@ -215,18 +192,18 @@ def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
 
 
 def test_closing_an_account_deletes_its_declined_offers(person):
-    with opened(person.database, actor=person.actor) as tx:
+    with opened(person.database, actor=person.citizen) as tx:
         offers.set_offer(tx, "elderly-card", is_wanted=False)
         account_erasure.discard_own_drafts(tx)
         assert offers.list_declined_offers(tx) == []
 
 
 def test_who_acts_for_somebody_sees_what_the_mandate_is_for(person):
-    number, other = person.submit(), person.submit("sole-trader")
+    number, other = person.file(), person.file("sole-trader")
     for each in (number, other):
         person.act(each, "request_correction", missing=[{"text": "call us"}])
-    person.begin()
-    agent = {"subject": person.actor.subject, "client": "web", "act": "agent"}
+    person.begin("sole-trader")
+    agent = {"subject": person.citizen.subject, "client": "web", "act": "agent"}
     of_item = Actor(**agent, mandate=Mandate(item="residence-permit"))
     of_case = Actor(**agent, mandate=Mandate(case=other))
     assert [each["number"] for each in person.overview(actor=of_item)["waiting"]] == [number]
@@ -240,7 +217,7 @@ def test_api_clients_have_no_overview_and_unknown_items_cannot_be_declined(perso
     api_client = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
     with pytest.raises(NotPermitted):
         person.overview(actor=api_client)
-    with opened(person.database, actor=person.actor) as tx, pytest.raises(NotFound):
+    with opened(person.database, actor=person.citizen) as tx, pytest.raises(NotFound):
         offers.set_offer(tx, "no-such-item", is_wanted=False)
 
 
@@ -262,14 +239,14 @@ def test_popular_items_are_cached_for_ten_minutes(person):
 
 
 def test_a_clerk_sees_the_next_act_of_each_open_case(person):
-    at_counter = Actor(subject=person.actor.subject, client="hall", channel="hall", act="carol", acr=3)
+    at_counter = Actor(subject=person.citizen.subject, client="hall", channel="hall", act="carol", acr=3)
     granted = person.grant("residence-permit")
-    needs_document, half = person.submit("residence-permit"), person.submit("sole-trader")
+    needs_document, half = person.file("residence-permit"), person.file("sole-trader")
     person.act(needs_document, "request_correction", missing=[{"document": "ground-proof"}], until="2026-03-20")
     person.act(half, "request_correction", missing=[{"text": "call us"}], until="2026-03-20")
-    submitted, accepted = person.submit("elderly-card"), person.submit("birth-registration")
+    submitted, accepted = person.file("elderly-card"), person.file("birth-registration")
     person.act(accepted, "accept")
-    person.begin()
+    person.begin("sole-trader")
     with opened(person.database, actor=at_counter, now=NOW) as tx, counting(person.database) as statements:
         shown = at_counter_queries.get_counter(tx)
     assert [(each["next"], each.get("number")) for each in shown] == [

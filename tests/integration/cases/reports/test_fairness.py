@@ -8,13 +8,13 @@ from sqlalchemy import text
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core.store import load_case
 from services.cases.reports.fairness import store
-from tests.support.cases.statistics import NOW, Office
+from tests.support.cases.statistics import NOW, CountedDepartment
 from tests.support.cases.transactions import transaction
 
 PRESENT = (NOW + timedelta(days=40)).date().replace(day=1)
 
 
-class Hall(Office):
+class Hall(CountedDepartment):
     def __init__(self, session):
         super().__init__(session)
         session.execute(text("UPDATE fairness_counted SET position = :start"), {"start": self.position})

@@ -43,7 +43,7 @@ DAY = timedelta(days=1)
 OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
 
 
-class Office:
+class ExaminedDepartment:
     """A department that no other test uses. Everything happens in one transaction, which is rolled back after the
     test."""
 
@@ -130,7 +130,7 @@ class Office:
 @pytest.fixture
 def office(cases_database):
     with cases_database.transaction() as session:
-        yield Office(session)
+        yield ExaminedDepartment(session)
         session.rollback()
 
 
@@ -363,7 +363,7 @@ def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_da
     with old_database.transaction() as session:
         # today's code files the case, and writes columns that came later
         undo = [drop for table in ("cases", "case_staff", "evidence") for drop in add_later_columns(session, table)]
-        office = Office(session)
+        office = ExaminedDepartment(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
         with monkeypatch.context() as previous_release:
             previous_release.setattr(documents, "ONLY_SEEN", documents.NOT_ACCEPTED)
@@ -466,7 +466,7 @@ def still_waiting(office, head, **slow):
 
 @pytest.mark.parametrize("roles", [("officer", "supervisor"), ("clerk", "officer", "supervisor")])
 def test_the_cases_that_still_wait_are_those_of_the_department_whose_cases_were_counted(office, roles):
-    other = Office(office.session)
+    other = ExaminedDepartment(office.session)
     here, passed_on, at_hall = office.file(), office.file(), office.file(region="511603")
     _, passed_here = other.file(), other.file()
     for number, taker in ((passed_on, other.name), (passed_here, office.name)):

@@ -15,7 +15,7 @@ from services.cases.casework import case_actions
 from services.cases.core import store as case_store
 from services.cases.reports.statistics import store
 from services.cases.rules.workflow.states import OPEN
-from tests.support.cases.statistics import NOW, Office
+from tests.support.cases.statistics import NOW, CountedDepartment
 from tests.support.cases.transactions import transaction
 
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
@@ -25,7 +25,7 @@ OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
 @pytest.fixture
 def office(cases_database):
     with cases_database.transaction() as session:
-        yield Office(session)
+        yield CountedDepartment(session)
         session.rollback()
 
 

@@ -24,7 +24,7 @@ OPERATOR = Actor("os:root", "onehall", "command-line")
 SENDER = Actor("notify", "notify", scopes=("codes",))
 
 
-class Office:
+class StaffImporter:
     """Imports rows, each of which is an officer of `housing` unless it says otherwise."""
 
     def __init__(self, driver):
@@ -84,7 +84,7 @@ def office(driver):
         session.execute(
             text("UPDATE accounts SET roles = '{}', department = NULL, disabled_at = NULL, username = subject")
         )
-    return Office(driver)
+    return StaffImporter(driver)
 
 
 SHEET = (

@@ -20,14 +20,14 @@ from services.cases.documents.evidence.requests_without_agreement import release
 from services.cases.documents.prefilling import store as prefilling
 from services.cases.documents.requirements.outstanding_requests import list_lacking
 from services.cases.rules.workflow.permissions import ANY_VERSION
+from tests.support.cases.driver import CLERK, NOW
 from tests.support.cases.evidence import FIELDS, HANDLER, Hall
-from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
+from tests.support.cases.family_evidence import BROTHER, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
 from tests.support.cases.shared_evidence import (
     CATALOGUE,
     CERTIFICATE_FIELDS,
     DOCUMENT,
     INSURANCE,
-    NOW,
     OFFICERS,
     REGISTRATION,
     SOURCE,

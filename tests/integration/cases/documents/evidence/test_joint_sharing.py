@@ -18,6 +18,7 @@ from services.cases.documents.evidence import consent, fetchable_documents, quer
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from tests.support.cases.driver import NOW
 from tests.support.cases.shared_evidence import (
     CARD,
     CATALOGUE,
@@ -25,7 +26,6 @@ from tests.support.cases.shared_evidence import (
     DOCUMENT,
     HOSPITAL,
     INSURANCE,
-    NOW,
     OFFICERS,
     PARTS,
     REGISTRATION,
@@ -73,7 +73,7 @@ def test_the_source_is_asked_once_and_accepted_evidence_is_shared_by_all_parts(b
     for item in (REGISTRATION, INSURANCE):
         assert birth.seen(item, OFFICERS[item])["fields"] == CERTIFICATE_FIELDS
         assert birth.history(item) == ["case.evidence-answered", "case.evidence-requested", "case.evidence-used"]
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD, OFFICERS[CARD])["fields"] == CERTIFICATE_FIELDS, (
         "a part that begins later has the answer at once"
     )
@@ -110,7 +110,7 @@ def test_withdrawing_or_declining_for_one_part_applies_to_all(birth, action, aft
     assert set(birth.statuses().values()) == {after}
     assert birth.request_events() == ["requested", *(["withdrawn"] if action == "withdraw" else [])]
     assert birth.requests() == []
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "wanted"
     birth.consent(CARD)
     assert birth.seen(CARD)["status"] == "asked", "a new consent asks the source again, for all parts"
@@ -119,7 +119,7 @@ def test_withdrawing_or_declining_for_one_part_applies_to_all(birth, action, aft
 
 def test_when_the_requesting_part_ends_another_part_requests_for_all(birth):
     birth.file()
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "asked"
     birth.pass_time()
     assert birth.request_events() == ["requested", "withdrawn", "requested"]
@@ -129,9 +129,9 @@ def test_when_the_requesting_part_ends_another_part_requests_for_all(birth):
 
 def test_every_part_that_waits_gets_a_last_day_after_that_of_the_source_that_is_asked_again(birth):
     birth.file()
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     for item in (INSURANCE, CARD):
-        birth.act(item, "request_correction")
+        birth.act_on_part(item, "request_correction")
     birth.pass_time(NOW + timedelta(days=10))
     assert birth.request_events() == ["requested", "withdrawn", "requested"]
     query = text(
@@ -151,7 +151,7 @@ def test_each_part_has_what_the_agreement_allows_for_it(birth):
     birth.decide(REGISTRATION, "use")
     assert birth.seen(REGISTRATION)["fields"] == CERTIFICATE_FIELDS
     assert birth.seen(INSURANCE)["fields"] == {"child_name": CERTIFICATE_FIELDS["child_name"]}
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD) is None
 
 
@@ -183,7 +183,7 @@ def test_an_agents_consent_for_one_part_is_not_shared_with_other_parts(birth):
     birth.consent(INSURANCE, agent)
     birth.answer()
     birth.decide(INSURANCE, "use", agent)
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.statuses() == {REGISTRATION: "wanted", INSURANCE: "used", CARD: "wanted"}
 
 
@@ -191,7 +191,7 @@ def test_a_consent_for_all_parts_outlives_the_one_that_it_was_given_at(birth):
     birth.file()
     birth.answer()
     birth.decide(REGISTRATION, "use")
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     with birth.database.transaction() as session:
         assert birth.seen(REGISTRATION)["id"] in store.meant_for_all(session, birth.number)
 
@@ -218,7 +218,7 @@ def test_after_the_consent_expires_the_keys_are_hidden_and_no_new_request_is_mad
                 )
                 == keys
             )
-    birth.act(REGISTRATION, "withdraw", actor=birth.citizen, at=later)
+    birth.act_on_part(REGISTRATION, "withdraw", actor=birth.citizen, at=later)
     birth.pass_time(later)
     assert birth.request_events() == ["requested", "overdue", "withdrawn"]
 
@@ -229,17 +229,17 @@ def test_what_an_agent_used_for_one_part_is_no_other_parts_once_the_applicant_wa
     birth.answer()
     birth.decide(INSURANCE, "use", replace(birth.citizen, act="agent", mandate=Mandate(item=INSURANCE)))
     birth.decide(REGISTRATION, action)
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.statuses() == {REGISTRATION: "ended", INSURANCE: "used", CARD: "wanted"}
 
 
 def test_the_latest_consent_determines_which_parts_it_covers(birth):
     birth.file()
     birth.answer()
-    birth.act(INSURANCE, "not_accept", "reopen")
+    birth.act_on_part(INSURANCE, "not_accept", "reopen")
     birth.consent(INSURANCE, replace(birth.citizen, act="agent", mandate=Mandate(item=INSURANCE)))
     birth.decide(REGISTRATION, "withdraw")
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "wanted"
 
 
@@ -256,7 +256,7 @@ def test_expired_evidence_is_requested_again_for_all_parts(birth):
 def test_what_one_part_used_of_an_answer_for_another_serves_the_next_case(birth):
     birth.file()
     birth.answer(valid_until="2026-12-31")
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     birth.decide(INSURANCE, "use")
     filed = application_checks.prepare_filing(
         CATALOGUE, birth.citizen, Application(INSURANCE, dict(CATALOGUE.get(INSURANCE).description["example"]))
@@ -285,7 +285,7 @@ def test_earlier_evidence_with_too_few_fields_is_requested_again(birth):
 
 def test_the_next_part_does_not_request_while_the_joint_case_is_locked(birth):
     birth.file()
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     with birth.database.transaction() as session:
         joint_cases.lock(session, birth.number)
         birth.pass_time()
@@ -298,7 +298,7 @@ def test_what_came_from_a_certificate_that_is_revoked_is_given_to_no_further_par
     birth.file()
     birth.answer()
     birth.decide(REGISTRATION, "use")
-    birth.act(INSURANCE, "accept", "approve", "reopen")
+    birth.act_on_part(INSURANCE, "accept", "approve", "reopen")
     # no shipped item of a birth needs the result of another one. So pretend that this evidence came from the
     # certificate of insurance
     taken = text(
@@ -307,15 +307,15 @@ def test_what_came_from_a_certificate_that_is_revoked_is_given_to_no_further_par
     )
     with birth.database.transaction() as session:
         session.execute(taken, {name.split("-")[-1]: number for name, number in birth.numbers().items()})
-    birth.act(REGISTRATION, "accept", "approve")
+    birth.act_on_part(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "wanted"
 
 
-def test_a_consent_for_what_only_a_later_part_needs_is_asked_for_again_when_that_part_begins(birth, monkeypatch):
+def test_a_consent_for_what_only_a_later_part_needs_is_asked_for_again_when_that_part_begins(birth):
     items = {each.code: copy.deepcopy(each.description) for each in CATALOGUE.all()}
     [page] = [each for each in items[CARD]["documents"] if each["code"] == "household-register-page"]
     page |= {"keys": {"full_name": "holder_name"}, "proofs": ["household-register"]}
-    monkeypatch.setattr("tests.support.cases.shared_evidence.CATALOGUE", Catalogue(map(ServiceItem, items.values())))
+    birth.catalogue = Catalogue(map(ServiceItem, items.values()))
     unused = birth.file(consents=["household-register-page", "photograph"])["unused_consents"]
     reasons = {each["document"]: each["reason"] for each in unused}
     assert reasons == {"household-register-page": "later-part", "photograph": "not-fetched"}

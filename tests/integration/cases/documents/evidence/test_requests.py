@@ -21,7 +21,8 @@ from services.cases.documents.evidence.source_requests_and_history import LIMIT
 from services.cases.documents.results import store as results
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
-from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, HANDLER, NOW, SOURCE, Hall
+from tests.support.cases.driver import NOW
+from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, HANDLER, SOURCE, Hall
 from tests.support.cases.transactions import ID_NUMBER, transaction
 from tests.support.factories.calendars import WithDayOff
 from tests.support.factories.encryption_keys import RESULTS
@@ -393,7 +394,9 @@ def test_expired_evidence_or_that_of_another_person_is_requested_again(hall):
 def test_a_certificate_that_the_platform_issued_is_evidence_at_once(hall):
     form = CATALOGUE.get("sole-trader").description["example"]
     permit = CATALOGUE.get("residence-permit").description["example"]
-    first = hall.file("residence-permit", permit | {"full_name": form["operator_name"], "id_number": form["id_number"]})
+    first = hall.file(
+        "residence-permit", form=permit | {"full_name": form["operator_name"], "id_number": form["id_number"]}
+    )
     hall.act(first, "accept", CLERK)
     hall.act(first, "approve", Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs"))
     number = hall.file()
@@ -409,7 +412,9 @@ def test_a_certificate_that_the_platform_issued_is_evidence_at_once(hall):
 def test_evidence_from_a_revoked_certificate_is_flagged(hall):
     form = CATALOGUE.get("sole-trader").description["example"]
     permit = CATALOGUE.get("residence-permit").description["example"]
-    first = hall.file("residence-permit", permit | {"full_name": form["operator_name"], "id_number": form["id_number"]})
+    first = hall.file(
+        "residence-permit", form=permit | {"full_name": form["operator_name"], "id_number": form["id_number"]}
+    )
     officer = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
     hall.act(first, "accept", CLERK)
     hall.act(first, "approve", officer)
@@ -439,7 +444,7 @@ def test_a_renewed_certificate_supersedes_the_previous_one_and_is_used(hall):
     # in turn: the certificate before this one, that of a child of the same holder, and a new one with another address
     cases = []
     for about in (own, {"id_number": with_check_digit("11010120200101001")}, own | {"current_address": "春熙路 99 号"}):
-        cases.append(hall.file("residence-permit", example | about))
+        cases.append(hall.file("residence-permit", form=example | about))
         hall.act(cases[-1], "accept", CLERK)
         hall.act(cases[-1], "approve", officer)
     with hall.database.transaction() as session:

@@ -10,7 +10,8 @@ from hypothesis import strategies as st
 
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.documents.evidence import domain, store
-from tests.support.cases.evidence import FIELDS, HANDLER, NOW, Hall
+from tests.support.cases.driver import NOW
+from tests.support.cases.evidence import FIELDS, HANDLER, Hall
 from tests.support.factories.encryption_keys import CIPHERS
 
 pytestmark = pytest.mark.slow

@@ -13,7 +13,8 @@ from onehall.contracts.events import EvidenceAnswered
 from onehall.departments.answers import sealed
 from services.cases.documents.evidence import bus_answers, metrics
 from services.cases.documents.evidence.bus_encryption_keys import AnswerKeys
-from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, NOW, Hall
+from tests.support.cases.driver import NOW
+from tests.support.cases.evidence import CATALOGUE, DOCUMENT, FIELDS, Hall
 from tests.support.cases.transactions import transaction
 from tests.support.factories.encryption_keys import KEY
 

@@ -19,8 +19,9 @@ from services.cases.documents.evidence import queries as evidence_queries
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.permissions import ANY_VERSION
-from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
-from tests.support.cases.shared_evidence import CATALOGUE, NOW, OFFICERS, REGISTRATION, SOURCE
+from tests.support.cases.driver import CLERK, NOW
+from tests.support.cases.family_evidence import BROTHER, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
+from tests.support.cases.shared_evidence import CATALOGUE, OFFICERS, REGISTRATION, SOURCE
 from tests.support.cases.shared_evidence import DOCUMENT as CERTIFICATE
 from tests.support.cases.transactions import opened, transaction
 

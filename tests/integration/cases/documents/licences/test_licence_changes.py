@@ -8,17 +8,13 @@ import pytest
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import NotPermitted
-from services.cases.casework.case_actions import act_on_case
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.links.model import Links, ResultLink
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.documents.results.queries import list_certificates
-from services.cases.filing.application_checks import prepare_filing
-from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts.licence_changes import list_licence_changes, prepare_licence_changes
 from services.cases.filing.drafts.queries import get_draft, list_drafts
-from services.cases.filing.submission import submit_case
-from tests.support.cases.transactions import opened
+from tests.support.cases.driver import Driver
 from tests.support.checks.sql_counter import counting
 from tests.support.gateway.item_editing import HEADERS, PageForm
 from tests.support.gateway.sessions import signed_in
@@ -49,25 +45,22 @@ CATALOGUE = Catalogue(
 )
 
 
-class Holder:
+class Holder(Driver):
+    catalogue = CATALOGUE
+    now = None
+    officer = OFFICER
+    note = "理由"
+
+    def example(self, item, **answers):
+        return super().example(item, **answers | {"credit_code": None})
+
     def __init__(self, database):
-        self.database = database
-        self.actor = Actor(str(uuid.uuid4()), "web", scopes=("cases",), acr=2)
+        super().__init__(database, Actor(str(uuid.uuid4()), "web", scopes=("cases",), acr=2))
         self.account = dict(PERSON)
 
-    def do(self, command, *arguments):
-        with opened(self.database, actor=self.actor, catalogue=CATALOGUE, account=self.account) as tx:
-            return command(tx, *arguments)
-
-    def file(self, item, **answers):
-        form = CATALOGUE.get(item).description["example"] | answers
-        form.pop("credit_code")
-        return self.do(submit_case, prepare_filing(CATALOGUE, self.actor, Application(item, form)))["number"]
-
     def approve(self, number):
-        for action, details in (("accept", None), ("approve", {"granted": {"licence_number": number}})):
-            with opened(self.database, actor=OFFICER, catalogue=CATALOGUE) as tx:
-                act_on_case(tx, number, action, note="理由", details=details)
+        self.act(number, "accept")
+        self.act(number, "approve", granted={"licence_number": number})
         return f"{number}-1"
 
     def get(self, item, **answers):
@@ -86,7 +79,7 @@ class Holder:
 @pytest.fixture
 def company(cases_database):
     holder = Holder(cases_database)
-    holder.actor = replace(holder.actor, subject=f"company:{uuid.uuid4()}", act="bob")
+    holder.citizen = replace(holder.citizen, subject=f"company:{uuid.uuid4()}", act="bob")
     holder.account |= {"company": COMPANY | {"credit_code": str(random.randrange(10**17, 10**18))}, "agent": PERSON}
     return holder
 
@@ -149,7 +142,7 @@ def test_only_a_persons_own_verified_name_counts(cases_database):
     assert document["zh-Hans"] == "布局图"
     person.account["verification"] = None
     assert person.list() == {}
-    person.actor = replace(person.actor, act="bob", mandate=Mandate(case="1"))
+    person.citizen = replace(person.citizen, act="bob", mandate=Mandate(case="1"))
     for request in (person.list, lambda: person.prepare({})):
         with pytest.raises(NotPermitted):
             request()

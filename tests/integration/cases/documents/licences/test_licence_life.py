@@ -3,7 +3,7 @@
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import text
@@ -13,7 +13,7 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.casework.case_actions import act_on_case
-from services.cases.casework.case_file import get_case_file, get_version
+from services.cases.casework.case_file import get_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.city.cross_region.issuing_authority import Issuer
@@ -30,10 +30,10 @@ from services.cases.filing.drafts.for_licence import begin_for_licence
 from services.cases.filing.drafts.queries import get_draft
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.filing.submission import find_filed, submit_case, submit_draft
-from tests.support.cases.transactions import ID_NUMBER, opened
+from tests.support.cases.driver import Driver
+from tests.support.cases.transactions import ID_NUMBER
 from tests.support.factories.companies import new_credit_code
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 LAST_DAY = "2027-03-01"
 OFFICER = Actor("eve", "web", roles=("officer", "supervisor"), department="market-regulation")
 ACCOUNT = {"name": "李桂芳", "documents": [["id_number", ID_NUMBER]]}
@@ -67,39 +67,31 @@ FAMILY = [
 ]
 
 
-class Office:
-    def __init__(self, database, items=FAMILY):
-        self.database = database
-        self.catalogue = Catalogue(items)
-        self.holder = Actor(str(uuid.uuid4()), "web", "web", acr=3)
-        self.now = NOW
-        self.context = {}
+class Ponds(Driver):
+    officer = OFFICER
+    note = "理由"
 
-    def do(self, command, *arguments, actor=None, **options):
-        with opened(
-            self.database, actor=actor or self.holder, now=self.now, catalogue=self.catalogue, **self.context
-        ) as tx:
-            return command(tx, *arguments, **options)
+    def __init__(self, database, items=FAMILY):
+        super().__init__(database)
+        self.catalogue = Catalogue(items)
 
     def act(self, number, action, **details):
-        versions = [self.do(get_version, number)]
-        self.do(act_on_case, number, action, actor=OFFICER, note="理由", details=details or None, versions=versions)
+        return super().act(number, action, versions=[self.call("get_version", number)], **details)
 
-    def file(self, item, about=None, **answers):
-        form = self.catalogue.get(item).description["example"] | answers
+    def accepted(self, item, about=None, **answers):
         if about:
-            form["held_licence"] = f"{about}-1"
-        number = self.do(submit_case, prepare_filing(self.catalogue, self.holder, Application(item, form)))["number"]
+            answers["held_licence"] = f"{about}-1"
+        number = self.file(item, **answers)
         self.act(number, "accept")
         return number
 
     def issue(self, place="东塘", **answers):
-        number = self.file("pond", q1=place, q2="草鱼", **answers)
+        number = self.accepted("pond", q1=place, q2="草鱼", **answers)
         self.act(number, "approve", granted={"licence_number": f"养{number}", "valid_until": LAST_DAY})
         return number
 
     def approve(self, item, about, **answers):
-        number = self.file(item, about, **answers)
+        number = self.accepted(item, about, **answers)
         self.act(number, "approve", granted={}, confirmed=["unverified"])
         return number
 
@@ -126,7 +118,7 @@ class Office:
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return Ponds(cases_database)
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -169,7 +161,7 @@ def test_one_of_two_licences_is_changed_and_cancelled_and_reopening_restores_it(
 
 def test_of_two_cases_on_one_licence_one_wins_and_the_other_officer_is_told(office):
     licence = office.issue()
-    rivals = [office.file("pond-change", licence), office.file("pond-end", licence)]
+    rivals = [office.accepted("pond-change", licence), office.accepted("pond-end", licence)]
     with ThreadPoolExecutor() as pool:
         approvals = {number: pool.submit(office.act, number, "approve") for number in rivals}
     (winner,) = (number for number in rivals if approvals[number].exception() is None)
@@ -180,17 +172,17 @@ def test_of_two_cases_on_one_licence_one_wins_and_the_other_officer_is_told(offi
 
 def test_a_case_names_only_an_own_licence_for_which_its_office_is_competent(office):
     licence = office.issue()
-    assert refusal(Office(office.database).file, "pond-end", licence) == [("licenceUnknown", True)]
-    assert refusal(office.file, "pond-end", held_licence="1") == [("licenceUnknown", True)]
-    assert refusal(office.file, "pond-end-elsewhere", licence) == [("licenceElsewhere", True)]
+    assert refusal(Ponds(office.database).accepted, "pond-end", licence) == [("licenceUnknown", True)]
+    assert refusal(office.accepted, "pond-end", held_licence="1") == [("licenceUnknown", True)]
+    assert refusal(office.accepted, "pond-end-elsewhere", licence) == [("licenceElsewhere", True)]
     assert office.choices("pond-end-elsewhere") == set()
     with pytest.raises(ActionNotAllowed):
-        Office(office.database).do(begin_for_licence, f"{licence}-1", "pond-end", ACCOUNT)
+        Ponds(office.database).do(begin_for_licence, f"{licence}-1", "pond-end", ACCOUNT)
 
 
 def test_a_licence_that_has_expired_or_was_revoked_since_the_filing_is_not_changed(office):
     licence = office.issue()
-    change = office.file("pond-change", licence)
+    change = office.accepted("pond-change", licence)
     office.now += timedelta(days=400)
     assert refusal(office.act, change, "approve") == [("licenceExpired", True)]
     office.do(revoke, licence, "misused", "理由", actor=OFFICER)
@@ -210,7 +202,7 @@ def test_only_a_successor_that_was_a_mistake_brings_its_predecessor_back(office,
 
 def test_a_successor_cannot_take_the_number_of_another_line(office):
     other = office.issue("西塘")
-    change = office.file("pond-change", office.issue())
+    change = office.accepted("pond-change", office.issue())
     assert refusal(office.act, change, "approve", granted={"licence_number": f"养{other}"}) == [("x-unique", other)]
 
 
@@ -236,7 +228,7 @@ def test_the_choice_fills_the_form_and_replaces_the_upload(office):
 
 def test_a_licence_on_paper_needs_the_number_and_the_last_day_and_ends_no_other(office):
     held = office.issue()
-    change = office.file("pond-change")
+    change = office.accepted("pond-change")
     assert refusal(office.act, change, "approve", granted={}, confirmed=[]) == [("required", True)] * 2
     granted = {"licence_number": f"纸{change}", "valid_until": LAST_DAY}
     warning = f"holds-licence:{held}-1"
@@ -259,7 +251,7 @@ def test_the_page_of_a_licence_and_its_reminder_lead_to_the_renewal(office):
     renewal = office.do(submit_draft, draft)["number"]
     assert office.do(renew_certificate, f"{licence}-1", renamed)["case"] == renewal
     with office.database.transaction() as session:
-        waiting = [has_open(session, office.holder.subject, "pond-renew", f"{case}-1") for case in (licence, other)]
+        waiting = [has_open(session, office.citizen.subject, "pond-renew", f"{case}-1") for case in (licence, other)]
     assert waiting == [True, False]
     office.act(renewal, "accept")
     office.act(renewal, "approve")
@@ -270,10 +262,10 @@ def test_the_page_of_a_licence_and_its_reminder_lead_to_the_renewal(office):
 def test_each_situation_has_its_own_effect(cases_database):
     situations = [{"code": "new", "name": "新办"}, {"code": "end", "name": "注销"}]
     result = ISSUES | {"situation_effects": {"end": "ends"}, "complete": True}
-    office = Office(cases_database, [service("pond", result, asks=PONDS, situations=situations)])
+    office = Ponds(cases_database, [service("pond", result, asks=PONDS, situations=situations)])
     licence = office.issue()
     assert [entry["situation"] for entry in office.do(get_certificate, f"{licence}-1")["services"]] == ["end"]
-    assert refusal(office.file, "pond", situation="end") == [("required", True)]
+    assert refusal(office.accepted, "pond", situation="end") == [("required", True)]
     ended = office.approve("pond", licence, situation="end")
     assert office.statuses(licence) == ["revoked"]
     assert (office.do(get_result, ended)["form"], office.states(ended)["位置"]) == ("decision", "东塘")
@@ -282,10 +274,10 @@ def test_each_situation_has_its_own_effect(cases_database):
 
 def test_a_decision_from_before_the_link_is_chosen_and_ended_but_gives_no_last_day(cases_database, monkeypatch):
     before = [service("pond", {}, asks=PONDS), service("pond-end", {})]
-    office = Office(cases_database, before)
+    office = Ponds(cases_database, before)
     old = office.approve("pond", None)
     office.approve("pond-end", None)
-    pending = office.file("pond-end")
+    pending = office.accepted("pond-end")
     printed = office.do(get_result, old)
     linked = [replace(item, description=item.description | {"version": 2}) for item in FAMILY]
     versions = {(item.code, item.version): item for item in (*before, *linked)}
@@ -304,7 +296,7 @@ def test_a_changed_licence_keeps_its_days_and_its_annex(cases_database):
         "鱼塘": {"use": {"title": "期限", "kind": "month-period"}, "fish": {"title": "鱼", "rows": {"sort": "鱼种"}}}
     }
     issues = LICENCE | {"effect": "issues", "annex": ["fish.sort"], "validity": {"from": "use_from", "until": "use_to"}}
-    office = Office(
+    office = Ponds(
         cases_database, [service("pond", issues, asks=asks), service("change", LICENCE | {"effect": "replaces"})]
     )
     first = office.approve("pond", None, use_from="2026-05", use_to="2028-02", fish=[{"sort": "草鱼"}])
@@ -319,7 +311,7 @@ def test_a_renewal_begins_with_the_annex_but_not_with_the_old_last_day(cases_dat
     family = [
         service(f"pond-{effect}", result | {"effect": effect}, asks=asks) for effect in ("issues", "replaces", "renews")
     ]
-    office = Office(cases_database, family)
+    office = Ponds(cases_database, family)
     carp, bass = (
         office.approve("pond-issues", None, fish=[{"kind": kind}], until=LAST_DAY) for kind in ("草鱼", "鲈鱼")
     )
@@ -337,25 +329,25 @@ def test_a_renewal_begins_with_the_annex_but_not_with_the_old_last_day(cases_dat
 def test_the_office_may_grant_less_than_the_change_asks_for(cases_database, granted, stated):
     result = LICENCE | {"asks": {"area": "面积", "card": "证号"}}
     change = service("pond-change", result | {"effect": "replaces"}, asks={"变更": {"q1": "变更后的面积"}})
-    office = Office(cases_database, [service("pond", result | {"effect": "issues"}), change])
-    licence = office.file("pond")
+    office = Ponds(cases_database, [service("pond", result | {"effect": "issues"}), change])
+    licence = office.accepted("pond")
     office.act(licence, "approve", granted={"area": "12亩", "card": f"{ID_NUMBER}44"})
     (choice,) = office.do(get_licence_choices, "pond-change")["items"]
     assert choice["label"]["en"] == f"李桂芳 · 12亩 · issued on 2026-03-02 · {licence}-1"
-    changed = office.file("pond-change", licence, q1="20亩")
+    changed = office.accepted("pond-change", licence, q1="20亩")
     office.act(changed, "approve", granted=granted)
     assert office.states(changed)["面积"] == stated
 
 
 def test_a_program_that_names_no_licence_files_for_one_on_paper(office):
     held = office.issue()
-    office.holder = replace(office.holder, client="app")
+    office.citizen = replace(office.citizen, client="app")
     form = dict(office.catalogue.get("pond-end").description["example"])
     del form["held_licence"]
     application = Application("pond-end", form, idempotency_key="once")
-    on_paper = office.do(submit_case, prepare_filing(office.catalogue, office.holder, application))["number"]
+    on_paper = office.do(submit_case, prepare_filing(office.catalogue, office.citizen, application))["number"]
     assert office.do(find_filed, application)["number"] == on_paper
-    for number, choice in ((on_paper, None), (office.file("pond-end", held), f"{held}-1")):
+    for number, choice in ((on_paper, None), (office.accepted("pond-end", held), f"{held}-1")):
         office.act(number, "request_correction")
         office.do(act_on_case, number, "correct", form=form)
         assert office.do(get_case_file, number)["licence"]["number"] == choice
@@ -363,9 +355,9 @@ def test_a_program_that_names_no_licence_files_for_one_on_paper(office):
 
 @pytest.mark.parametrize("sent", [{}, {"granted": {}}])
 def test_a_program_that_sends_no_number_or_last_day_issues_a_decision_and_no_unlimited_licence(cases_database, sent):
-    office = Office(cases_database, [FAMILY[0], service("pond-renew", LICENCE | {"effect": "renews", "asks": GRANTED})])
+    office = Ponds(cases_database, [FAMILY[0], service("pond-renew", LICENCE | {"effect": "renews", "asks": GRANTED})])
     held = office.issue()
-    for number in (office.file("pond"), office.file("pond-renew", held)):
+    for number in (office.accepted("pond"), office.accepted("pond-renew", held)):
         office.act(number, "approve", **sent)
         result = office.do(get_result, number)
         assert (result["form"], result["has_validity"]) == ("decision", False)
@@ -378,8 +370,8 @@ def test_a_changed_paper_licence_gets_neither_a_new_period_nor_an_unlimited_one(
     situations = [{"code": "change", "name": "变更"}, {"code": "new", "name": "新办"}]
     asks = {"鱼塘": {"until": {"title": "使用到", "kind": "date", "if": {"situation": "new"}}}}
     result = LICENCE | validity | {"effect": "issues", "situation_effects": {"change": "replaces"}}
-    office = Office(cases_database, [service("pond", result, asks=asks, situations=situations)])
-    change = office.file("pond")
+    office = Ponds(cases_database, [service("pond", result, asks=asks, situations=situations)])
+    change = office.accepted("pond")
     assert refusal(office.act, change, "approve", granted={}, confirmed=["unverified"]) == [("required", True)]
     office.act(change, "approve", granted={"valid_until": LAST_DAY})
     assert office.do(get_result, change)["valid_until"] == LAST_DAY
@@ -387,10 +379,10 @@ def test_a_changed_paper_licence_gets_neither_a_new_period_nor_an_unlimited_one(
 
 @pytest.mark.parametrize("effect", ["renews", "replaces"])
 def test_an_earlier_last_day_is_confirmed(cases_database, effect):
-    office = Office(cases_database, [FAMILY[0], service("pond-next", LICENCE | {"effect": effect, "asks": GRANTED})])
-    as_long = office.file("pond-next", office.issue())
+    office = Ponds(cases_database, [FAMILY[0], service("pond-next", LICENCE | {"effect": effect, "asks": GRANTED})])
+    as_long = office.accepted("pond-next", office.issue())
     office.act(as_long, "approve", granted={"valid_until": LAST_DAY}, confirmed=SEEN)
-    number = office.file("pond-next", office.issue())
+    number = office.accepted("pond-next", office.issue())
     slip = {"valid_until": "2026-03-03"}
     warning = "shortens-licence:2026-03-03"
     assert refusal(office.act, number, "approve", granted=slip, confirmed=SEEN) == [("confirm", warning)]
@@ -401,7 +393,7 @@ def test_an_earlier_last_day_is_confirmed(cases_database, effect):
 def test_a_last_day_from_the_form_shortens_an_unlimited_licence(cases_database):
     renews = LICENCE | {"effect": "renews", "validity": {"until": "until"}}
     asks = {"鱼塘": {"until": {"title": "使用到", "kind": "date"}}}
-    office = Office(
+    office = Ponds(
         cases_database, [service("pond", LICENCE | {"effect": "issues"}), service("pond-renew", renews, asks=asks)]
     )
     held = office.approve("pond", None)
@@ -411,9 +403,9 @@ def test_a_last_day_from_the_form_shortens_an_unlimited_licence(cases_database):
 def test_the_officer_sees_all_that_the_successor_adds_or_changes(cases_database):
     asks = {"变更": {"q1": "变更后的品种", "q2": "水源", "fish": {"title": "鱼", "rows": {"sort": "鱼种"}}}}
     result = LICENCE | {"effect": "replaces", "fields": STATED, "annex": ["fish.sort"]}
-    office = Office(cases_database, [FAMILY[0], service("pond-change", result, asks=asks)])
+    office = Ponds(cases_database, [FAMILY[0], service("pond-change", result, asks=asks)])
     licence = office.issue()
-    number = office.file("pond-change", licence, q1="鲈鱼", q2="井水", fish=[{"sort": "鲈鱼"}])
+    number = office.accepted("pond-change", licence, q1="鲈鱼", q2="井水", fish=[{"sort": "鲈鱼"}])
     shown = office.do(get_case_file, number, actor=OFFICER)["licence"]
     announced = {field["title"]["zh-Hans"]: field["value"] for field in shown["changes"]}
     assert announced == {"品种": "鲈鱼", "水源": "井水"}
@@ -438,15 +430,15 @@ def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_da
     issues = ISSUES | {"fields": ["company_name", "credit_code"]}
     first = service("pond", issues, asks=PONDS, audience="any", applicant=["company_name", "credit_code"])
     others = [service(f"pond-{effect}", LICENCE | {"effect": effect}, audience="any") for effect in ("renews", "ends")]
-    office = Office(cases_database, [first, *others])
+    office = Ponds(cases_database, [first, *others])
     assert office.documents(office.issue())[0][1]["fields"] == []
 
     company = {"name": "东塘公司", "credit_code": new_credit_code(), "is_deregistered": False}
     company |= {"address": "幸福路5号", "representative": "王建国"}
-    office.holder = replace(office.holder, subject=f"company:{uuid.uuid4()}", act="bob")
-    office.context = {"account": ACCOUNT | {"company": company, "agent": ACCOUNT}}
+    office.citizen = replace(office.citizen, subject=f"company:{uuid.uuid4()}", act="bob")
+    office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
     licence = office.issue(company_name=company["name"], credit_code=company["credit_code"])
-    office.context["account"]["company"] = company | {"name": "西塘公司"}
+    office.account["company"] = company | {"name": "西塘公司"}
     renewed = office.approve("pond-renews", licence)
     ended = office.approve("pond-ends", renewed)
     for number, public in ((renewed, [f"养{licence}"]), (ended, [])):

@@ -2,13 +2,13 @@
 
 import uuid
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
-from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions, case_file, one_step_decision
+from services.cases.casework import case_actions, one_step_decision
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.attachments import store as files
 from services.cases.documents.attachments.domain import Attachment
@@ -16,41 +16,25 @@ from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as results
 from services.cases.documents.results.rate_limits import ResultKeys
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.lists import worklist
 from services.cases.lists.my_cases import at_counter
-from tests.support.cases.transactions import SHIPPED, transaction
+from tests.support.cases.driver import CLERK, NOW, OFFICER, CaseDriver
 from tests.support.factories.encryption_keys import CIPHERS
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 KEYS = ResultKeys("k" * 43)
-OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
 
 
-class Case:
+class Case(CaseDriver):
     """A residence permit that a client at a counter has filed and accepted, with all originals seen and no file."""
 
+    note = None
+
     def __init__(self, database):
-        self.database = database
-        self.citizen = Actor(str(uuid.uuid4()), "web", acr=3)
-        item = SHIPPED.get("residence-permit")
-        documents = [each["code"] for each in item.description["documents"] if each["required"]]
-        counter = replace(self.citizen, act="carol", client="hall", channel="hall")
-        filing = application_checks.prepare_filing(
-            SHIPPED, counter, Application(item.code, item.description["example"], seen=documents)
-        )
-        self.number = self.do(counter, submission.submit_case, filing)["number"]
-        self.counter = counter
-        self.act(CLERK, "accept", details={"seen": documents})
-
-    def do(self, actor, command, *arguments, at=NOW, **more):
-        with self.database.transaction() as session:
-            return command(transaction(session, actor, at), *arguments, **more)
-
-    def act(self, actor, action, **more):
-        return self.do(actor, case_actions.act_on_case, self.number, action, **more)
+        super().__init__(database)
+        documents = [each["code"] for each in self.describe(self.item)["documents"] if each["required"]]
+        self.counter = replace(self.citizen, act="carol", client="hall", channel="hall")
+        self.number = self.file(actor=self.counter, seen=documents)
+        self.act("accept", CLERK, seen=documents)
 
     def take_photo(self, at=NOW):
         about = (str(uuid.uuid4()), self.citizen.subject, None, self.number, "photo", "a.jpg", 1, 1, (), "uploading")
@@ -62,13 +46,10 @@ class Case:
         return photo.id
 
     def find_damaged(self, photo, error="broken"):
-        return self.do(SYSTEM, attachments.save_checked, photo, {"fault": error})["status"]
-
-    def file(self, actor=OFFICER):
-        return self.do(actor, case_file.get_case_file, self.number)
+        return self.do(attachments.save_checked, photo, {"fault": error}, actor=SYSTEM)["status"]
 
     def requests(self):
-        return [each["event"] for each in self.file()["history"]].count("case.photo-requested")
+        return [each["event"] for each in self.read_case()["history"]].count("case.photo-requested")
 
 
 @pytest.fixture
@@ -80,37 +61,37 @@ def case(cases_database):
 def test_our_pages_approve_only_with_the_photo(case, action):
     command = one_step_decision.decide_at_once if action == "accept_and_approve" else case_actions.act_on_case
     with pytest.raises(InvalidInput) as refused:
-        case.do(OFFICER, command, case.number, action, details={"with_photo": True})
+        case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True})
     assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/documents/photo", "printed")]
-    assert case.file()["case"]["status"] == "accepted"
+    assert case.read_case()["case"]["status"] == "accepted"
     case.take_photo()
-    case.do(OFFICER, command, case.number, action, details={"with_photo": True})
-    assert case.do(case.citizen, results.get_result, case.number, None)["photo"]
+    case.do(command, case.number, action, actor=OFFICER, details={"with_photo": True})
+    assert case.do(results.get_result, case.number, None)["photo"]
 
 
 def test_api_clients_can_still_approve_without_the_photo(case):
-    assert case.act(OFFICER, "approve")["decision"] == "approved"
+    assert case.act("approve", OFFICER)["decision"] == "approved"
 
 
 def test_an_original_that_was_seen_is_no_photo(case):
-    assert case.file()["documents"]["missing"] + case.file()["documents"]["may_follow"] == ["photo"]
+    assert case.read_case()["documents"]["missing"] + case.read_case()["documents"]["may_follow"] == ["photo"]
     # the whole list has cases of other tests
     officer = replace(OFFICER, subject=str(uuid.uuid4()))
-    case.act(officer, "claim")
-    [listed] = case.do(officer, worklist.list_work, shown="mine", cursor=None, limit=None, name=None)["items"]
+    case.act("claim", officer)
+    [listed] = case.do(worklist.list_work, actor=officer, shown="mine", cursor=None, limit=None, name=None)["items"]
     assert (listed["number"], listed["lacking"]) == (case.number, 1)
 
 
 def test_asking_for_the_photo_is_no_correction_and_ends_nothing(case):
-    before = case.file()["case"]
-    case.do(OFFICER, photos.ask_for_photo, case.number)
-    case.do(OFFICER, photos.ask_for_photo, case.number)
-    after = case.file()
+    before = case.read_case()["case"]
+    case.do(photos.ask_for_photo, case.number, actor=OFFICER)
+    case.do(photos.ask_for_photo, case.number, actor=OFFICER)
+    after = case.read_case()
     assert case.requests() == 1, "a second press asks nobody again"
     assert after["case"] | {"sequence": 0, "updated_at": 0} == before | {"sequence": 0, "updated_at": 0}
     assert "request_correction" in after["actions"]
     assert after["case"]["answer_by"] is None
-    case.do(OFFICER, photos.ask_for_photo, case.number, at=NOW + timedelta(days=2))
+    case.do(photos.ask_for_photo, case.number, actor=OFFICER, at=NOW + timedelta(days=2))
     assert case.requests() == 2
 
 
@@ -118,17 +99,17 @@ def test_nobody_asks_for_a_photo_that_is_there(case):
     stranger = replace(OFFICER, subject="eve", department="market-regulation")
     for actor, error in ((stranger, NotFound), (case.citizen, NotPermitted)):
         with pytest.raises(error):
-            case.do(actor, photos.ask_for_photo, case.number)
+            case.do(photos.ask_for_photo, case.number, actor=actor)
     case.take_photo()
     with pytest.raises(ActionNotAllowed):
-        case.do(OFFICER, photos.ask_for_photo, case.number)
+        case.do(photos.ask_for_photo, case.number, actor=OFFICER)
 
 
 def test_the_counter_takes_the_photo_when_the_person_is_there(case):
-    [offered] = case.do(case.counter, at_counter.get_counter)
+    [offered] = case.do(at_counter.get_counter, actor=case.counter)
     assert (offered["next"], [each["code"] for each in offered["papers"]]) == ("photo", ["photo"])
     case.take_photo()
-    [offered] = case.do(case.counter, at_counter.get_counter)
+    [offered] = case.do(at_counter.get_counter, actor=case.counter)
     assert offered["next"] == "wait"
 
 
@@ -137,19 +118,19 @@ def test_for_a_photo_that_turns_out_to_be_damaged_another_one_is_asked_for(case)
     assert case.find_damaged(damaged, "image-size") == "clean", "only a damaged picture cannot be printed for ever"
     assert case.find_damaged(damaged) == "refused"
     with pytest.raises(InvalidInput):
-        case.act(OFFICER, "approve", details={"with_photo": True})
-    case.do(OFFICER, photos.ask_for_photo, case.number)
+        case.act("approve", OFFICER, details={"with_photo": True})
+    case.do(photos.ask_for_photo, case.number, actor=OFFICER)
     case.take_photo()
-    case.act(OFFICER, "approve", details={"with_photo": True})
-    printed = case.do(case.citizen, result_commands.download_result, KEYS, case.number, "en", None)
+    case.act("approve", OFFICER, details={"with_photo": True})
+    printed = case.do(result_commands.download_result, KEYS, case.number, "en", None)
     assert printed["photo"]["id"] != damaged
 
 
 def test_a_certificate_is_never_made_without_the_photo_that_it_had(case):
     photo = case.take_photo()
-    case.act(OFFICER, "approve", details={"with_photo": True})
+    case.act("approve", OFFICER, details={"with_photo": True})
     case.find_damaged(photo)
-    printed = case.do(case.citizen, result_commands.download_result, KEYS, case.number, "en", None)
+    printed = case.do(result_commands.download_result, KEYS, case.number, "en", None)
     assert printed["photo"]["id"] == photo, "the gateway finds again that it cannot be printed"
-    assert case.do(case.citizen, results.get_result, case.number, None)["photo"] is None
-    assert photo not in case.do(SYSTEM, attachments.take_unwanted)
+    assert case.do(results.get_result, case.number, None)["photo"] is None
+    assert photo not in case.do(attachments.take_unwanted, actor=SYSTEM)

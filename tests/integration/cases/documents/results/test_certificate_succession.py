@@ -15,7 +15,8 @@ from services.cases.documents.results import account_merge, queries
 from services.cases.documents.results import commands as results
 from services.cases.documents.results.newer_certificate import get_newer
 from services.cases.documents.results.rate_limits import ResultKeys
-from tests.support.cases.certificate_succession import CLERK, SUPERVISOR, Holder, at
+from tests.support.cases.certificate_succession import Holder, at
+from tests.support.cases.driver import CLERK, SUPERVISOR
 from tests.support.cases.transactions import opened
 from tests.support.factories.encryption_keys import KEY
 
@@ -51,7 +52,7 @@ def test_the_old_permit_is_valid_again_when_its_renewal_was_a_mistake(holder, by
         if by == "revoking":
             holder.revoke(numbers[last], date(2026, 9, 2))
         else:
-            holder.act(numbers[last], "reopen", date(2026, 9, 2))
+            holder.act_on_day(numbers[last], "reopen", date(2026, 9, 2))
         assert [number for number, _ in holder.valid(date(2026, 9, 2))] == [numbers[last - 1]]
 
 
@@ -65,8 +66,8 @@ def test_a_renewal_that_was_obtained_by_fraud_brings_nothing_back(holder):
 def test_who_was_accused_wrongly_loses_no_day(holder):
     old, renewed = holder.granted(FIRST), holder.granted(IN_TIME)
     holder.revoke(renewed, IN_TIME, "false-statement")
-    holder.act(renewed, "reopen", IN_TIME + timedelta(days=1))
-    holder.act(renewed, "approve", IN_TIME + timedelta(days=2))
+    holder.act_on_day(renewed, "reopen", IN_TIME + timedelta(days=1))
+    holder.act_on_day(renewed, "approve", IN_TIME + timedelta(days=2))
     assert holder.valid(IN_TIME + timedelta(days=2)) == [(renewed, date(2028, 3, 31))]
     holder.revoke(renewed, IN_TIME + timedelta(days=3))
     assert holder.valid(IN_TIME + timedelta(days=3)) == [(old, ENDS)]
@@ -85,19 +86,19 @@ def test_an_old_permit_that_expired_before_its_renewal_was_revoked_may_be_renewe
 def test_a_reopened_middle_permit_is_skipped_when_the_last_one_is_revoked(holder):
     first, middle, last = (holder.granted(FIRST + timedelta(days=days)) for days in (0, 60, 120))
     day = FIRST + timedelta(days=130)
-    holder.act(middle, "reopen", day)
+    holder.act_on_day(middle, "reopen", day)
     assert [number for number, _ in holder.valid(day)] == [last]
     holder.revoke(last, day)
     assert holder.valid(day) == [(first, ENDS)]
-    holder.act(middle, "approve", day + timedelta(days=1))
+    holder.act_on_day(middle, "approve", day + timedelta(days=1))
     assert [number for number, _ in holder.valid(day + timedelta(days=1))] == [middle]
 
 
 def test_a_late_approval_of_an_older_application_does_not_replace_the_newer_permit(holder):
-    older = holder.file(FIRST, current_address="四川省广安市广安区旧街1号")
+    older = holder.accepted(FIRST, current_address="四川省广安市广安区旧街1号")
     newer = holder.granted(FIRST + timedelta(days=3), current_address="四川省广安市广安区新街1号")
     day = FIRST + timedelta(days=9)
-    holder.act(older, "approve", day)
+    holder.act_on_day(older, "approve", day)
     assert holder.valid(day) == [(newer, ENDS + timedelta(days=3))], "the printed last day stays"
     with opened(holder.database, actor=holder.citizen, now=at(day, 5)) as tx, pytest.raises(ActionNotAllowed):
         results.download_result(tx, ResultKeys(KEY), older, "en", None)
@@ -107,12 +108,12 @@ def test_a_late_approval_of_an_older_application_does_not_replace_the_newer_perm
 
 @pytest.mark.parametrize(("choice", "counts"), [("keep", 1), ("replace", 0)])
 def test_the_officer_is_asked_which_of_the_two_counts(holder, choice, counts):
-    numbers = [holder.file(FIRST), holder.granted(FIRST + timedelta(days=3))]
+    numbers = [holder.accepted(FIRST), holder.granted(FIRST + timedelta(days=3))]
     day = FIRST + timedelta(days=9)
     with pytest.raises(InvalidInput) as refused:
-        holder.act(numbers[0], "approve", day, newer="ask")
+        holder.act_on_day(numbers[0], "approve", day, newer="ask")
     assert refused.value.faults == [{"pointer": "/newer", "rule": "choose", "value": numbers[1]}]
-    holder.act(numbers[0], "approve", day, newer=choice)
+    holder.act_on_day(numbers[0], "approve", day, newer=choice)
     assert [number for number, _ in holder.valid(day)] == [numbers[counts]]
     # what the officer has decided counts later, too
     third = holder.granted(day + timedelta(days=1))
@@ -121,11 +122,11 @@ def test_the_officer_is_asked_which_of_the_two_counts(holder, choice, counts):
 
 
 def test_what_the_officer_has_decided_is_not_about_a_still_later_application(holder):
-    older, newer = holder.file(FIRST), holder.granted(FIRST + timedelta(days=3))
-    latest = holder.file(FIRST + timedelta(days=5))
+    older, newer = holder.accepted(FIRST), holder.granted(FIRST + timedelta(days=3))
+    latest = holder.accepted(FIRST + timedelta(days=5))
     day = FIRST + timedelta(days=9)
-    holder.act(older, "approve", day, newer="replace")
-    holder.act(latest, "approve", day + timedelta(days=1), newer="ask")
+    holder.act_on_day(older, "approve", day, newer="replace")
+    holder.act_on_day(latest, "approve", day + timedelta(days=1), newer="ask")
     assert [number for number, _ in holder.valid(day + timedelta(days=1))] == [latest]
     holder.revoke(latest, day + timedelta(days=2))
     assert [number for number, _ in holder.valid(day + timedelta(days=2))] == [older], newer
@@ -133,16 +134,16 @@ def test_what_the_officer_has_decided_is_not_about_a_still_later_application(hol
 
 def test_nobody_is_asked_if_there_is_no_newer_permit(holder):
     first = holder.granted(FIRST)
-    second = holder.file(FIRST + timedelta(days=3))
-    holder.act(second, "approve", FIRST + timedelta(days=3), newer="ask")
+    second = holder.accepted(FIRST + timedelta(days=3))
+    holder.act_on_day(second, "approve", FIRST + timedelta(days=3), newer="ask")
     assert [number for number, _ in holder.valid(FIRST + timedelta(days=3))] == [second]
     assert first != second
 
 
 def test_an_unknown_choice_is_refused(holder):
-    number = holder.file(FIRST)
+    number = holder.accepted(FIRST)
     with pytest.raises(InvalidInput) as refused:
-        holder.act(number, "approve", FIRST, newer="both")
+        holder.act_on_day(number, "approve", FIRST, newer="both")
     assert [error["pointer"] for error in refused.value.faults] == ["/newer"]
 
 
@@ -204,7 +205,7 @@ def test_the_upgrade_gives_nothing_back_if_there_may_be_a_newer_permit(holder):
 
 
 def test_the_officer_reads_what_differs_and_nobody_else_does(holder):
-    older = holder.file(FIRST, current_address="四川省广安市广安区旧街1号")
+    older = holder.accepted(FIRST, current_address="四川省广安市广安区旧街1号")
     newer = holder.granted(FIRST + timedelta(days=3), current_address="四川省广安市广安区新街1号")
 
     def read(actor):
@@ -219,9 +220,9 @@ def test_the_officer_reads_what_differs_and_nobody_else_does(holder):
 
 def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monkeypatch):
     today = datetime.now(UTC).date()
-    older = holder.file(today - timedelta(days=90))
+    older = holder.accepted(today - timedelta(days=90))
     newer = holder.granted(today - timedelta(days=60))
-    holder.act(older, "approve", today - timedelta(days=50), newer="replace")
+    holder.act_on_day(older, "approve", today - timedelta(days=50), newer="replace")
     monkeypatch.setattr(manual_repairs, "cases_database", lambda: holder.database)
     monkeypatch.setattr(manual_repairs, "MAX_NAMED", 1_000)
 
@@ -238,8 +239,8 @@ def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monke
 
 
 def test_nobody_is_asked_to_collect_a_permit_that_does_not_count(holder):
-    older, newer = holder.file(FIRST), holder.granted(FIRST + timedelta(days=3))
-    holder.act(older, "approve", FIRST + timedelta(days=9))
+    older, newer = holder.accepted(FIRST), holder.granted(FIRST + timedelta(days=3))
+    holder.act_on_day(older, "approve", FIRST + timedelta(days=9))
     with opened(holder.database, actor=Actor("notify", "notify", scopes=("contacts",))) as tx:
         statuses = progress.list_standing(tx, [older, newer])
     assert [bool(statuses[number]["delivery"]) for number in (older, newer)] == [False, True]

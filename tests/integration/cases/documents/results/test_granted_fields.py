@@ -14,7 +14,7 @@ from cli.doctor import wrongly_issued_results
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
-from services.cases.casework import case_actions, case_file, one_step_decision
+from services.cases.casework import case_file, one_step_decision
 from services.cases.casework.case_file import get_history
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -37,39 +37,31 @@ from services.cases.integrations.case_system_officials import commands as offici
 from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from tests.support.cases.company_item import company_item
+from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.places import read_places
 from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code
 
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
-CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 OFFICER = Actor("eve", "web", roles=("officer",), department="market-regulation")
 REFUND, LICENCE = "medical-reimbursement", "sole-trader"
 CODE = "92511602MA6B12345X"
 KEYS = ResultKeys(KEY)
 
 
-class Office:
-    def __init__(self, database, catalogue=SHIPPED):
-        self.database, self.catalogue = database, catalogue
-        self.citizen = Actor(str(uuid.uuid4()), "web", acr=3)
+class GrantDriver(Driver):
+    places = read_places()
+    officer = OFFICER
 
-    def do(self, actor, command, *arguments, at=NOW, **more):
-        with self.database.transaction() as session:
-            tx = transaction(session, actor, at, self.catalogue, places=read_places())
-            return command(tx, *arguments, **more)
+    def __init__(self, database, catalogue=SHIPPED):
+        super().__init__(database)
+        self.catalogue = catalogue
 
     def accepted(self, item=REFUND, **answers):
-        form = self.catalogue.get(item).description["example"] | answers
-        filing = application_checks.prepare_filing(self.catalogue, self.citizen, Application(item, form))
-        number = self.do(self.citizen, submission.submit_case, filing)["number"]
+        number = self.file(item, **answers)
         self.act(number, "accept", CLERK)
         return number
-
-    def act(self, number, action, actor=OFFICER, at=NOW, **details):
-        self.do(actor, case_actions.act_on_case, number, action, at=at, note="because", details=details or None)
 
     def approved(self, item=REFUND, at=NOW, **granted):
         number = self.accepted(item)
@@ -77,7 +69,7 @@ class Office:
         return number
 
     def read(self, number):
-        return self.do(self.citizen, queries.get_result, number, None)
+        return self.do(queries.get_result, number, None)
 
     def approval_errors(self, number, **details):
         with pytest.raises(InvalidInput) as refused:
@@ -87,7 +79,7 @@ class Office:
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return GrantDriver(cases_database)
 
 
 def changed(item, **result):
@@ -100,7 +92,7 @@ def changed(item, **result):
 def test_a_granted_amount_is_computed_from_what_the_officer_enters_and_from_the_answers(cases_database):
     # other tests read all results of this database with the shipped catalogue
     item = ServiceItem(company_item(code=LICENCE, version=SHIPPED.get(LICENCE).version, documents=[]))
-    office = Office(cases_database, Catalogue([item]))
+    office = GrantDriver(cases_database, Catalogue([item]))
     number = office.accepted(LICENCE)
     assert office.approval_errors(number, granted={"months": 3, "subsidy": "1"}) == [("/granted/subsidy", "x-computed")]
     office.act(number, "approve", granted={"months": 3})
@@ -110,7 +102,7 @@ def test_a_granted_amount_is_computed_from_what_the_officer_enters_and_from_the_
 @pytest.fixture
 def subsidies(cases_database):
     own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
-    return Office(cases_database, Catalogue([ServiceItem(subsidy_item() | own)]))
+    return GrantDriver(cases_database, Catalogue([ServiceItem(subsidy_item() | own)]))
 
 
 @pytest.mark.parametrize("details", [{"granted": {}}, {}], ids=["current client", "released client"])
@@ -143,7 +135,7 @@ def limited_by(cases_database, limit, stated=("own",)):
     source["result"]["fields"] = list(stated)
     own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
     item = compile_item(source, "subsidy", online=True) | own | {"online": True}
-    return Office(cases_database, Catalogue([ServiceItem(item)]))
+    return GrantDriver(cases_database, Catalogue([ServiceItem(item)]))
 
 
 @pytest.mark.parametrize("limit", ["aid", "audit_cost"], ids=["unknown", "hidden by an unknown value"])
@@ -153,7 +145,7 @@ def test_no_amount_passes_an_unknown_limit_unnoticed(cases_database, limit):
     assert office.approval_errors(confirmed, granted={}, confirmed=[]) == [("/confirmed", "confirm")]
     office.act(confirmed, "approve", granted={}, confirmed=["unknown-limit:pay"])
     assert office.read(confirmed)["granted"] == {"pay": "800.00"}
-    approval = office.do(OFFICER, get_history, confirmed)["items"][-2]
+    approval = office.do(get_history, confirmed, actor=OFFICER)["items"][-2]
     assert approval["details"] == {"unknown_limit": "confirmed"}
     office.act(without_values, "approve")
     assert office.read(without_values)["granted"] == {}
@@ -190,9 +182,9 @@ def test_a_value_that_identifies_a_person_is_never_public(cases_database):
     source["result"]["asks"] = fields
     own = {"code": LICENCE, "version": SHIPPED.get(LICENCE).version, "example": {"cost": "0.8", "has_refund": False}}
     item = compile_item(source, "subsidy", online=True) | own | {"online": True}
-    office = Office(cases_database, Catalogue([ServiceItem(item)]))
+    office = GrantDriver(cases_database, Catalogue([ServiceItem(item)]))
     result = office.read(office.approved(LICENCE, holder="E12345678", scope="retail"))
-    verified = office.do(office.citizen, queries.verify, KEYS, result["code"])
+    verified = office.do(queries.verify, KEYS, result["code"])
     assert [field["name"] for field in verified["fields"]] == ["scope"]
 
 
@@ -202,11 +194,11 @@ def test_the_refunded_sum_is_on_every_form_of_the_result(office):
     assert result["granted"]["amount"] == "6123.40"
     assert [each["value"] for each in result["fields"] if each["name"] == "amount"] == ["6123.40"]
     assert result["named"] == SHIPPED.get(REFUND).description["example"]["insured_name"]
-    printed = office.do(office.citizen, downloads.download_result, KEYS, number, "en", None)
+    printed = office.do(downloads.download_result, KEYS, number, "en", None)
     assert ["Refunded amount (yuan)", "6123.40"] in [[each["title"]["en"], each["value"]] for each in printed["fields"]]
-    file = office.do(office.citizen, case_file.get_case_file, number)
+    file = office.do(case_file.get_case_file, number)
     assert [each["value"] for each in file["result"]["granted"]] == list(result["granted"].values())
-    assert office.do(office.citizen, queries.list_certificates, None, None)["items"][0]["granted"] == result["granted"]
+    assert office.do(queries.list_certificates, None, None)["items"][0]["granted"] == result["granted"]
 
 
 @pytest.mark.bad_input("an approval without the granted sum, with a wrong one, or with a last day that has passed")
@@ -234,32 +226,32 @@ def test_a_decision_in_one_go_takes_what_is_granted(office):
     filing = application_checks.prepare_filing(
         SHIPPED, office.citizen, Application(LICENCE, SHIPPED.get(LICENCE).description["example"])
     )
-    number = office.do(office.citizen, submission.submit_case, filing)["number"]
+    number = office.do(submission.submit_case, filing)["number"]
     decide = {"note": None, "details": {"granted": {}}}
     with pytest.raises(InvalidInput) as refused:
-        office.do(OFFICER, one_step_decision.decide_at_once, number, "accept_and_approve", **decide)
+        office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, **decide)
     assert [error["pointer"] for error in refused.value.faults] == ["/granted/credit_code"]
     typed = {"granted": {"credit_code": CODE.lower()}}
-    office.do(OFFICER, one_step_decision.decide_at_once, number, "accept_and_approve", details=typed)
+    office.do(one_step_decision.decide_at_once, number, "accept_and_approve", actor=OFFICER, details=typed)
     result = office.read(number)
     assert result["granted"] == {"credit_code": CODE}
     # everybody may know the number of a business, and nothing else of the result
-    verified = office.do(office.citizen, queries.verify, KEYS, result["code"])
+    verified = office.do(queries.verify, KEYS, result["code"])
     assert [(each["name"], each["value"]) for each in verified["fields"]] == [("credit_code", CODE)]
 
 
 def test_older_clients_approve_without_granted_fields_unless_the_item_needs_all(cases_database):
-    number = (office := Office(cases_database)).accepted()
+    number = (office := GrantDriver(cases_database)).accepted()
     office.act(number, "approve")
     assert list(office.read(number)["granted"]) == ["notice_number"]
     granted = SHIPPED.get(REFUND).description["result"]["granted"]
-    strict = Office(cases_database, changed(REFUND, granted=granted, complete=True))
+    strict = GrantDriver(cases_database, changed(REFUND, granted=granted, complete=True))
     assert strict.approval_errors(strict.accepted()) == [("/granted/amount", "required")]
 
 
 def test_whoever_grants_needs_the_photo(cases_database):
     item = copy.deepcopy(SHIPPED.get("elderly-card").description)
-    office = Office(cases_database, Catalogue([ServiceItem(item | {"department": OFFICER.department})]))
+    office = GrantDriver(cases_database, Catalogue([ServiceItem(item | {"department": OFFICER.department})]))
     number = office.accepted("elderly-card")
     assert office.approval_errors(number, granted={}) == [("/documents/photo", "printed")]
     office.act(number, "approve")
@@ -269,7 +261,7 @@ def test_whoever_grants_needs_the_photo(cases_database):
 def test_the_office_may_set_the_expiry_date(cases_database):
     until = {"x-title": {"zh-Hans": "至", "zh-Hant": "至", "en": "Until"}, "type": "string", "format": "date"}
     granted = {"properties": {"valid_until": until | {"maxLength": 10}}}
-    office = Office(cases_database, changed(LICENCE, granted=granted, valid_months=12))
+    office = GrantDriver(cases_database, changed(LICENCE, granted=granted, valid_months=12))
     number = office.accepted(LICENCE)
     assert office.approval_errors(number, granted={"valid_until": "2026-03-01"}) == [
         ("/granted/valid_until", "formatMinimum")
@@ -287,13 +279,13 @@ def dated(cases_database):
     until = {"x-title": {"en": "Last day"}, "type": "string", "format": "date", "maxLength": 10}
     item["result"] |= {"granted": {"properties": {"valid_until": until}}, "replaces_by": ["trade_name"]}
     item.pop("counts_once")
-    return Office(cases_database, Catalogue([ServiceItem(item)]))
+    return GrantDriver(cases_database, Catalogue([ServiceItem(item)]))
 
 
 def test_a_certificate_that_is_valid_again_keeps_the_last_day_that_was_granted(dated):
     days = ("2030-01-01", "2027-01-01", "2028-01-01")
     _, second, third = [dated.approved(LICENCE, valid_until=day) for day in days]
-    dated.do(OFFICER, downloads.revoke_result, third, "error", "because")
+    dated.do(downloads.revoke_result, third, "error", "because", actor=OFFICER)
     result = dated.read(second)
     assert (result["status"], result["valid_until"]) == ("valid", "2027-01-01")
 
@@ -311,7 +303,7 @@ def test_an_earlier_last_day_needs_a_question_and_after_reopening_alone_a_collea
     first, second = dated.approved(LICENCE, valid_until="2031-01-01"), dated.accepted(LICENCE)
     assert dated.approval_errors(second, granted=short, newer="ask") == [("/newer", "shorter")]
     dated.act(second, "refuse", colleague)
-    dated.do(OFFICER, case_actions.act_on_case, second, "reopen", note="because", versions="*")
+    dated.act(second, "reopen", OFFICER, versions="*")
     assert dated.approval_errors(second, granted=short) == [("/granted/valid_until", "reopenedShorter")]
     assert dated.read(first)["status"] == "valid"
     dated.act(second, "approve", colleague, granted=short, newer="keep")
@@ -342,11 +334,11 @@ def test_numbers_have_no_gaps_and_no_duplicates(cases_database):
 
 def test_each_year_begins_a_series_and_a_case_keeps_its_number(cases_database):
     item = numbered(f"T{uuid.uuid4().hex[:8]}-{{year}}-{{count}}")
-    office = Office(cases_database, Catalogue([*SHIPPED.all(), item]))
+    office = GrantDriver(cases_database, Catalogue([*SHIPPED.all(), item]))
     first, second = (office.approved(amount="1.00") for _ in range(2))
     assert [office.read(each)["granted"]["notice_number"][-7:] for each in (first, second)] == ["-2026-1", "-2026-2"]
     for action in ("reopen", "refuse", "reopen"):
-        office.do(OFFICER, case_actions.act_on_case, first, action, note="because", versions="*")
+        office.act(first, action, OFFICER, versions="*")
     later = datetime(2027, 1, 4, 2, 0, tzinfo=UTC)
     office.act(first, "approve", at=later, granted={"amount": "2.00"})
     result = office.read(first)
@@ -358,16 +350,16 @@ def test_a_result_names_its_authority_with_its_region(office):
     result = office.read(office.approved(amount="1.00"))
     assert result["department"] == OFFICER.department
     assert result["department_name"]["zh-Hans"] == "广安市广安区医疗保障局"
-    verified = office.do(office.citizen, queries.verify, KEYS, result["code"])
+    verified = office.do(queries.verify, KEYS, result["code"])
     assert verified["department_name"] == result["department_name"]
 
 
 def test_who_approves_a_reopened_case_reads_what_was_granted_before(dated):
     supervisor = Actor("mei", "web", roles=("officer", "supervisor"), department=OFFICER.department)
     number = dated.approved(LICENCE, valid_until="2030-01-01")
-    dated.do(supervisor, case_actions.act_on_case, number, "reopen", note="because", versions="*")
-    assert dated.do(OFFICER, case_file.get_case_file, number)["granted_before"] == {"valid_until": "2030-01-01"}
-    assert "granted_before" not in dated.do(dated.citizen, case_file.get_case_file, number)
+    dated.act(number, "reopen", supervisor, versions="*")
+    assert dated.do(case_file.get_case_file, number, actor=OFFICER)["granted_before"] == {"valid_until": "2030-01-01"}
+    assert "granted_before" not in dated.do(case_file.get_case_file, number)
 
 
 def test_a_refusal_in_between_does_not_hide_what_was_granted(office):
@@ -375,20 +367,20 @@ def test_a_refusal_in_between_does_not_hide_what_was_granted(office):
     supervisor = Actor("mei", "web", roles=("officer", "supervisor"), department=department)
     number = office.approved(amount="6123.40")
     for action in ("reopen", "refuse", "reopen"):
-        office.do(supervisor, case_actions.act_on_case, number, action, note="because", versions="*")
-    assert office.do(supervisor, case_file.get_case_file, number)["granted_before"]["amount"] == "6123.40"
+        office.act(number, action, supervisor, versions="*")
+    assert office.do(case_file.get_case_file, number, actor=supervisor)["granted_before"]["amount"] == "6123.40"
 
 
 def test_a_renewal_loses_no_day_although_it_replaces_nothing(cases_database):
     item = copy.deepcopy(SHIPPED.get(LICENCE).description)
     item["result"] |= {"granted": {"properties": {}}, "valid_months": 12}
     item.pop("counts_once")
-    office = Office(cases_database, Catalogue([ServiceItem(item)]))
+    office = GrantDriver(cases_database, Catalogue([ServiceItem(item)]))
 
     def last_day(at, key=None, **answers):
         application = Application(LICENCE, item["example"] | answers, key)
         filing = application_checks.prepare_filing(office.catalogue, office.citizen, application)
-        number = office.do(office.citizen, submission.submit_case, filing)["number"]
+        number = office.do(submission.submit_case, filing)["number"]
         office.act(number, "accept", CLERK)
         office.act(number, "approve", at=at)
         return office.read(number)["valid_until"]
@@ -398,7 +390,7 @@ def test_a_renewal_loses_no_day_although_it_replaces_nothing(cases_database):
     assert last_day(datetime(2026, 6, 1, 2, 0, tzinfo=UTC)) == "2027-06-01", "it is too early for a renewal"
     assert last_day(in_time, trade_name="另一家店") == "2028-02-10", "it is about something else"
     assert last_day(in_time) == "2028-03-02"
-    draft = office.do(office.citizen, renewal.renew_certificate, f"{first}-1", None, at=in_time)["draft"]
+    draft = office.do(renewal.renew_certificate, f"{first}-1", None, at=in_time)["draft"]
     assert last_day(in_time, draft, trade_name="改了名的店") == "2028-03-02"
     assert office.read(first)["status"] == "valid"
 
@@ -408,7 +400,7 @@ def test_a_result_has_official_labels_where_the_form_asks_in_everyday_words(offi
     office.catalogue = changed(LICENCE, labels=labels)
     number = office.accepted(LICENCE)
     office.act(number, "refuse")
-    printed = office.do(office.citizen, downloads.download_result, KEYS, number, "zh-Hans", None)
+    printed = office.do(downloads.download_result, KEYS, number, "zh-Hans", None)
     assert [each["title"]["zh-Hans"] for each in printed["fields"][:2]] == ["经营者姓名", "字号"]
 
 
@@ -439,11 +431,11 @@ def without(item, name, keyword):
 
 def test_a_new_limit_covers_the_cases_that_are_running(office):
     previous = without(REFUND, "amount", "x-at-most").get(REFUND)
-    assert office.do(OFFICER, granted_fields.restrictions, previous, "x-at-most") == {"amount": "total_amount"}
+    assert office.do(granted_fields.restrictions, previous, "x-at-most", actor=OFFICER) == {"amount": "total_amount"}
 
 
 def reopen(office, number, at=NOW):
-    office.do(OFFICER, case_actions.act_on_case, number, "reopen", note="because", versions="*", at=at)
+    office.act(number, "reopen", OFFICER, versions="*", at=at)
 
 
 def test_two_businesses_never_have_one_credit_code(office):
@@ -462,10 +454,10 @@ def test_two_businesses_never_have_one_credit_code(office):
 
 
 def test_a_certificate_that_replaces_another_may_keep_its_number(cases_database):
-    office, code = Office(cases_database, changed(LICENCE, replaces_by=["trade_name"])), new_credit_code()
+    office, code = GrantDriver(cases_database, changed(LICENCE, replaces_by=["trade_name"])), new_credit_code()
     first, second = (office.approved(LICENCE, credit_code=code) for _ in range(2))
     assert [office.read(each)["status"] for each in (first, second)] == ["superseded", "valid"]
-    stranger = Office(cases_database, office.catalogue)
+    stranger = GrantDriver(cases_database, office.catalogue)
     assert stranger.approval_errors(stranger.accepted(LICENCE), granted={"credit_code": code})
 
 
@@ -485,10 +477,10 @@ def test_only_one_of_concurrent_approvals_gets_the_credit_code(office):
 def approve_as_system(office, notice_number):
     system = Actor("insurer", "insurer", department=OFFICER.department, scopes=(WORK_SCOPE,))
     number = office.accepted()
-    office.do(system, assignable_officers.remember)
-    office.do(OFFICER, case_actions.act_on_case, number, "assign", details={"to": system.subject}, versions="*")
+    office.do(assignable_officers.remember, actor=system)
+    office.act(number, "assign", OFFICER, details={"to": system.subject}, versions="*", note=None)
     details, official = {"granted": {"amount": "1.00", "notice_number": notice_number}}, {"id": "1", "name": "欧阳明"}
-    office.do(system, officials.act_for_official, number, "approve", official, details=details, versions="*")
+    office.do(officials.act_for_official, number, "approve", official, actor=system, details=details, versions="*")
 
 
 def test_a_system_cannot_send_a_number_that_was_given(office):
@@ -506,8 +498,10 @@ def test_a_system_cannot_send_a_number_that_was_given(office):
 
 def found_by(office, search, actor=OFFICER):
     """Return the cases that the search box finds. The list of cases must find the same."""
-    found = [each["number"] for each in office.do(actor, person_search.list_cases_of, [], search)["items"]]
-    assert found == [each["number"] for each in office.do(actor, lists.list_cases, None, None, {"q": search})["items"]]
+    found = [each["number"] for each in office.do(person_search.list_cases_of, [], search, actor=actor)["items"]]
+    assert found == [
+        each["number"] for each in office.do(lists.list_cases, None, None, {"q": search}, actor=actor)["items"]
+    ]
     return found
 
 
@@ -519,7 +513,7 @@ def test_staff_find_a_case_by_every_number_of_its_result(office):
     for search in (result["number"], f"No. {refund}-1", result["code"], result["granted"]["notice_number"], invoice):
         assert found_by(office, search) == [refund], search
     assert found_by(office, code.lower()) == [licence]
-    assert office.do(OFFICER, number_blind_index.find_cases, f"统一社会信用代码：{code}") == [licence]
+    assert office.do(number_blind_index.find_cases, f"统一社会信用代码：{code}", actor=OFFICER) == [licence]
     assert found_by(office, code, replace(OFFICER, department="civil-affairs")) == []
     for search in (f"{refund}-2", SHIPPED.get(REFUND).description["example"]["id_number"]):
         assert found_by(office, search) == []
@@ -532,10 +526,10 @@ def test_numbers_are_found_after_key_rotation(office):
     def find(tx):
         return number_blind_index.find_cases(replace(tx, ciphers=ciphers_of(new_key)), code)
 
-    assert office.do(OFFICER, find) == []
+    assert office.do(find, actor=OFFICER) == []
     try:
         backfill.rehash(office.database, SHIPPED, ciphers_of(new_key, KEY))
-        assert office.do(OFFICER, find) == [number]
+        assert office.do(find, actor=OFFICER) == [number]
     finally:
         backfill.rehash(office.database, SHIPPED, CIPHERS)
 
@@ -571,7 +565,7 @@ def upgrade(cases_database, monkeypatch):
 
 
 def test_duplicate_numbers_are_listed_until_an_officer_has_reopened_one(office, upgrade):
-    previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
+    previous, code = GrantDriver(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
     older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
     upgrade.run(older, newer)
     assert found_by(office, code) == [newer, older]
@@ -583,7 +577,7 @@ def test_duplicate_numbers_are_listed_until_an_officer_has_reopened_one(office, 
 
 def test_duplicates_are_listed_when_a_field_becomes_unique(office, upgrade, monkeypatch):
     monkeypatch.setattr(backfill, "BATCH_SIZE", 10)
-    previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
+    previous, code = GrantDriver(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
     older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
     for catalogue, codes in ((previous.catalogue, []), (SHIPPED, ["numbers-doubled"])):
         assert not backfill.check_unique(lambda: opened(office.database), catalogue)
@@ -631,9 +625,9 @@ def test_doubtful_approvals_are_listed_until_an_officer_writes_a_note(office, up
     upgrade.execute(ENTRY.format(event=event, details=details, before=before), number)
     upgrade.run(number)
     after = datetime.now(UTC) + timedelta(days=1)
-    office.do(CLERK, notes.add_note, number, "The applicant has called.", at=after)
+    office.do(notes.add_note, number, "The applicant has called.", actor=CLERK, at=after)
     assert upgrade.findings(number) == codes
-    office.do(OFFICER, notes.add_note, number, "The inspection took place.", at=after)
+    office.do(notes.add_note, number, "The inspection took place.", actor=OFFICER, at=after)
     assert upgrade.findings(number) == []
 
 
@@ -647,7 +641,7 @@ def test_a_valid_certificate_on_an_untrue_declaration_is_listed_until_it_is_revo
     )
     assert upgrade.findings(number) == ["certificates-restored-wrongly"]
     supervisor = replace(OFFICER, roles=("officer", "supervisor"))
-    office.do(supervisor, downloads.revoke_result, number, "false-statement", "because")
+    office.do(downloads.revoke_result, number, "false-statement", "because", actor=supervisor)
     assert upgrade.findings(number) == []
 
 
@@ -657,6 +651,6 @@ def test_a_valid_certificate_on_an_untrue_declaration_is_listed_until_it_is_revo
 def test_a_result_names_one_identity_document(office, prefix, card):
     number = office.accepted(id_document="id_number", id_number=with_check_digit(f"{prefix}19800101001"))
     office.act(number, "refuse")
-    printed = office.do(office.citizen, downloads.download_result, KEYS, number, "zh-Hans", None)
+    printed = office.do(downloads.download_result, KEYS, number, "zh-Hans", None)
     [row] = [each for each in printed["fields"] if each["name"] == "id_document"]
     assert row["labels"][row["value"]]["zh-Hans"] == card

@@ -18,8 +18,9 @@ from services.cases.casework.progress import rateable_encounters
 from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results import domain, issuer_backfill, queries
 from services.cases.documents.results.rate_limits import VERIFY_IP
+from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.places import read_places
-from tests.support.cases.results import CATALOGUE, CLERK, KEYS, NOW, OFFICER, SUPERVISOR, Office
+from tests.support.cases.results import CATALOGUE, KEYS, ResultDriver
 from tests.support.cases.transactions import transaction
 from tests.support.servers.processes import wait_until
 
@@ -28,7 +29,7 @@ FOREIGNER = Actor(subject="eve", client="web", roles=("officer",), department="m
 
 @pytest.fixture
 def office(cases_database):
-    return Office(cases_database)
+    return ResultDriver(cases_database)
 
 
 def test_an_approval_issues_a_certificate_with_the_fields_that_the_item_defines(office):
@@ -77,7 +78,7 @@ def test_a_certificate_is_good_through_its_last_day_in_the_region_and_not_before
 def test_of_somebody_else_or_of_another_kind_nothing_is_found(office, cases_database):
     office.decide()
     assert not office.held("business-licence")
-    assert not Office(cases_database).held()
+    assert not ResultDriver(cases_database).held()
 
 
 @pytest.mark.parametrize(("item", "action"), [("birth-registration", "approve"), ("residence-permit", "refuse")])
@@ -101,7 +102,7 @@ def test_reopening_revokes_the_certificate_and_a_new_decision_supersedes_it(offi
 
 
 def test_of_two_certificates_issued_concurrently_one_is_valid(office):
-    first, second = office.submit(), office.submit()
+    first, second = office.file(), office.file()
     for number in (first, second):
         office.act(number, "accept", CLERK)
     waiting = text("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")
@@ -122,7 +123,7 @@ def test_of_two_certificates_issued_concurrently_one_is_valid(office):
 
 
 def test_an_action_that_is_refused_issues_nothing(office):
-    number = office.submit()
+    number = office.file()
     with pytest.raises(Exception, match="approve"):
         office.act(number, "approve")
     assert office.rows(number) == []
@@ -295,8 +296,8 @@ def test_a_revoked_result_verifies_as_revoked_and_cannot_be_downloaded_or_delive
 
 
 def test_a_result_names_the_department_that_decided(office):
-    number = office.submit()
-    office.act(number, "transfer", versions="*", details={"to": "market-regulation"}, places=read_places())
+    number = office.file()
+    office.given(places=read_places()).act(number, "transfer", versions="*", details={"to": "market-regulation"})
     office.act(number, "accept", CLERK)
     office.act(number, "approve", replace(OFFICER, subject="eve", department="market-regulation"))
     for found in (office.read(number), office.verify(office.read(number)["code"])):
@@ -312,9 +313,9 @@ def issuer_read(office, number, places):
 
 @pytest.mark.parametrize("is_of_previous_release", [False, True])
 def test_a_result_keeps_the_name_of_its_authority_when_the_directory_changes(office, is_of_previous_release):
-    number = office.submit()
+    number = office.file()
     office.act(number, "accept", CLERK)
-    office.act(number, "approve", places=read_places())
+    office.given(places=read_places()).act(number, "approve")
     if is_of_previous_release:
         with office.database.transaction() as session:
             session.execute(text("UPDATE results SET issuer_name = NULL WHERE number = :number"), {"number": number})
@@ -353,15 +354,17 @@ def test_my_certificates_are_listed_newest_first_and_decisions_are_not_among_the
     numbers = [office.decide(at=NOW + timedelta(minutes=n)) for n in range(3)]
     office.decide(action="refuse")
     office.revoke(numbers[-1], SUPERVISOR, "misused")
-    first = office.ask(queries.list_certificates, office.citizen, None, 2)
-    rest = office.ask(queries.list_certificates, office.citizen, first["next"], 2)
+    first = office.do(queries.list_certificates, None, 2)
+    rest = office.do(queries.list_certificates, first["next"], 2)
     found = [*first["items"], *rest["items"]]
     assert [each["case"] for each in found] == numbers[::-1]
     # each certificate has replaced the one before it
     assert [each["status"] for each in found] == ["revoked", "superseded", "superseded"]
     assert rest["next"] is None
     with pytest.raises(NotPermitted):
-        office.ask(queries.list_certificates, replace(office.citizen, act="bob", mandate=Mandate(case="1")), None, 2)
+        office.do(
+            queries.list_certificates, None, 2, actor=replace(office.citizen, act="bob", mandate=Mandate(case="1"))
+        )
 
 
 def test_a_list_of_any_length_takes_as_many_queries(office):
@@ -370,7 +373,7 @@ def test_a_list_of_any_length_takes_as_many_queries(office):
         listener = lambda *args: queries_made.append(args[2])  # noqa: E731
         event.listen(Engine, "before_cursor_execute", listener)
         try:
-            office.ask(queries.list_certificates, office.citizen, None, 50)
+            office.do(queries.list_certificates, None, 50)
         finally:
             event.remove(Engine, "before_cursor_execute", listener)
         return len(queries_made)
@@ -385,12 +388,12 @@ def test_a_list_of_any_length_takes_as_many_queries(office):
 def test_verification_lists_the_digests_of_downloaded_documents(office):
     number = office.decide()
     code = office.read(number)["code"]
-    office.note(number, office.citizen, "en", "a" * 64)
-    office.note(number, office.citizen, "en", "a" * 64)
+    office.record_download(number, office.citizen, "en", "a" * 64)
+    office.record_download(number, office.citizen, "en", "a" * 64)
     with pytest.raises(InvalidInput):
-        office.note(number, office.citizen, "en", "b")
+        office.record_download(number, office.citizen, "en", "b")
     with pytest.raises(NotFound):
-        office.note(number, replace(office.citizen, subject="somebody"), "en", "b" * 64)
+        office.record_download(number, replace(office.citizen, subject="somebody"), "en", "b" * 64)
     assert office.verify(code)["documents"] == [{"language": "en", "sha256": "a" * 64}]
 
 
@@ -400,7 +403,7 @@ def test_a_document_of_a_superseded_result_is_not_recorded_for_the_new_one(offic
     office.act(number, "reopen", versions="*")
     office.act(number, "approve")
     with pytest.raises(ActionNotAllowed):
-        office.note(number, office.citizen, "en", "a" * 64, made_of=before)
+        office.record_download(number, office.citizen, "en", "a" * 64, made_of=before)
     read = office.read(number)
     assert (read["downloads"], office.verify(read["code"])["documents"]) == ([], [])
 

@@ -37,7 +37,8 @@ from services.cases.documents.results import (
 from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results.domain import ERROR
 from tests.support.cases.archive import Archive
-from tests.support.cases.results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
+from tests.support.cases.driver import CLERK, OFFICER, SUPERVISOR
+from tests.support.cases.results import KEYS, ResultDriver
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
 from tests.support.gateway.city import make_city, named
@@ -82,7 +83,7 @@ def service(authority):
     server.server_close()
 
 
-class City(Office):
+class SealDriver(ResultDriver):
     """An office in a city with a seal service. `seal` does what the process `seals-cases` does in a moment. `later` is
     the time that has passed since the test began."""
 
@@ -100,7 +101,7 @@ class City(Office):
             return do(tx, *args, **more)
 
     def approve(self, item="residence-permit", **answers):
-        number = self.submit(item, **answers)
+        number = self.file(item, **answers)
         for actor, action in ((CLERK, "accept"), (OFFICER, "approve")):
             self.within(case_actions.act_on_case, number, action, actor=actor, note="because")
         return number
@@ -144,7 +145,7 @@ def city(cases_database, service, tmp_path):
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM result_seals"))
         session.execute(text("DELETE FROM abandoned_seals"))
-    return City(cases_database, service, tmp_path / "files")
+    return SealDriver(cases_database, service, tmp_path / "files")
 
 
 @pytest.mark.usefixtures("real_signatures")
@@ -215,7 +216,7 @@ def test_without_a_seal_service_no_seal_is_scheduled_or_shown(city):
     assert city.row(number) is None
     assert city.read(number)["seal"] is None
     with pytest.raises(NotFound):
-        city.ask(official_seals.download_sealed, city.citizen, KEYS, number, None)
+        city.do(official_seals.download_sealed, KEYS, number, None)
 
 
 # What the seal service may do
@@ -681,7 +682,7 @@ def test_a_seal_stays_valid_after_the_service_renews_its_certificate(city, autho
 def test_the_case_file_has_both_forms_and_the_sealed_file_of_a_renewed_result(city):
     archive = Archive(city.database)
     archive.files.store = city.store
-    number = city.submit(current_address="旧街1号")
+    number = city.file(current_address="旧街1号")
     city.act(number, "request_correction", details={"missing": [{"field": "current_address"}]})
     filed = city.within(lambda tx: load_form(tx.session, number))
     corrected = filed | {"current_address": "新街2号"}

@@ -17,7 +17,8 @@ from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations import verification
 from services.cases.documents.results import commands as results
 from services.cases.documents.results import store
-from tests.support.cases.certificate_succession import SUPERVISOR, Holder, at
+from tests.support.cases.certificate_succession import Holder, at
+from tests.support.cases.driver import SUPERVISOR
 from tests.support.cases.transactions import SHIPPED, opened, transaction
 
 pytestmark = pytest.mark.slow
@@ -85,15 +86,15 @@ def live(holder, person, act, number, today):
         person.open.remove(number)
         person.decided.add(number)
         if act == "refuse":
-            holder.act(number, "refuse", today)
+            holder.act_on_day(number, "refuse", today)
         else:
-            holder.act(number, "approve", today, newer="replace" if act == "grant-instead" else "keep")
+            holder.act_on_day(number, "approve", today, newer="replace" if act == "grant-instead" else "keep")
             person.grant(number, today, instead=act == "grant-instead")
             person.unchecked |= {number} & person.declared
     elif act == "review" and number in person.decided:
         person.decided.remove(number)
         person.open.add(number)
-        holder.act(number, "reopen", today)
+        holder.act_on_day(number, "reopen", today)
         person.lose(number)
         person.unchecked.discard(number)
         person.untrue.discard(number)
@@ -165,7 +166,7 @@ def test_everybody_has_the_latest_permit_that_was_granted(cases_database, life):
     holder, person, today = Holder(cases_database), Person(), BEGIN
     for act, which, days in (("file", 0, 1), ("grant", 0, 1), *life):
         if act == "file" and len(person.filed) < MAX_FILED:
-            number = holder.file(today, () if person.untrue else DECLARED)
+            number = holder.accepted(today, declarations=() if person.untrue else DECLARED)
             person.filed.append(number)
             person.open.add(number)
             person.declared |= set() if person.untrue else {number}

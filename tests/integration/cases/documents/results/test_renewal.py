@@ -1,7 +1,6 @@
 """The certificates that somebody has, over a real PostgreSQL: who may renew them and when, and what prevents a new
 application."""
 
-import uuid
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, date, datetime, timedelta
 
@@ -9,70 +8,54 @@ import pytest
 
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import VERIFIED_IDENTITY, ActionNotAllowed, InvalidInput, NotFound, NotPermitted
-from services.cases.casework import case_actions
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.results import queries
 from services.cases.documents.results.commands import revoke_result
-from services.cases.filing import application_checks, submission
-from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as draft_commands
 from services.cases.filing.drafts import queries as drafts
 from services.cases.filing.drafts import renewal
 from services.cases.filing.drafts.start_page import get_start
+from tests.support.cases.driver import CLERK, NOW, OFFICER, Driver
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import opened
 
 CATALOGUE = shipped()
 PERMIT = CATALOGUE.get("residence-permit").description
-NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 ENDS = date(2027, 3, 2)
 IN_TIME = datetime(2027, 2, 1, 2, 0, tzinfo=UTC)
 """A time at which the permit can be renewed, because it is within the last thirty days before it expires."""
-CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 
 
-class Holder:
+class Holder(Driver):
     """A citizen who has certificates. Their account has the same data as the examples of the items, but a new phone
     number."""
 
     def __init__(self, database):
-        self.database = database
-        self.actor = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
-        self.account = {
+        super().__init__(database)
+        self.known_facts = {
             "name": PERMIT["example"]["full_name"],
             "documents": [["id_number", PERMIT["example"]["id_number"]]],
             "phone": "+8613900000001",
         }
 
-    def submit(self, item="residence-permit", now=NOW, key=None, **answers):
-        form = CATALOGUE.get(item).description["example"] | answers
-        filing = application_checks.prepare_filing(CATALOGUE, self.actor, Application(item, form, key))
-        with opened(self.database, now=now) as tx:
-            return submission.submit_case(tx, filing)["number"]
-
-    def act(self, number, action, actor=OFFICER, at=NOW, **kwargs):
-        with opened(self.database, actor=actor, now=at) as tx:
-            return case_actions.act_on_case(tx, number, action, note="because", **kwargs)
-
     def granted(self, item="residence-permit", **answers):
-        number = self.submit(item, **answers)
+        number = self.file(item, **answers)
         self.act(number, "accept", CLERK)
         self.act(number, "approve")
         return number
 
     def ask(self, query, *args, actor=None, at=IN_TIME, **more):
-        with opened(self.database, actor=actor or self.actor, now=at, **more) as tx:
+        with opened(self.database, actor=actor or self.citizen, now=at, **more) as tx:
             return query(tx, *args)
 
     def renew(self, number, **more):
-        return self.ask(renewal.renew_certificate, f"{number}-1", self.account, **more)
+        return self.ask(renewal.renew_certificate, f"{number}-1", self.known_facts, **more)
 
     def draft(self, draft):
         return self.ask(drafts.get_draft, draft)["draft"]
 
     def start(self, item="residence-permit", at=NOW, actor=None, **answers):
-        return self.ask(get_start, item, self.account, answers, at=at, actor=actor)
+        return self.ask(get_start, item, self.known_facts, answers, at=at, actor=actor)
 
 
 @pytest.fixture
@@ -82,7 +65,7 @@ def holder(cases_database):
 
 def test_a_renewal_and_its_draft_say_at_once_that_a_verified_identity_is_demanded(holder):
     number = holder.granted()
-    holder.account |= {"verification": None}
+    holder.known_facts |= {"verification": None}
     with pytest.raises(NotPermitted, match=VERIFIED_IDENTITY):
         holder.renew(number, verified_identity="required")
     draft = holder.renew(number)["draft"]
@@ -108,7 +91,7 @@ def test_a_parents_certificate_keeps_the_parents_name(holder):
 
 
 def test_who_has_no_account_begins_and_renews_with_the_earlier_answers(holder):
-    holder.account = None
+    holder.known_facts = None
     assert [each["field"] for each in holder.start()["questions"]] == ["lived_here_since"]
     assert holder.draft(holder.renew(holder.granted())["draft"])["form"]["telephone"] == PERMIT["example"]["telephone"]
 
@@ -132,7 +115,7 @@ def test_what_was_changed_in_the_draft_stays_when_the_button_is_pressed_again(ho
 def test_a_renewal_that_was_filed_leads_to_its_case_and_after_a_refusal_to_a_new_draft(holder):
     number = holder.granted()
     draft = holder.renew(number)["draft"]
-    filed = holder.submit(now=IN_TIME, key=draft)
+    filed = holder.file(at=IN_TIME, key=draft)
     assert holder.renew(number) == {"draft": None, "case": filed, "files": []}
     holder.act(filed, "accept", CLERK, at=IN_TIME)
     holder.act(filed, "refuse", at=IN_TIME)
@@ -144,7 +127,7 @@ def test_a_renewal_that_was_filed_leads_to_its_case_and_after_a_refusal_to_a_new
 def test_a_permit_that_is_valid_again_can_be_renewed_again(holder):
     number = holder.granted()
     draft = holder.renew(number)["draft"]
-    renewed = holder.submit(now=IN_TIME, key=draft)
+    renewed = holder.file(at=IN_TIME, key=draft)
     holder.act(renewed, "accept", CLERK, at=IN_TIME)
     holder.act(renewed, "approve", at=IN_TIME)
     supervisor = Actor(subject="mei", client="web", roles=("officer", "supervisor"), department="civil-affairs")
@@ -173,9 +156,9 @@ def test_only_the_holder_sees_and_renews_a_certificate(holder, cases_database):
     number = holder.granted()
     stranger = Holder(cases_database)
     for actor, error in (
-        (stranger.actor, NotFound),
+        (stranger.citizen, NotFound),
         (OFFICER, NotFound),
-        (Actor(subject=holder.actor.subject, client="web", act="bob", mandate=Mandate("m1")), NotPermitted),
+        (Actor(subject=holder.citizen.subject, client="web", act="bob", mandate=Mandate("m1")), NotPermitted),
     ):
         with pytest.raises(error):
             holder.renew(number, actor=actor)
@@ -225,7 +208,7 @@ def test_who_moves_in_later_reads_from_when_on_they_can_apply(holder):
 
 def test_the_age_is_known_from_the_identity_document(holder):
     assert holder.start("elderly-card")["hindrances"] == []
-    holder.account["documents"] = [["id_number", "110105199003071036"]]
+    holder.known_facts["documents"] = [["id_number", "110105199003071036"]]
     [hindrance] = holder.start("elderly-card")["hindrances"]
     assert (hindrance["reason"], hindrance["starts"]) == ("too-early", "2050-03-07")
 

@@ -11,13 +11,12 @@ from pypdf import PdfReader
 from cli.local.fakes.virus_scanner import EICAR
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
-from services.cases.casework import case_actions, case_file, one_step_decision
-from services.cases.documents.attachments import domain, result_file
+from services.cases.casework import case_actions
+from services.cases.documents.attachments import domain
 from services.cases.documents.results import commands as results
-from services.cases.documents.results import queries as result_queries
 from services.cases.rules.workflow.permissions import ANY_VERSION
-from tests.support.cases.attachments import OFFICER, Hall
-from tests.support.cases.results import KEYS, SUPERVISOR
+from tests.support.cases.attachments import Hall
+from tests.support.cases.driver import OFFICER, SUPERVISOR, CaseDriver
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer
 from tests.support.gateway.results import made
@@ -29,25 +28,17 @@ DIGEST = hashlib.sha256(RIGHT).hexdigest()
 DAN = {"sub": OFFICER.subject, "roles": ["officer"], "department": OFFICER.department}
 
 
-class Desk(Hall):
+class Desk(CaseDriver, Hall):
     """A gateway with one submitted case."""
 
-    _act = staticmethod(one_step_decision.act_or_decide)
-    _get_case_file = staticmethod(case_file.get_case_file)
-    _remove_result_file = staticmethod(result_file.remove_pending)
-    _note_result_download = staticmethod(results.record_download)
-    _download_result = staticmethod(results.download_result)
-    _verify = staticmethod(result_queries.verify)
+    versions = ANY_VERSION
 
-    def __post_init__(self):
-        super().__post_init__()
+    def __init__(self, database):
+        super().__init__(database)
         self.number = self.file()
         self.url = f"/api/v1/cases/{self.number}/result/file"
 
-    def _download_result_file(self, tx, *args):
-        return results.download_file(tx, KEYS, *args)
-
-    def _take_back(self, tx, how):
+    def take_back(self, tx, how):
         confirmed = replace(tx, asked_by=OFFICER.subject)
         if how == "revoke":
             return results.revoke(confirmed, self.number, "error", "wrong file")
@@ -62,11 +53,8 @@ class Desk(Hall):
     def download(self):
         return self.client.get(self.url, headers=bearer(sub=self.sub))
 
-    def act(self, action="accept_and_approve", actor=OFFICER):
-        return self.do("act", actor, self.number, action, note="because", versions=ANY_VERSION)
-
     def page(self, actor=None):
-        return self.do("get_case_file", actor or self.actor, self.number)
+        return self.call("get_case_file", self.number, actor=actor or self.citizen)
 
 
 @pytest.fixture
@@ -78,7 +66,7 @@ def test_approval_issues_the_last_file_and_names_its_digest(desk):
     wrong = desk.upload(WRONG).json()
     right = desk.upload(RIGHT).json()
     assert desk.upload(b"no PDF").status_code == 422
-    desk.act()
+    desk.act("accept_and_approve")
 
     assert (desk.upload(WRONG).status_code, desk.remove().status_code) == (409, 409)
     assert desk.client.request("DELETE", f"/api/v1/documents/{right['id']}", headers=bearer(**DAN)).status_code == 409
@@ -86,9 +74,9 @@ def test_approval_issues_the_last_file_and_names_its_digest(desk):
     desk.work()
     assert wrong["id"] not in desk.objects
     assert desk.download().content == RIGHT
-    printed = desk.do("download_result", desk.actor, KEYS, desk.number, "en", None)
+    printed = desk.call("download_result", desk.number, "en", None)
     assert DIGEST in "".join(page.extract_text() for page in PdfReader(io.BytesIO(made(printed))).pages)
-    verified = desk.do("verify", Actor("", "web"), KEYS, printed["code"])
+    verified = desk.call("get_verification", printed["code"], actor=Actor("", "web"))
     assert (verified["file_sha256"], verified["documents"]) == (DIGEST, [])
 
 
@@ -105,8 +93,8 @@ def test_applicant_sees_nothing_before_the_approval(desk):
 @pytest.mark.parametrize("how", ["revoke", "reopen"])
 def test_only_the_office_reads_the_file_of_a_revoked_result(desk, how):
     file = desk.upload(WRONG).json()
-    desk.act()
-    desk.do("take_back", SUPERVISOR, how)
+    desk.act("accept_and_approve")
+    desk.do(desk.take_back, how, actor=SUPERVISOR)
 
     assert (desk.download().status_code, desk.get(file["id"]).status_code) == (409, 404)
     assert desk.get(file["id"], **DAN).content == WRONG
@@ -114,14 +102,14 @@ def test_only_the_office_reads_the_file_of_a_revoked_result(desk, how):
 
 def test_second_approval_does_not_inherit_the_file(desk):
     desk.upload(WRONG).raise_for_status()
-    desk.act()
-    desk.do("take_back", SUPERVISOR, "reopen")
-    desk.act()
+    desk.act("accept_and_approve")
+    desk.do(desk.take_back, "reopen", actor=SUPERVISOR)
+    desk.act("accept_and_approve")
     assert desk.download().status_code == 404
 
-    desk.do("take_back", SUPERVISOR, "reopen")
+    desk.do(desk.take_back, "reopen", actor=SUPERVISOR)
     desk.upload(RIGHT).raise_for_status()
-    desk.act()
+    desk.act("accept_and_approve")
     assert desk.download().content == RIGHT
 
 
@@ -145,24 +133,24 @@ def test_file_that_has_not_passed_its_check_stops_the_approval(desk):
     desk.scanner.is_down = True
     desk.upload(PDF + b"% " + EICAR).raise_for_status()
     with pytest.raises(InvalidInput, match="received"):
-        desk.act()
+        desk.act("accept_and_approve")
 
     desk.scanner.is_down = False
     desk.now += timedelta(minutes=5)
     desk.work()
     with pytest.raises(InvalidInput, match="refused"):
-        desk.act()
+        desk.act("accept_and_approve")
 
     assert desk.page()["case"]["status"] == "submitted"
     desk.remove().raise_for_status()
-    assert desk.act()["decision"] == "approved"
+    assert desk.act("accept_and_approve")["decision"] == "approved"
 
 
 def test_upload_that_ends_after_the_approval_is_refused(desk):
-    begun = desk.do("begin_attachment", OFFICER, {"result": desk.number}, "", "late.pdf", 10)
-    desk.act()
+    begun = desk.call("begin_attachment", {"result": desk.number}, "", "late.pdf", 10, actor=OFFICER)
+    desk.act("accept_and_approve")
     with pytest.raises(ActionNotAllowed):
-        desk.do("receive_part", OFFICER, begun["id"], 0, f"{0:012}-{0:016}", 10)
+        desk.call("receive_part", begun["id"], 0, f"{0:012}-{0:016}", 10, actor=OFFICER)
 
 
 def test_result_file_is_outside_the_quota_of_the_applicant(desk, monkeypatch):

@@ -13,41 +13,38 @@ from onehall.contracts.errors import ActionNotAllowed, NotPermitted
 from services.cases.casework.applicant_contact.commands import record_call, update_call_task
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.source.compiler import compile_item
-from services.cases.documents.results import commands, queries
-from services.cases.documents.results.rate_limits import ResultKeys
-from tests.support.cases.served_case import Office
+from services.cases.documents.results import queries
+from tests.support.cases.served_case import ServedCase
 
 pytestmark = pytest.mark.no_retry
 
-KEYS = ResultKeys("A" * 43 + "=")
 CERTIFICATE = {"name": "植物检疫证书", "form": "certificate", "electronic": True}
 OTHER = {"title": "类别", "choices": {"fruit": "水果"}, "other": True}
 
 
-class Permit(Office):
+class Permit(ServedCase):
     def __init__(self, database, result, **changes):
         super().__init__(database, steps=["审批"], result=result, **changes)
         self.act("accept")
 
-    def _get_verification(self, tx, code):
-        return queries.verify(tx, KEYS, code)
-
-    def _list_encounters(self, tx, shown):
-        return {"items": []}
+    async def answer(self, call):
+        if call.name == "rating.list_encounters":
+            return {"items": []}
+        return await super().answer(call)
 
     def page(self, actor):
         return super().page(actor).raise_for_status()
 
     def printed(self):
-        printed = self.do(commands.download_result, self.actor, KEYS, self.number, "zh-Hans", None)
+        printed = self.call("download_result", self.number, "zh-Hans", None)
         return template_data(printed, CATALOGUES["zh-Hans"], "https://hall.example")
 
     def verified(self, prefix="/api/v1"):
-        code = self.do(queries.get_result, self.actor, self.number)["code"]
+        code = self.do(queries.get_result, self.number)["code"]
         return self.client.get(f"{prefix}/verify/{code}", headers={"Accept-Language": "zh-CN"})
 
     def to_fetch(self):
-        return [entry["case"] for entry in self.do(queries.list_certificates, self.actor, None, None)["to_fetch"]]
+        return [entry["case"] for entry in self.do(queries.list_certificates, None, None)["to_fetch"]]
 
 
 def for_period(database, first, last, **result):
@@ -67,7 +64,7 @@ def test_a_permit_counts_only_on_the_days_that_were_applied_for(cases_database):
     days = []
     for _ in range(4):
         verified = permit.verified().json()
-        held = permit.do(queries.certificates_of, permit.actor, permit.actor.subject, "dog-licence-result", permit.now)
+        held = permit.do(queries.certificates_of, permit.citizen.subject, "dog-licence-result", permit.now)
         days.append((verified["status"], verified["is_not_yet_valid"], len(held)))
         permit.now += timedelta(days=1)
     assert days == [("valid", True, 0), ("valid", False, 1), ("valid", False, 1), ("expired", False, 0)]
@@ -117,15 +114,15 @@ def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
     before = permit.printed()
     assert before["service"] == "养犬登记"
     assert permit.to_fetch() == []
-    assert "可以领取" not in permit.page(permit.actor).text
+    assert "可以领取" not in permit.page(permit.citizen).text
     with pytest.raises(NotPermitted):
-        permit.act("announce_collection", permit.actor)
+        permit.act("announce_collection", permit.citizen)
     assert 'value="announce_collection"' in permit.page(permit.dan).text
     assert "结果已经办好" not in permit.page(permit.dan).text
     permit.act("announce_collection")
     assert "结果已经办好" in permit.page(permit.dan).text
     assert permit.to_fetch() == [permit.number]
-    assert "纸质《居民身份证》已经可以领取" in permit.page(permit.actor).text
+    assert "纸质《居民身份证》已经可以领取" in permit.page(permit.citizen).text
     assert permit.printed() == before
     with pytest.raises(ActionNotAllowed):
         permit.act("announce_collection")
@@ -134,10 +131,10 @@ def test_people_are_asked_to_come_when_the_office_says_so(cases_database):
 def test_whoever_was_phoned_about_the_decision_is_phoned_again(cases_database):
     permit = Permit(cases_database, {"collection": "announced"})
     permit.act("approve")
-    permit.do(update_call_task, permit.dan, permit.number, "decision", is_needed=True)
-    permit.do(record_call, permit.dan, permit.number, "informed", "已告知", about="decision")
+    permit.do(update_call_task, permit.number, "decision", actor=permit.dan, is_needed=True)
+    permit.do(record_call, permit.number, "informed", "已告知", actor=permit.dan, about="decision")
     permit.act("announce_collection")
-    assert permit.do("get_case_file", permit.dan, permit.number)["call"]["about"] == "decision"
+    assert permit.call("get_case_file", permit.number, actor=permit.dan)["call"]["about"] == "decision"
 
 
 @pytest.mark.parametrize(
@@ -154,7 +151,7 @@ def test_a_decision_promises_only_what_its_service_offers(cases_database, result
     permit.act("approve")
     assert [part["lines"][0] for part in permit.printed()["parts"][1:]] == promise
     assert bool(permit.to_fetch()) == is_collected
-    assert ("已经可以领取" in permit.page(permit.actor).text) == is_collected
+    assert ("已经可以领取" in permit.page(permit.citizen).text) == is_collected
 
 
 def test_a_guide_that_a_city_publishes_announces_collection(cases_database):

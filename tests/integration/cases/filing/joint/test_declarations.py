@@ -18,11 +18,9 @@ from services.cases.documents.declarations import verification
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.documents.requirements import queries
 from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import commands as drafts
-from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
-from tests.support.cases.joint import CARD, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
-from tests.support.cases.transactions import opened
+from tests.support.cases.driver import NOW
+from tests.support.cases.joint import CARD, INSURANCE, OFFICERS, REGISTRATION, Birth
 
 CARDS, REGISTER = "parents-identity-cards", "household-register"
 LATER = NOW + timedelta(days=3)
@@ -58,25 +56,6 @@ FORM = dict(CATALOGUE.get("birth").description["example"])
 
 class Declared(Birth):
     catalogue = CATALOGUE
-
-    def do(self, command, *args, actor=None, **kwargs):
-        with opened(self.database, actor=actor or self.citizen, now=NOW, catalogue=self.catalogue) as tx:
-            return command(tx, *args, **kwargs)
-
-    def file(self, *declarations, key=None, actor=None, **answers):
-        form = {name: value for name, value in (FORM | answers).items() if value is not None}
-        declared = list(declarations) or None
-        filing = application_checks.prepare(
-            self.catalogue, actor or self.citizen, Application("birth", form, key, declarations=declared)
-        )
-        filed = self.do(joint_commands.submit_joint_case, filing, is_whole=False)
-        self.number = filed["number"]
-        return filed
-
-    def save_draft(self):
-        draft = str(uuid.uuid4())
-        self.do(drafts.save_draft, draft, "birth", FORM, 0)
-        return draft
 
     def submit(self, draft, *declarations):
         command = joint_commands.submit_joint_draft
@@ -127,7 +106,7 @@ def test_what_is_declared_once_stands_in_for_the_document_at_every_part(birth):
     assert rules(refused) == [(f"/documents/{CARDS}", "document")]
 
     clerk = Actor(subject=birth.citizen.subject, client="hall", channel="hall", hall="guangan-centre", act="carol")
-    birth.file(CARDS, actor=clerk)
+    birth.file(declarations=[CARDS], actor=clerk)
     assert CARDS not in birth.documents()["missing"]
     assert birth.declared() == birth.declared(REGISTRATION) == birth.declared(INSURANCE) == [CARDS]
     birth.decide(REGISTRATION)
@@ -144,7 +123,7 @@ def test_what_is_declared_once_stands_in_for_the_document_at_every_part(birth):
 
 
 def test_a_draft_is_filed_with_what_is_declared(birth):
-    draft = birth.save_draft()
+    draft = birth.begin(**FORM)
     birth.submit(draft, CARDS)
     assert birth.declared(INSURANCE) == [CARDS]
     filed = birth.number
@@ -153,9 +132,9 @@ def test_a_draft_is_filed_with_what_is_declared(birth):
 
 
 def test_an_idempotency_key_files_with_one_list_of_declarations(birth):
-    birth.file(CARDS, key="k")
+    birth.file(declarations=[CARDS], key="k")
     filed = birth.number
-    birth.file(CARDS, CARDS, key="k")
+    birth.file(declarations=[CARDS, CARDS], key="k")
     assert birth.number == filed
     assert [each["event"] for each in birth.read()["history"]].count("case.declared") == 2
     with pytest.raises(IdempotencyKeyReused):
@@ -169,10 +148,10 @@ def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(birth):
         ([5], [("/declarations", "type")]),
     ):
         with pytest.raises(InvalidInput) as refused:
-            birth.file(*codes)
+            birth.file(declarations=list(codes))
         assert rules(refused) == expected
-    draft = birth.save_draft()
-    birth.add({"draft": draft}, CARDS)
+    draft = birth.begin(**FORM)
+    birth.upload({"draft": draft}, CARDS)
     with pytest.raises(InvalidInput) as refused:
         birth.submit(draft, CARDS)
     assert rules(refused) == [(f"/declarations/{CARDS}", "declaration.handed-in")]
@@ -182,12 +161,12 @@ def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(birth):
 def test_a_declaration_for_a_part_that_is_not_chosen_is_ignored(birth):
     """The form still offers to declare what any of the parts may ask for."""
     birth.catalogue = altered(CARD, "photograph", may_be_declared=True, required=True)
-    birth.file(CARDS, "photograph", with_card=False, card_delivery=None)
+    birth.file(declarations=[CARDS, "photograph"], with_card=False, card_delivery=None)
     assert birth.declared() == [CARDS]
 
 
 def test_a_false_declaration_bars_further_ones_and_only_the_applicant_sees_why(birth):
-    birth.file(CARDS)
+    birth.file(declarations=[CARDS])
     birth.decide(INSURANCE)
     birth.find_untrue(INSURANCE)
     agent = Actor(subject=birth.citizen.subject, client="web", act="the-agent", mandate=Mandate(item="birth"))
@@ -196,7 +175,7 @@ def test_a_false_declaration_bars_further_ones_and_only_the_applicant_sees_why(b
         (agent, (f"/declarations/{CARDS}", "declaration.closed")),
     ):
         with pytest.raises(InvalidInput) as refused:
-            birth.file(CARDS, actor=actor)
+            birth.file(declarations=[CARDS], actor=actor)
         assert rules(refused) == [expected]
     assert birth.filed() == 1
     # a part that begins later begins all the same, but the document is missing there
@@ -207,7 +186,7 @@ def test_a_false_declaration_bars_further_ones_and_only_the_applicant_sees_why(b
 
 
 def test_a_false_declaration_voids_the_declarations_of_waiting_parts(birth):
-    birth.file(CARDS)
+    birth.file(declarations=[CARDS])
     waiting = birth.do(personal_data_export.list_own_waiting)
     assert [(each["item"], each["declared"]) for each in waiting] == [(CARD, [CARDS])]
     birth.decide(INSURANCE)
@@ -219,10 +198,10 @@ def test_a_false_declaration_voids_the_declarations_of_waiting_parts(birth):
 
 def test_a_part_where_the_document_is_optional_gets_no_declaration(birth):
     birth.catalogue = altered(INSURANCE, CARDS, required=False)
-    birth.file(CARDS)
+    birth.file(declarations=[CARDS])
     assert birth.declared(REGISTRATION) == birth.declared() == [CARDS]
     assert birth.declared(INSURANCE) == []
-    birth.act(INSURANCE, "request_correction", details={"missing": [{"document": CARDS}]})
+    birth.act_on_part(INSURANCE, "request_correction", details={"missing": [{"document": CARDS}]})
     assert CARDS in birth.documents()["missing"], "staff have asked for the document"
 
 
@@ -234,12 +213,12 @@ def test_what_the_form_offers_for_another_part_may_be_ticked(birth):
     )
     shown = joint_documents.shown(birth.catalogue, birth.catalogue.get("birth"))
     assert {each["code"]: each["may_be_declared"] for each in shown["documents"]}[CARDS]
-    birth.file(CARDS, with_card=False, card_delivery=None)
+    birth.file(declarations=[CARDS], with_card=False, card_delivery=None)
     assert birth.declared() == []
 
 
 def test_a_retry_finds_the_joint_case_only_for_the_same_applicant_and_declarations(birth):
-    birth.file(CARDS, key="k")
+    birth.file(declarations=[CARDS], key="k")
     form = {name: value for name, value in FORM.items() if value is not None}
     for declarations, expected in (([CARDS], birth.number), ([], None)):
         sent = Application("birth", form, "k", declarations=declarations)
@@ -249,8 +228,8 @@ def test_a_retry_finds_the_joint_case_only_for_the_same_applicant_and_declaratio
 
 
 def test_a_document_uploaded_before_a_part_starts_replaces_its_declaration(birth):
-    birth.file(CARDS)
-    birth.add({"joint": birth.number}, CARDS)
+    birth.file(declarations=[CARDS])
+    birth.upload({"joint": birth.number}, CARDS)
     birth.decide(REGISTRATION)
     assert birth.declared(CARD) == []
     assert CARDS not in birth.documents(CARD)["missing"]
@@ -265,6 +244,6 @@ def test_what_is_declared_at_each_part_is_not_missing_of_the_whole(birth):
     birth.declare(INSURANCE, CARDS)
     assert CARDS not in birth.documents()["missing"]
     assert birth.declared() == [CARDS]
-    birth.act(INSURANCE, "request_correction", details={"missing": [{"document": CARDS}]})
+    birth.act_on_part(INSURANCE, "request_correction", details={"missing": [{"document": CARDS}]})
     assert CARDS in birth.documents()["missing"], "staff have asked for the document instead of the declaration"
     assert birth.declared() == []

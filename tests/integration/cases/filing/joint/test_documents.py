@@ -13,13 +13,10 @@ from services.cases.core import store as case_store
 from services.cases.core.locking_and_history import lock
 from services.cases.documents.attachments import commands, queries, store
 from services.cases.documents.requirements import queries as documents
-from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import queries as draft_queries
-from services.cases.filing.joint import application_checks
-from services.cases.filing.joint import commands as joint_commands
 from tests.support.cases.attachments import Hall
-from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
+from tests.support.cases.driver import NOW
+from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.transactions import transaction
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.fakes import bearer
@@ -35,18 +32,10 @@ def birth(cases_database):
 
 class Filed(Birth):
     def save_draft(self, **answers):
-        draft = str(uuid.uuid4())
-        with self.database.transaction() as session:
-            drafts.save_draft(
-                transaction(session, self.citizen, catalogue=CATALOGUE, now=NOW), draft, "birth", FORM | answers, 0
-            )
-        return draft
+        return self.begin(**FORM | answers)
 
     def submit(self, draft, *seen, by=None):
-        with self.database.transaction() as session:
-            filed = joint_commands.submit_joint_draft(
-                transaction(session, by or self.citizen, catalogue=CATALOGUE, now=NOW), draft, seen=seen
-            )
+        filed = self.call("submit_joint_draft", draft, seen=seen, actor=by)
         self.number = filed["number"]
         return filed
 
@@ -70,14 +59,14 @@ def test_an_upload_is_not_blocked_by_the_lock_on_a_part(birth):
     birth.file()
     with birth.database.transaction() as session:
         assert lock(session, birth.parts()[REGISTRATION]["number"])
-        birth.add({"joint": birth.number}, CARDS)
+        birth.upload({"joint": birth.number}, CARDS)
     assert birth.files_of(REGISTRATION)[CARDS]
 
 
 def test_a_document_of_several_parts_is_handed_in_once_and_each_department_has_it(birth):
     draft = birth.save_draft()
-    cards = birth.add({"draft": draft}, CARDS)
-    register = birth.add({"draft": draft}, REGISTER)
+    cards = birth.upload({"draft": draft}, CARDS)
+    register = birth.upload({"draft": draft}, REGISTER)
     birth.submit(draft)
     assert birth.files_of(REGISTRATION) == {CARDS: [cards], REGISTER: [register]}
     assert birth.files_of(INSURANCE) == {CARDS: [cards]}, "both parts have the same file, not a copy"
@@ -142,9 +131,9 @@ def test_the_draft_asks_for_what_the_answers_call_for_and_is_filed_with_it(birth
 
 def test_a_later_upload_reaches_every_part_that_needs_it_even_one_that_starts_later(birth):
     birth.file()
-    cards = birth.add({"number": birth.parts()[INSURANCE]["number"]}, CARDS)
+    cards = birth.upload({"number": birth.parts()[INSURANCE]["number"]}, CARDS)
     assert birth.files_of(REGISTRATION) == {CARDS: [cards]}
-    photograph = birth.add({"joint": birth.number}, PHOTOGRAPH)
+    photograph = birth.upload({"joint": birth.number}, PHOTOGRAPH)
     assert birth.files_in({"joint": birth.number}) == {CARDS: [cards], PHOTOGRAPH: [photograph]}
     assert PHOTOGRAPH not in birth.files_of(REGISTRATION)
     birth.decide(REGISTRATION)
@@ -152,27 +141,18 @@ def test_a_later_upload_reaches_every_part_that_needs_it_even_one_that_starts_la
 
 
 def test_a_filing_attaches_draft_uploads_idempotently_and_refuses_unknown_ones(birth):
-    cards = birth.add({"draft": birth.save_draft()}, CARDS)
+    cards = birth.upload({"draft": birth.save_draft()}, CARDS)
 
-    def file(*documents, key="k"):
-        filing = application_checks.prepare(
-            CATALOGUE, birth.citizen, Application("birth", FORM, key, documents=list(documents))
-        )
-        with birth.database.transaction() as session:
-            return joint_commands.submit_joint_case(
-                transaction(session, catalogue=CATALOGUE, now=NOW), filing, is_whole=True
-            )
-
-    birth.number = file(cards)["number"]
-    assert file(cards)["number"] == birth.number
+    birth.number = birth.submit_form(documents=[cards], key="k")["number"]
+    assert birth.submit_form(documents=[cards], key="k")["number"] == birth.number
     assert birth.files_of(INSURANCE) == {CARDS: [cards]}
     with pytest.raises(InvalidInput):
-        file(str(uuid.uuid4()), key="other")
+        birth.submit_form(documents=[str(uuid.uuid4())], key="other")
 
 
 def test_a_joint_case_accepts_single_request_and_resumable_uploads(cases_database):
     hall = Hall(cases_database)
-    birth = Filed(cases_database, hall.actor)
+    birth = Filed(cases_database, hall.citizen)
     birth.file()
     assert hall.send(PDF, f"joint-cases/{birth.number}", document=CARDS).status_code == 201
     begun = hall.create(len(PDF), filename="cards.pdf", document=CARDS, joint=birth.number)
@@ -188,36 +168,36 @@ def test_upload_limits_are_shared_by_all_parts(birth):
     birth.file()
     target = {"number": birth.parts()[INSURANCE]["number"]}
     for _ in range(4):
-        birth.add(target, CARDS)
+        birth.upload(target, CARDS)
     with pytest.raises(InvalidInput) as refusal:
-        birth.add({"number": birth.parts()[REGISTRATION]["number"]}, CARDS)
+        birth.upload({"number": birth.parts()[REGISTRATION]["number"]}, CARDS)
     assert refusal.value.faults[0]["rule"] == "file.count"
     with pytest.raises(InvalidInput):
-        birth.add(target, REGISTER)
+        birth.upload(target, REGISTER)
     with pytest.raises(InvalidInput):
-        birth.add({"joint": birth.number}, "passport")
+        birth.upload({"joint": birth.number}, "passport")
 
 
 def test_an_ended_part_accepts_no_uploads_and_filed_ones_cannot_be_deleted(birth):
     birth.file()
-    cards = birth.add({"joint": birth.number}, CARDS)
+    cards = birth.upload({"joint": birth.number}, CARDS)
     with birth.database.transaction() as session, pytest.raises(ActionNotAllowed):
         commands.delete_attachment(transaction(session, birth.citizen), cards)
     birth.decide(REGISTRATION, "refuse")
     with pytest.raises(InvalidInput):
-        birth.add({"joint": birth.number}, REGISTER)
+        birth.upload({"joint": birth.number}, REGISTER)
     birth.whole("withdraw")
     with pytest.raises(ActionNotAllowed):
-        birth.add({"joint": birth.number}, CARDS)
+        birth.upload({"joint": birth.number}, CARDS)
 
 
 def test_an_agent_hands_in_for_what_the_mandate_is_about(birth):
     birth.file()
     agent = replace(birth.citizen, act="the-agent", mandate=Mandate(item="birth"))
-    cards = birth.add({"joint": birth.number}, CARDS, actor=agent)
+    cards = birth.upload({"joint": birth.number}, CARDS, actor=agent)
     of_part = replace(agent, mandate=Mandate(case=birth.parts()[INSURANCE]["number"]))
     assert birth.read_file(cards, of_part)["id"] == cards
-    register = birth.add({"joint": birth.number}, REGISTER, actor=agent)
+    register = birth.upload({"joint": birth.number}, REGISTER, actor=agent)
     assert birth.read_file(register, agent)["id"] == register
     with pytest.raises(NotFound):
         # a document that only another part needs
@@ -226,12 +206,12 @@ def test_an_agent_hands_in_for_what_the_mandate_is_about(birth):
     with pytest.raises(NotFound):
         birth.read_file(cards, other)
     with pytest.raises(NotFound):
-        birth.add({"joint": birth.number}, CARDS, actor=other)
+        birth.upload({"joint": birth.number}, CARDS, actor=other)
 
 
 def test_access_by_a_department_is_logged_and_cleanup_keeps_filed_documents(birth):
     draft = birth.save_draft()
-    cards = birth.add({"draft": draft}, CARDS)
+    cards = birth.upload({"draft": draft}, CARDS)
     birth.submit(draft)
     count_accesses = "SELECT count(*) FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :account"
     with birth.database.transaction() as session:

@@ -39,7 +39,8 @@ from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.joint import application_checks
 from services.cases.filing.joint import commands as joint_commands
 from services.cases.lists import queries as lists
-from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS, REGISTRATION, Birth
+from tests.support.cases.driver import NOW
+from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -117,16 +118,16 @@ def test_a_refused_part_blocks_only_the_parts_that_depend_on_it(birth):
     # a review revokes the refusal, so the waiting part can get what it needs after all
     version = birth.read()["history"]
     sequence = max(entry["sequence"] for entry in version if entry["item"] == REGISTRATION)
-    birth.act(REGISTRATION, "reopen", versions=[sequence])
+    birth.act_on_part(REGISTRATION, "reopen", versions=[sequence])
     assert birth.states()[CARD] == "waiting"
-    birth.act(REGISTRATION, "approve")
+    birth.act_on_part(REGISTRATION, "approve")
     assert birth.states()[CARD] == "submitted"
 
 
 def test_a_part_cannot_be_approved_while_its_prerequisite_is_reopened_or_refused(birth):
     birth.file()
     birth.decide(REGISTRATION)
-    birth.act(CARD, "accept")
+    birth.act_on_part(CARD, "accept")
     officer = OFFICERS["human-resources"]
 
     def shown():
@@ -137,7 +138,7 @@ def test_a_part_cannot_be_approved_while_its_prerequisite_is_reopened_or_refused
 
     assert shown() == ([], True, True)
     supervisor = replace(OFFICERS["civil-affairs"], roles=("officer", "supervisor"))
-    birth.act(REGISTRATION, "reopen", supervisor, versions="*")
+    birth.act_on_part(REGISTRATION, "reopen", supervisor, versions="*")
     count_events = """
         SELECT count(*) FROM outbox o JOIN cases c ON o.body LIKE '%"' || c.number || '"%'
         WHERE c.joint = :number AND o.routing_key LIKE 'work.basis-lost%'
@@ -146,13 +147,13 @@ def test_a_part_cannot_be_approved_while_its_prerequisite_is_reopened_or_refused
     for _ in range(2):
         assert shown() == ([REGISTRATION], False, True)
         with pytest.raises(ActionNotAllowed):
-            birth.act(CARD, "approve")
+            birth.act_on_part(CARD, "approve")
         if birth.states()[REGISTRATION] != "refused":
-            birth.act(REGISTRATION, "refuse")
-    birth.act(REGISTRATION, "reopen", supervisor, versions="*")
-    birth.act(REGISTRATION, "approve")
+            birth.act_on_part(REGISTRATION, "refuse")
+    birth.act_on_part(REGISTRATION, "reopen", supervisor, versions="*")
+    birth.act_on_part(REGISTRATION, "approve")
     assert shown() == ([], True, True)
-    birth.act(CARD, "approve")
+    birth.act_on_part(CARD, "approve")
 
 
 def test_a_revoked_approval_is_shown_as_an_unmet_prerequisite(birth):
@@ -171,11 +172,11 @@ def test_a_part_that_is_not_chosen_is_not_created(birth):
 
 def test_an_idempotency_key_files_once_and_with_one_form(birth):
     key = str(uuid.uuid4())
-    first = birth.file(key)
-    assert birth.file(key)["number"] == first["number"]
+    first = birth.file(key=key)
+    assert birth.file(key=key)["number"] == first["number"]
     assert birth.count("SELECT count(*) FROM cases WHERE joint = :number") == 2
     with pytest.raises(IdempotencyKeyReused):
-        birth.file(key, child_name="陈平安")
+        birth.file(key=key, child_name="陈平安")
 
 
 def test_every_error_of_the_form_is_reported_and_nothing_is_filed(birth):
@@ -326,7 +327,7 @@ def test_submitting_a_joint_draft_is_idempotent(birth):
 
     with birth.database.transaction() as session:
         drafts.save_draft(transaction(session, birth.citizen, NOW), draft, "birth", form, 0)
-    birth.add({"draft": draft}, "parents-identity-cards")
+    birth.upload({"draft": draft}, "parents-identity-cards")
     first = submit()
     assert submit()["number"] == first["number"]
     with birth.database.transaction() as session, pytest.raises(NotFound):
@@ -339,7 +340,7 @@ def test_a_draft_created_while_its_form_is_filed_is_deleted(birth):
     with ThreadPoolExecutor(1) as pool:
         with birth.database.transaction() as session:
             drafts.save_draft(transaction(session, birth.citizen, NOW), key, "birth", form, 0)
-            filed = pool.submit(birth.file, key)
+            filed = pool.submit(birth.file, key=key)
             wait_until("the filing waits for the draft", lambda: birth.count(waiting) > 0 or filed.done())
         filed.result(SLOW)
     with birth.database.transaction() as session:
@@ -349,13 +350,13 @@ def test_a_draft_created_while_its_form_is_filed_is_deleted(birth):
 def test_concurrent_decisions_start_a_waiting_part_once(birth):
     birth.file()
     for item in (REGISTRATION, INSURANCE):
-        birth.act(item, "accept")
+        birth.act_on_part(item, "accept")
     start = threading.Barrier(3)
 
     def decide(item):
         start.wait()
         try:
-            birth.act(item, "approve")
+            birth.act_on_part(item, "approve")
         except ActionNotAllowed as error:
             return error.args[0]
         return "done"
@@ -437,8 +438,8 @@ def test_whatever_is_decided_in_whatever_order_no_part_is_lost_or_begun_wrongly(
         if action == "withdraw":
             do(birth.whole, "withdraw", item)
         elif birth.parts()[item]["number"]:
-            do(birth.act, item, "accept")
-            do(birth.act, item, action)
+            do(birth.act_on_part, item, "accept")
+            do(birth.act_on_part, item, action)
         states = birth.states()
         was_approved |= states[REGISTRATION] == "approved"
         assert set(states) == {REGISTRATION, INSURANCE, CARD}

@@ -14,11 +14,9 @@ from services.cases.core import store as case_store
 from services.cases.documents.attachments.queries import get_attachment
 from services.cases.documents.requirements.outstanding_requests import list_lacking
 from services.cases.documents.requirements.queries import list_documents
-from services.cases.filing.drafts.commands import save_draft
 from services.cases.filing.joint import commands
 from tests.support.cases.bundles import bundle_of, compiled, part_sources
-from tests.support.cases.joint import NOW, OFFICERS, Birth
-from tests.support.cases.transactions import transaction
+from tests.support.cases.joint import OFFICERS, Birth
 
 ITEMS = compiled(part_sources())
 JOINT = bundle_of(ITEMS)
@@ -29,25 +27,19 @@ ALL = ("lease", "plan", "holder-id--r1", KITCHEN, PICTURE)
 class Restaurant(Birth):
     catalogue = Catalogue(map(ServiceItem, (JOINT, *ITEMS.values())))
 
-    def run(self, function, *args, actor=None, **kwargs):
-        with self.database.transaction() as session:
-            tx = transaction(session, actor or self.citizen, catalogue=self.catalogue, now=NOW)
-            return function(tx, *args, **kwargs)
-
     def submit(self, documents, declarations=(), **answers):
-        draft = str(uuid.uuid4())
-        self.run(save_draft, draft, "restaurant", JOINT["example"] | answers, 0)
-        files = {code: self.add({"draft": draft}, code) for code in documents}
-        self.number = self.run(commands.submit_joint_draft, draft, declarations=declarations)["number"]
+        draft = self.begin("restaurant", **JOINT["example"] | answers)
+        files = {code: self.upload({"draft": draft}, code) for code in documents}
+        self.number = self.do(commands.submit_joint_draft, draft, declarations=declarations)["number"]
         return files
 
     def files_of(self, item=None):
-        shown = self.run(list_documents, {"number": self.parts()[item]["number"]} if item else {"joint": self.number})
+        shown = self.do(list_documents, {"number": self.parts()[item]["number"]} if item else {"joint": self.number})
         return {each["code"]: [file["id"] for file in each["files"]] for each in shown["asked"]}
 
     def lacking(self, item):
         number = self.parts()[item]["number"]
-        return self.run(lambda tx: list_lacking(tx, [case_store.load_case(tx.session, number)]))[number]
+        return self.do(lambda tx: list_lacking(tx, [case_store.load_case(tx.session, number)]))[number]
 
 
 @pytest.fixture
@@ -75,23 +67,23 @@ def test_each_part_has_its_files_under_its_own_codes(restaurant):
 def test_a_department_cannot_read_another_document_that_has_the_same_code(restaurant):
     files = restaurant.submit(ALL, cooks=False)
     assert restaurant.files_of("food") == {"contract": [files["lease"]]}
-    assert restaurant.run(get_attachment, files["lease"], actor=OFFICERS["medical-insurance"])
-    assert restaurant.run(get_attachment, files["holder-id--r1"], actor=OFFICERS["civil-affairs"])
+    assert restaurant.do(get_attachment, files["lease"], actor=OFFICERS["medical-insurance"])
+    assert restaurant.do(get_attachment, files["holder-id--r1"], actor=OFFICERS["civil-affairs"])
     for code, department in (("plan", "medical-insurance"), (PICTURE, "civil-affairs")):
         with pytest.raises(NotFound):
-            restaurant.run(get_attachment, files[code], actor=OFFICERS[department])
+            restaurant.do(get_attachment, files[code], actor=OFFICERS[department])
 
 
 @pytest.mark.parametrize("is_at_part", [True, False])
 def test_a_requested_file_answers_the_request_and_reaches_the_other_parts(restaurant, is_at_part):
     first = restaurant.submit(ALL)["lease"]
-    restaurant.act("food", "request_correction", details={"missing": [{"document": "contract"}]})
+    restaurant.act_on_part("food", "request_correction", details={"missing": [{"document": "contract"}]})
     part = restaurant.parts()["food"]["number"]
-    second = restaurant.add(
+    second = restaurant.upload(
         *(({"number": part}, "contract") if is_at_part else ({"joint": restaurant.number}, "lease"))
     )
-    restaurant.act(
-        "food", "correct", restaurant.citizen, form=restaurant.run(lambda tx: case_store.load_form(tx.session, part))
+    restaurant.act_on_part(
+        "food", "correct", restaurant.citizen, form=restaurant.do(lambda tx: case_store.load_form(tx.session, part))
     )
     assert set(restaurant.files_of("shop")["lease"]) == {first, second}
 
@@ -100,30 +92,30 @@ def test_one_declaration_counts_in_all_parts(restaurant):
     restaurant.submit(ALL[1:], ["lease"])
     restaurant.decide("shop")
     assert restaurant.lacking("food") == restaurant.lacking("sign") == []
-    assert restaurant.run(list_documents, {"joint": restaurant.number})["missing"] == []
+    assert restaurant.do(list_documents, {"joint": restaurant.number})["missing"] == []
 
 
 def test_a_correction_of_one_part_leaves_the_files_of_the_others(restaurant):
     files = restaurant.submit(ALL)
-    restaurant.act("food", "request_correction")
-    restaurant.act("food", "correct", restaurant.citizen)
+    restaurant.act_on_part("food", "request_correction")
+    restaurant.act_on_part("food", "correct", restaurant.citizen)
     assert restaurant.files_of() == {code: [file] for code, file in files.items()}
 
 
 def correct_waiting_sign(restaurant):
     restaurant.submit(ALL)
-    [filed] = restaurant.run(personal_data_export.list_own_waiting)
+    [filed] = restaurant.do(personal_data_export.list_own_waiting)
     restaurant.whole("correct", "sign", filed["form"] | {"owner": "另一家公司"})
     return filed["form"]
 
 
 def test_a_part_keeps_the_answers_that_were_changed_while_it_waited(restaurant):
     filed = correct_waiting_sign(restaurant)
-    [change] = restaurant.run(personal_data_export.list_own_waiting)[0]["answer_changes"]
+    [change] = restaurant.do(personal_data_export.list_own_waiting)[0]["answer_changes"]
     assert (change["before"], change["unrequested"]) == (filed, ["owner"])
     restaurant.decide("shop")
     for item, department, changes in (("sign", "human-resources", [change]), ("shop", "civil-affairs", [])):
-        file = restaurant.run(get_case_file, restaurant.parts()[item]["number"], actor=OFFICERS[department])
+        file = restaurant.do(get_case_file, restaurant.parts()[item]["number"], actor=OFFICERS[department])
         assert file["answer_changes"] == changes
 
 

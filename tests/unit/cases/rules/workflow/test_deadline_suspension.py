@@ -50,7 +50,7 @@ def local(at: datetime) -> date:
     return at.astimezone(CHINA).date()
 
 
-class Office:
+class WorkingDays:
     """The days on which people work. The office may announce that it is closed on some of them."""
 
     def __init__(self) -> None:
@@ -75,7 +75,7 @@ class Waiting(RuleBasedStateMachine):
 
     @initialize(procedure=st.sampled_from(PROCEDURES), hour=st.integers(0, 23))
     def file(self, procedure: Procedure, hour: int) -> None:
-        self.office, self.procedure = Office(), procedure
+        self.office, self.procedure = WorkingDays(), procedure
         self.now = datetime(2026, 3, 2, hour, 59, tzinfo=CHINA).astimezone(UTC)
         filed = Case(
             number="202603020000000018", item="elderly-card", item_version=1, department="civil-affairs",
