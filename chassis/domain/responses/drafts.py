@@ -110,6 +110,7 @@ class DraftFile(TypedDict):
     earlier_answers: NotRequired[list[EarlierAnswer]]
     item: dict[str, Any]
     documents: DocumentsView
+    waivers: NotRequired[dict[str, str]]
     faults: list[Fault]
     registers: list[dict[str, Any]]
     hindrances: list[dict[str, Any]]

@@ -31,14 +31,13 @@ from gateway.pages.cases import (
 from gateway.pages.cases.action_forms import Choice, Correction
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.documents import missing_certificate_photo
-from gateway.pages.documents.attachments import document_names
+from gateway.pages.documents.attachments import document_names, name_waiver
 from gateway.pages.documents.row_documents import rows_of_documents
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.repeating_groups import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
-from onehall.contracts.actors import is_company
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 from onehall.contracts.questions import Document, Form
 from onehall.contracts.questions.arithmetic import Gap
@@ -268,9 +267,13 @@ def _explain_waivers(file: CaseFile, waived: set[str], page: Page) -> list[tuple
     explained = []
     for document in map(Document.of, file["item"]["documents"] if waived else ()):
         if document.code in waived:
-            is_licence = document.is_own_licence and is_company(file["case"]["applicant"])
-            reason = page.translate("own-licence.why" if is_licence else "own-id.why")
-            if is_licence and "filed_by" in file and (verified := file["filed_by"].get("company_verification")):
+            way = name_waiver(file, document, file["case"]["applicant"])
+            reason = page.translate(f"waiver.{way}-why")
+            if (
+                way == "own-licence"
+                and "filed_by" in file
+                and (verified := file["filed_by"].get("company_verification"))
+            ):
                 day = page.translate.date_of(verified["at"], page.request.app.state.zone)
                 reason = page.translate(f"own-licence.verified-{verified['method']}", day=day)
             explained.append((page.translate.pick(document.name), reason))

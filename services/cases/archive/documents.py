@@ -8,7 +8,6 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import Declaration, Document, Evidence, Field, FileOrigin, Origin
-from onehall.contracts import questions
 from onehall.contracts.questions import conditional_documents
 from services.cases.archive.inventory import Inventory
 from services.cases.catalogue.in_memory import ServiceItem
@@ -17,16 +16,27 @@ from services.cases.core.views import time_view
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import Attachment
-from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
 from services.cases.documents.evidence import form_comparison
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import USED
 from services.cases.documents.evidence.views import evidence_view
+from services.cases.documents.requirements import loaders, ways
+from services.cases.documents.requirements.checklist import Line
+from services.cases.documents.requirements.store import CASES
+from services.cases.documents.requirements.ways import Category, Facts, always
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import documents_seen, requests_in
 
+_ORIGINS: Final[dict[Category, Origin]] = {
+    Category.UPLOADED: "file",
+    Category.SEEN: "original-seen",
+    Category.FETCHED: "evidence",
+    Category.DECLARED: "declaration",
+    Category.WAIVED: "waived",
+    Category.ABSENT: "stated-absent",
+}
 _CODES_IN_PART: Final = text("SELECT code, code_in_part(:number, code) AS own FROM unnest(:codes) AS code")
 
 
@@ -49,26 +59,29 @@ def collect_documents(
     named.update(code for request in requests_in(history) for code in request.documents)
     asked = _list_asked(item, forms, named)
     _add_files(tx, case, inventory, attached, asked)
-    provided: dict[Origin, Collection[str]] = {
-        "file": {file["belongs_to"] for file in inventory.files if file["origin"] != "step"},
-        "original-seen": seen,
-        "evidence": evidence,
-        "declaration": declared,
-        "waived": list_waived({"documents": asked.values()}, case.applicant, is_identified=case.is_identified),
-        "stated-absent": absent,
-    }
+    uploaded = (file["belongs_to"] for file in inventory.files if file["origin"] != "step")
+    records = {ways.UPLOADED: always(uploaded), ways.FETCHED: always(evidence), ways.DECLARED: always(declared)}
+    facts = Facts(is_identified=case.is_identified, seen=seen, absent=absent, records=records)
+    description = {"documents": list(asked.values())}
+    checklist = loaders.complete(tx, CASES, loaders.Application(case.number, case.applicant, description, {}, facts))
     return [
         {
-            "code": code,
-            "name": described["name"],
-            "is_required": questions.Document.of(described).is_required,
-            "origins": [origin for origin, codes in provided.items() if code in codes],
-            "absence_reason": absent.get(code),
-            "declaration": declared.get(code),
-            "evidence": evidence.get(code),
+            "code": line.code,
+            "name": line.document.name,
+            "is_required": line.document.is_required,
+            "origins": _list_origins(line),
+            "absence_reason": absent.get(line.code),
+            "declaration": declared.get(line.code),
+            "evidence": evidence.get(line.code),
         }
-        for code, described in asked.items()
+        for line in checklist.lines
     ]
+
+
+def _list_origins(line: Line) -> list[Origin]:
+    """The case file also names what staff have overruled."""
+    categories = {way.category for way in line.recorded}
+    return [origin for category, origin in _ORIGINS.items() if category in categories]
 
 
 def _list_asked(

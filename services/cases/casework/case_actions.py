@@ -122,12 +122,12 @@ def act_on_case(
         allowed = result_queries.allowed_actions(tx, case, procedure, named)
         raise type(error)(*error.args, allowed) from error
     if action == "request_correction":
-        outstanding_requests.require_reason(tx.session, case, parsed.missing, text)
+        outstanding_requests.require_reason(tx, case, parsed.missing, text)
     if action == "approve":
         change = require_confirmed(tx, item, change, granted, parsed, approval)
         change = add_collection(tx, item, change)
     if action in ("accept", "accept_provisionally"):
-        outstanding_requests.require_seen(tx.session, case, item.description, parsed)
+        outstanding_requests.require_seen(tx, case, parsed)
     if states.ACTIONS[action].brings_form:
         missing_errors = _missing_errors(tx, item, case, action, parsed, form)
         change = _apply_answer(tx, item, case, change, form, missing_errors)
@@ -210,7 +210,7 @@ def _missing_errors(
     if action == "supply" and tx.actor.channel == COUNTER and parsed.seen is None:
         # API clients at a counter have always supplied paper documents without naming them, and that must keep working
         return []
-    return outstanding_requests.answer_errors(tx.session, case.number, item, form, parsed.seen or ())
+    return outstanding_requests.answer_errors(tx, case, item, form, parsed.seen or ())
 
 
 def _apply_answer(

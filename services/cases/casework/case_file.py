@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, TypedDict
 
-from chassis.db.database import Session
 from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
-from chassis.domain.responses.documents import AttachmentView, DocumentsView
+from chassis.domain.responses.documents import AttachmentView
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
@@ -35,7 +34,6 @@ from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
-from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by, list_parties
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
@@ -43,15 +41,12 @@ from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.attachments.move_file import may_move
 from services.cases.documents.attachments.views import attachment_view
-from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import queries as declaration_queries
-from services.cases.documents.declarations import store as declarations
-from services.cases.documents.declarations.domain import Declaration
 from services.cases.documents.evidence.queries import evidence_of
-from services.cases.documents.evidence.views import fetched_in
-from services.cases.documents.requirements import outstanding_requests
-from services.cases.documents.requirements.views import documents_view, resolve_for_case, uploads_by_rule
+from services.cases.documents.requirements import loaders
+from services.cases.documents.requirements.checklist import Bring, Checklist
+from services.cases.documents.requirements.views import documents_view, uploads_by_rule, waivers_view
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as result_queries
 from services.cases.documents.results.licences.case_view import add_licence
@@ -68,7 +63,6 @@ from services.cases.rules.workflow import (
 )
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.correction_history import Request
 from services.cases.rules.workflow.procedure import Procedure
 from services.cases.rules.workflow.states import AWAITING
 
@@ -184,7 +178,7 @@ def file_of(
     case, form, number = found.case, found.form, found.case.number
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
-    asked, named = correction_history.requests_in(rows), correction_history.requestable_again(rows)
+    named = correction_history.requestable_again(rows)
     procedure = step_conditions.resolve(item.procedure, item.form, form)
     actions = result_queries.allowed_actions(tx, case, procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
@@ -198,13 +192,10 @@ def file_of(
     ]
     described = declaration_rules.described(with_blank_forms(item.description, tx.catalogue.blank_forms))
     evidence = evidence_of(tx, case, form, purpose)
-    declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number) if found.has_files else []
-    files = [each for each in attached if is_visible(tx, each)]
-    described = resolve_for_case(described, form, files, rows, fetched_in(evidence))
-    waived = list_waived(described, case.applicant, is_identified=case.is_identified)
-    absent = absences.load_of_case(tx, number, described)
-    documents = _documents(tx, files, described, rows, declared, fetched_in(evidence), waived=waived, absent=absent)
+    statuses = {shown["document"]: shown["status"] for shown in evidence}
+    checklist = loaders.load_for_page(tx, found, described, history=rows, files=attached, evidence=statuses)
+    described, files = checklist.item, checklist.facts.files
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     file: CaseFile = {
         "case": {
@@ -215,7 +206,8 @@ def file_of(
         },
         "history": history,
         "item": described | issuing_authority.shown_name(tx.places, tx.catalogue, item, case.region),
-        "documents": documents,
+        "documents": documents_view(checklist, tx.actor.member),
+        "waivers": waivers_view(checklist),
         "result": result_queries.summary(tx, number) if case.decision else None,
         "actions": actions,
         "joint": joint_case_file.context_of(tx, case),
@@ -237,14 +229,13 @@ def file_of(
     file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
     if case.status in AWAITING:
         file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files, tx.actor.member)
-        file["outstanding"] = outstanding_requests.list_outstanding(
-            tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
-        )
+        file["outstanding"] = list(checklist.requested)
     if "request_correction" in actions and case.asked_at:
-        file["again"] = _requestable_again(tx.session, number, asked, requested_rows.remaining(named, item.form, form))
+        file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:
-        # these documents were not provided yet, neither as a file nor at a counter
-        file["unseen"] = documents["missing"] + documents["may_follow"]
+        file["unseen"] = checklist.due
+    if checklist.is_visit:
+        file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
     if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
         file["granted_before"] = result_queries.granted_before(tx, number, item)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
@@ -322,35 +313,9 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
     return {"agent": entry.actor_subject} if is_theirs else {}
 
 
-def _documents(
-    tx: Transaction,
-    files: Sequence[Attachment],
-    described: dict[str, Any],
-    history: Sequence[Any],
-    declared: Sequence[Declaration],
-    fetched: Collection[str],
-    *,
-    waived: Collection[str],
-    absent: absences.Reasons,
-) -> DocumentsView:
-    """Return the documents of the item, each with what was provided for it: files, a declaration or an original.
-
-    Documents in `fetched` come from their issuers, so the applicant need not provide them.
-    """
-    demanded, seen = correction_history.documents_demanded(history), correction_history.documents_seen(history)
-    return documents_view(
-        described, files, declared, demanded, seen, fetched, waived=waived, absent=absent, member=tx.actor.member
-    )
-
-
-def _requestable_again(
-    session: Session, number: str, correction_requests: Sequence[Request], named: Sequence[Missing]
-) -> list[dict[str, Any]]:
-    """Return the things that staff may request again.
-
-    `has_come` says whether the requested document was provided.
-    """
-    lacking = outstanding_requests.list_outstanding(session, number, correction_requests)
+def _requestable_again(checklist: Checklist, named: Sequence[Missing]) -> list[dict[str, Any]]:
+    """Return the things that staff may request again. `has_come` says whether the requested document was provided."""
+    lacking = checklist.requested
     return [each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking} for each in named]
 
 

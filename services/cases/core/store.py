@@ -192,10 +192,6 @@ def is_undone(entry: str) -> str:
     )
 
 
-_SEEN = text(
-    "SELECT DISTINCT seen FROM case_history AS h, jsonb_array_elements_text(h.details -> 'seen') AS seen"  # noqa: S608
-    f" WHERE h.number = :number AND (CAST(:since AS timestamptz) IS NULL OR h.at >= :since) AND NOT {is_undone('h')}"
-)
 _FILED_SINCE = text(
     "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND item = :item"
     " AND submitted_at >= :since AND status <> 'withdrawn')"
@@ -485,11 +481,6 @@ def list_entries_since(session: Session, number: str, read: int) -> list[Row[Any
 
 def load_history(session: Session, number: str) -> list[Row[Any]]:
     return list(_HISTORY.execute(session, {"number": number}))
-
-
-def list_seen(session: Session, number: str, since: datetime | None = None) -> set[str]:
-    """Return the documents whose originals staff have seen for this case."""
-    return set(session.execute(_SEEN, {"number": number, "since": since}).scalars())
 
 
 def save_change(session: Session, change: Change, note: str | None = None) -> None:

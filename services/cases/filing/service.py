@@ -10,11 +10,11 @@ from chassis.util import clock
 from onehall.contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.casework.progress.service import ProgressEntrypoints
 from services.cases.core.external_references.domain import require_reference
-from services.cases.documents.attachments import commands as attachments
 from services.cases.filing import application_checks, partner_filing, submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts.service import DraftEntrypoints
 from services.cases.filing.joint.service import JointEntrypoints
+from services.cases.filing.new_application import require_uploads
 from services.cases.rules.workflow import roles
 
 
@@ -85,7 +85,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         filing = application_checks.prepare_for_applicant(self.catalogue, self.actor, application, "", name, begun)
         with self.transaction() as tx:
             try:
-                attachments.require_uploads(tx.session, filing)
+                require_uploads(tx, filing)
             except InvalidInput:
                 # the same request, sent twice at once, may have taken the uploads
                 before = partner_filing.find_filed_for(tx, application, None, known)

@@ -8,31 +8,26 @@ from dataclasses import replace
 
 from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import NotFound
-from onehall.contracts.questions import conditional_documents
 from services.cases.core import draft_access, store
 from services.cases.core.case_creation import file_case
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, unused_view
-from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.commands import record_filer
-from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.unusable_consents import find_unused
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling.id_card_waiver import is_identified
-from services.cases.documents.requirements import from_registries
-from services.cases.documents.requirements.outstanding_requests import waived_in
 from services.cases.documents.results.licences.choices import require_choice
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
 from services.cases.filing.automatic.approval import approve_or_refer
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
-from services.cases.filing.drafts import offers
 from services.cases.filing.idempotency import case_filed_with, is_repeat, require_key, require_repeat
+from services.cases.filing.new_application import NewApplication
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 
@@ -66,26 +61,19 @@ def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revi
     case, draft = filed
     require_choice(tx, item, case, form)
     record_filer(tx, case.number, item, form)
-    resolved = conditional_documents.resolve(item.description, form)
-    # move the files before the draft is deleted, because files of a deleted draft belong to nothing
-    attachments.attach_to_case(tx.session, filing, resolved, draft, number=case.number)
-    chosen = offers.move_to_cases(tx, draft, item, form, {case.item: case})
-    if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}) or chosen:
+    new = NewApplication(filing, item.description, form, draft, {case.item: case})
+    new.attach_files(tx)
+    taken_over = new.take_over_draft(tx)
+    if taken_over.has_evidence:
         case = require_case(store.load_case(tx.session, case.number), case.number)
     case = declaration_commands.declare_with_filing(tx, case, filing)
-    absent = absences.move_to_case(tx, draft, filing.applicant, resolved, case.number)
-    drafts.file_draft(tx.session, draft, filing.applicant, item.code)
     prefilling.save_mismatches(tx, case.number, item, form)
     usable = [each for each in filing.consents if each not in filing.unused_consents]
-    fetched_codes = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
-    fetched_codes |= waived_in(case, item.description)
-    attachments.require_documents(
-        tx.session, filing, resolved, number=case.number, is_whole=is_whole, fetched=fetched_codes | absent
-    )
+    facts = new.require_documents(tx, taken_over, usable, is_whole=is_whole)
     if usable:
         consent.consent_with_filing(tx, case.number, usable)
         case = require_case(store.load_case(tx.session, case.number), case.number)
-    return {**approve_or_refer(tx, case, item, form), **unused_view({case.number: filing.unused_consents})}
+    return {**approve_or_refer(tx, case, item, form, facts), **unused_view({case.number: filing.unused_consents})}
 
 
 def submit_draft(

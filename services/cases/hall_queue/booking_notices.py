@@ -10,9 +10,11 @@ from typing import Final
 from chassis.domain.working_days import LOCAL
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.responses.bookings import BookingNotice, NoticeSource
+from services.cases.core import store as cases
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.linked_documents import list_spared
+from services.cases.documents.requirements.loaders import load_for_cases
 from services.cases.hall_queue import booking_parties, booking_queries, booking_times, store
 
 OTHER_TIMES: Final = 3
@@ -31,6 +33,8 @@ def get_booking_notices(tx: Transaction, ids: list[str]) -> dict[str, NoticeSour
 
     spared = cache(lambda item: list_spared(tx, tx.catalogue.get(item)))
     found = store.find(tx.session, store.tickets.c.id.in_([key for key in map(parse_id, ids) if key]))
+    filed = cases.load_cases(tx.session, {ticket.case_number for ticket in found if ticket.case_number})
+    checklists = load_for_cases(tx, list(filed.values()), is_for_applicant=True)
     sources = {}
     for ticket, target in booking_parties.load_targets(tx, found).items():
         hall = tx.places.halls.get(ticket.hall)
@@ -45,7 +49,9 @@ def get_booking_notices(tx: Transaction, ids: list[str]) -> dict[str, NoticeSour
         )
         if target.item in tx.catalogue and ticket.conflict:
             notice["other_times"] = _list_nearest(list_free(ticket.hall, target.item), ticket.starts_at or tx.now)
-        elif target.item in tx.catalogue and not ticket.case_number:
+        elif ticket.case_number in checklists:
+            notice["documents"] = booking_queries.list_documents(checklists[ticket.case_number])
+        elif target.item in tx.catalogue:
             notice["documents"] = booking_queries.list_usual_documents(tx, ticket, spared(target.item))
         sources[ticket.id] = NoticeSource(notice=notice, target=asdict(target))
     return sources

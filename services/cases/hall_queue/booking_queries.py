@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
-from typing import Any
 
 from chassis.domain.working_days import LOCAL, day_of
 from onehall.contracts.actors import OWN_CLIENTS
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.responses.bookings import (
     BookedDocument,
     Booking,
@@ -19,13 +17,14 @@ from onehall.contracts.responses.bookings import (
     OwnBooking,
     Principal,
 )
-from services.cases.casework.case_file import get_case_file
 from services.cases.core import draft_access
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.evidence.linked_documents import list_spared
-from services.cases.filing.drafts.queries import get_draft
+from services.cases.documents.requirements.checklist import Checklist
+from services.cases.documents.requirements.loaders import load_for_item
+from services.cases.documents.requirements.queries import get_checklist
+from services.cases.filing.drafts.queries import get_documents
 from services.cases.hall_queue import booking_parties, booking_times, store
 from services.cases.hall_queue.store import Ticket, tickets
 from services.cases.rules.case_number import is_case_number
@@ -80,11 +79,11 @@ def get_booking(tx: Transaction, booking: str) -> BookingDetail:
     # the draft may have been filed or deleted since
     with suppress(NotFound):
         if detail["is_own"] and ticket.case_number:
-            filed = get_case_file(tx, ticket.case_number)
-            detail["case"], detail["documents"] = ticket.case_number, _documents(filed["item"], filed["documents"])
+            detail["documents"] = list_documents(get_checklist(tx, ticket.case_number))
+            detail["case"] = ticket.case_number
         elif detail["is_own"] and (draft := booking_parties.find_draft(tx, ticket)):
-            begun = get_draft(tx, draft)
-            detail["draft"], detail["documents"] = draft, _documents(begun["item"], begun["documents"])
+            detail["documents"] = list_documents(get_documents(tx, draft).checklist)
+            detail["draft"] = draft
     if not (detail["case"] or detail["draft"]) and item in tx.catalogue:
         detail["documents"] = list_usual_documents(tx, ticket, list_spared(tx, tx.catalogue.get(item)))
     return detail
@@ -94,7 +93,11 @@ def list_usual_documents(tx: Transaction, ticket: Ticket, spared: Mapping[str, s
     """Return the documents of the booked item, without regard to a draft."""
     description = tx.catalogue.get(ticket.item).description
     codes = [code for code, way in spared.items() if way != "certificate"]
-    return _documents(description, None, [*codes, *list_waived(description, ticket.account or "")])
+    return list_documents(load_for_item(tx, description, ticket.account or "", codes))
+
+
+def list_documents(checklist: Checklist) -> list[BookedDocument]:
+    return [{"name": line.document.name, "status": line.bring.value} for line in checklist.lines]
 
 
 def require_booking(tx: Transaction, booking: str) -> Ticket:
@@ -121,26 +124,6 @@ def find_own_case(tx: Transaction, number: str, item: str) -> Case | None:
 
 def _is_own(tx: Transaction, ticket: Ticket) -> bool:
     return bool(booking_parties.select_own(tx, [ticket]))
-
-
-def _documents(
-    item: Mapping[str, Any], state: Mapping[str, Any] | None, spared: Collection[str] = ()
-) -> list[BookedDocument]:
-    """Say of each document whether to bring it. Without the `state` of a draft or a case, the situation is unknown."""
-    status = dict.fromkeys(spared, "spared")
-    if state:
-        uploaded = [each["code"] for each in state["asked"] if each["files"]]
-        status |= dict.fromkeys(state.get("waived", ()), "spared")
-        status |= dict.fromkeys(state.get("absent", ()), "if-needed")
-        status |= dict.fromkeys([*uploaded, *state["seen"]], "provided")
-        status |= dict.fromkeys(state["missing"], "bring") | dict.fromkeys(state["fetched"], "fetched")
-        status |= {offer["document"]: "spared" for offer in state.get("offers", ()) if not offer["evidence"]}
-    documents: list[BookedDocument] = []
-    for each in item.get("documents", ()):
-        is_certain = each.get("required") and (state or not Condition.of_entry(each))
-        usual = "bring" if is_certain and each.get("source", "applicant") == "applicant" else "if-needed"
-        documents.append({"name": each["name"], "status": status.get(each["code"], usual)})
-    return documents
 
 
 def sort_by_time(tx: Transaction, found: Collection[Ticket]) -> list[Ticket]:

@@ -14,7 +14,7 @@ from services.cases.core.external_references import store as references
 from services.cases.core.partners.views import hide_ratings
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
-from services.cases.documents.requirements import outstanding_requests
+from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.rules.validation import field_error
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import requests_in
@@ -47,11 +47,9 @@ def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
     if case.status in ENDED:
         return []
     if case.status not in AWAITING:
-        return [
-            _named(item, {"document": code}, {}) for code in outstanding_requests.list_lacking(tx, [case])[case.number]
-        ]
+        return [_named(item, {"document": code}, {}) for code in load_for_case(tx, case).lacking]
     correction_requests = requests_in(store.load_history(tx.session, case.number))
-    left = outstanding_requests.list_outstanding(tx.session, case.number, correction_requests, with_unsent=True)
+    left = load_for_case(tx, case, is_for_applicant=True).requested
     requested = [each.to_dict() for each in correction_requests[-1].named] if correction_requests else []
     return [
         _named(item, each, correction_requests[-1].labels)

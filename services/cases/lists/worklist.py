@@ -26,7 +26,8 @@ from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.applicant_identity import applicant_label
 from services.cases.documents.declarations.queries import list_to_check
-from services.cases.documents.requirements import outstanding_requests
+from services.cases.documents.requirements.loaders import build_for_cases
+from services.cases.documents.requirements.store import RECORDS
 from services.cases.lists import officers, store
 from services.cases.lists.done_today import list_done
 from services.cases.lists.filters import FILED, LIMIT, SORTS, TURN, Filters
@@ -111,7 +112,7 @@ def _page_extras(*, is_supervisor: bool, inherits: bool) -> CombinedQuery:
         f"{name}_inherited" if inherits else name,
         counts=Prepared("worklist_counts", WITH_CONFLICTS + " UNION ALL ".join(counts)),
         officers=officers.WITH_STATISTICS if is_supervisor else officers.LIST,
-        papers=outstanding_requests.PROVIDED_DOCUMENTS,
+        papers=RECORDS,
         applicants=applicant_label.SOURCES,
     )
 
@@ -175,7 +176,8 @@ def _load_extras(tx: Transaction, listed: Sequence[Case], labelled: list[str]) -
     statement = _page_extras(is_supervisor=tx.actor.has_role(SUPERVISOR), inherits=bool(Competence.of(tx.actor).rules))
     limits = {"today": day_of(tx.now), "most": MAX_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
     me = conflict_values(tx.actor)
-    values = {**me, **limits, **officers.values_of(tx), **outstanding_requests.values_of(listed), "labelled": labelled}
+    numbers = [case.number for case in listed]
+    values = {**me, **limits, **officers.values_of(tx), "numbers": numbers, "labelled": labelled}
     return statement.execute(tx.session, values)
 
 
@@ -220,7 +222,7 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     names = assignable_officers.names_of(tx, (case.assignee for case in rows))
     found = _load_extras(tx, rows[:size], [case.number for case in rows[:size]])
     labels = applicant_label.list_labels(tx, found["applicants"])
-    lacking = outstanding_requests.lacking(tx, rows[:size], found["papers"])
+    checklists = build_for_cases(tx, rows[:size], found["papers"])
     today = day_of(tx.now)
     # many cases of a list end on the same day
     days_until = cache(lambda region, day: count_days(tx.calendars.of(region), today, day))
@@ -230,7 +232,7 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
             **case_view(case, tx.catalogue),
             **assignable_officers.assigned_view(case, tx.actor, names),
             "applicant_label": labels.get(case.number),
-            "lacking": len(lacking[case.number]),
+            "lacking": len(checklists[case.number].lacking),
             "working_days_left": _days_left(case, days_until),
         }
         if undelivered_request_hold.is_held(case) or call_tasks.find_open(case):

@@ -96,7 +96,7 @@ KEY_PREFIXES = (
     "progress.stands-",
     "evidence-status.", "evidence.key-", "evidence.now-", "evidence.answer-", "evidence.expired",
     "identity-document.", "evidence.changed", "evidence.unfit", "check-outcome.", "unused-consent.",
-    "offer.by-", "offer.from-", "offer.settled-", "own-licence.verified-",
+    "offer.by-", "offer.from-", "offer.settled-", "own-licence.verified-", "waiver.",
     "texts.field-", "texts.channel-", "texts.done-",
     "text-use.", "role-hint.", "standard-texts.field-", "standard-texts.done-", "systems.done-",
     "bulletin-kind.", "bulletin-status.", "bulletin.links-", "bulletins-staff.",

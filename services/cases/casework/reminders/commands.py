@@ -137,7 +137,7 @@ def remind_of_unsent(tx: Transaction, due: Due) -> None:
         return
     item = tx.item(case.item, case.item_version)
     has_unsent = attachments.has_unsent(tx.session, case.number)
-    if has_unsent and not outstanding_requests.answer_errors(tx.session, case.number, item, None, ()):
+    if has_unsent and not outstanding_requests.answer_errors(tx, case, item, None, ()):
         _notify(tx, AnswerDue, case, case.answer_by)
 
 

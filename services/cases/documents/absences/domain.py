@@ -9,13 +9,11 @@ from onehall.contracts.questions import Document
 from services.cases.documents.attachments.domain import printed_in
 
 
-def list_excusable(item: Mapping[str, Any]) -> list[str]:
+def is_excusable(document: Document) -> bool:
     """No certificate could be issued without the photo that it shows."""
-    return [
-        document.code
-        for document in map(Document.of, item.get("documents", ()))
-        if document.may_be_absent
-        and document.is_required
-        and document.code != printed_in(item)
-        and not document.described.get("is_printed")
-    ]
+    return document.may_be_absent and document.is_required and not document.described.get("is_printed")
+
+
+def list_excusable(item: Mapping[str, Any]) -> list[str]:
+    documents = map(Document.of, item.get("documents", ()))
+    return [document.code for document in documents if is_excusable(document) and document.code != printed_in(item)]

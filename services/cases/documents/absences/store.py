@@ -12,7 +12,6 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.db.database import Session
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences.domain import list_excusable
 
@@ -25,14 +24,6 @@ _OF_CASES: Final = """
     FROM cases JOIN absent_documents AS absent ON absent.number = coalesce(cases.joint, cases.number)
     WHERE cases.number = ANY (CAST(:numbers AS text[]))
 """
-STANDING: Final = f"""
-    SELECT number, document FROM ({_OF_CASES}) AS stated WHERE NOT EXISTS (
-        SELECT FROM case_history AS request WHERE request.number = stated.number
-        AND request.details -> 'missing' @> jsonb_build_array(jsonb_build_object('document', stated.document))
-    )
-"""  # noqa: S608
-"""The absent documents of the cases `numbers` that staff have not requested."""
-
 _OF_DRAFTS: Final = text(
     "SELECT CAST(draft AS text), id, reason, document FROM absent_documents WHERE draft = ANY (CAST(:drafts AS uuid[]))"
 )
@@ -93,12 +84,6 @@ def load_of_drafts(tx: Transaction, drafts: Sequence[str]) -> defaultdict[str, R
 
 def load_of_cases(tx: Transaction, numbers: Sequence[str]) -> defaultdict[str, Reasons]:
     return _decrypt(tx, tx.session.execute(text(_OF_CASES), {"numbers": numbers}))
-
-
-def list_standing(session: Session, number: str, item: Mapping[str, Any]) -> set[str]:
-    if not list_excusable(item):
-        return set()
-    return {row.document for row in session.execute(text(STANDING), {"numbers": [number]})}
 
 
 def _decrypt(tx: Transaction, rows: Iterable[Sequence[Any]]) -> defaultdict[str, Reasons]:

@@ -3,7 +3,6 @@ cleanup. Each function does its work in one transaction."""
 
 from __future__ import annotations
 
-import json
 import uuid
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -46,7 +45,6 @@ from services.cases.documents.attachments.access import (
 from services.cases.documents.attachments.domain import Attachment, Document
 from services.cases.documents.attachments.views import attachment_view, to_check_view
 from services.cases.rules import validation
-from services.cases.rules.workflow.states import COUNTER
 
 CHECK_LEASE = timedelta(minutes=3)
 """The lease for a check: how long the process that receives a file has to check it. After that, another process may
@@ -190,11 +188,11 @@ def _attach_named(
     session: Session, filing: Filing, item: dict[str, Any], ids: Sequence[str], *, number: str, joint: str | None
 ) -> None:
     """Attach the named uploads to the case. They come from the drafts of whoever files it, for the same item."""
-    taken = _require_named(session, filing, item, ids, number=number, joint=joint)
+    taken = require_named(session, filing, item, ids, number=number, joint=joint)
     store.bind_named(session, [each.id for each in taken], filing.applicant, number=number, joint=joint)
 
 
-def _require_named(
+def require_named(
     session: Session, filing: Filing, item: dict[str, Any], ids: Sequence[str], *, number: str, joint: str | None
 ) -> list[Any]:
     """Lock and return those of the named uploads that the case does not have yet.
@@ -219,46 +217,6 @@ def _require_named(
     if limit_errors := domain.quota_errors(counted, documents):
         raise InvalidInput(limit_errors)
     return taken
-
-
-def require_uploads(session: Session, filing: Filing) -> None:
-    """Check the documents of an application without a draft, a declaration or a consent, before its case exists. Raise
-    what `attach_to_case` and `require_documents` would raise."""
-    item, ids = conditional_documents.resolve(filing.item.description, json.loads(filing.form)), filing.documents
-    named = _require_named(session, filing, item, ids, number="", joint=None) if ids else []
-    missing = domain.missing(item, {each.document for each in named})
-    _require_none_missing(missing.at_filing if ids is None else missing.now)
-
-
-def require_documents(
-    session: Session,
-    filing: Filing,
-    item: dict[str, Any],
-    *,
-    number: str,
-    is_whole: bool,
-    fetched: Collection[str] = (),
-    joint: str | None = None,
-) -> None:
-    """Raise `InvalidInput` for every missing document that the applicant has to hand in now.
-
-    Documents that may follow later are not demanded, and neither are those in `fetched`. With `is_whole`, the documents
-    that are needed only for the acceptance are demanded too. Most items need no document before the acceptance, so the
-    files of the case are read only if something is demanded.
-    """
-    if filing.by.channel == COUNTER:
-        # the clerk has the documents on paper, so no files are needed
-        return
-    missing = domain.missing(item, {*filing.declarations, *fetched})
-    required = missing.now if is_whole else missing.at_filing
-    if required:
-        existing = store.list_handed_in_joint(session, joint) if joint else store.list_handed_in(session, number)
-        _require_none_missing([code for code in required if code not in existing])
-
-
-def _require_none_missing(lacking: Sequence[str]) -> None:
-    if lacking:
-        raise InvalidInput([validation.field_error(f"/documents/{code}", "document", code) for code in lacking])
 
 
 def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:

@@ -1,4 +1,4 @@
-"""The rules of attachments: quotas for their number and size, the document they belong to, and what is still missing.
+"""The rules of attachments: quotas for their number and size, and the document they belong to.
 
 This module uses no clock and no database.
 """
@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 import uuid
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Final
 
@@ -157,8 +157,8 @@ class Attachment:
 class Document:
     """The rules of one document of a service item. `types` are names from `contracts.files`.
 
-    The applicant may hand in `max_files` files of `max_bytes` each. `by_acceptance` means that the document is needed
-    for the acceptance, but not for the filing. `is_printed` means that a certificate shows the picture.
+    The applicant may hand in `max_files` files of `max_bytes` each. `is_printed` means that a certificate shows the
+    picture.
     """
 
     code: str
@@ -166,8 +166,6 @@ class Document:
     max_files: int
     max_bytes: int
     is_required: bool
-    by_acceptance: bool
-    may_follow: bool
     source: str
     is_printed: bool = False
     legacy_types: tuple[str, ...] = ()
@@ -182,8 +180,6 @@ class Document:
             max_files=int(described.get("files", MAX_FILES_PER_DOCUMENT)),
             max_bytes=int(described.get("megabytes", MAX_BYTES // 2**20)) * 2**20,
             is_required=bool(described["required"]),
-            by_acceptance=described.get("needed") == ACCEPTANCE,
-            may_follow=bool(described.get("may_follow")),
             source=described["source"],
             is_printed=bool(described.get("is_printed")),
         )
@@ -197,22 +193,6 @@ ANSWER_RULES: Final = Document.of(ANSWER_PHOTO_RULES)
 
 def rules_of_step(code: str) -> Document:
     return replace(RESULT_RULES, code=code)
-
-
-@dataclass(frozen=True, slots=True)
-class Missing:
-    """Documents that the applicant still has to hand in: `now`, or `later` by a date.
-
-    `by_acceptance` lists the documents in `now` that are needed only for the acceptance, not for the filing.
-    """
-
-    now: tuple[str, ...] = ()
-    later: tuple[str, ...] = field(default=())
-    by_acceptance: tuple[str, ...] = field(default=())
-
-    @property
-    def at_filing(self) -> tuple[str, ...]:
-        return tuple(code for code in self.now if code not in self.by_acceptance)
 
 
 def documents_of(item: Mapping[str, Any]) -> dict[str, Document]:
@@ -236,24 +216,6 @@ def printed_in(item: Mapping[str, Any]) -> str | None:
     """Return the document whose picture the item's certificates show, or None if they show none."""
     result = item.get("result", {})
     return result.get("photo") if result.get("electronic") else None
-
-
-def missing(item: Mapping[str, Any], present: Collection[str]) -> Missing:
-    """Return the documents that the applicant still has to hand in.
-
-    `present` has the codes of documents that need not be handed in any more. Documents whose source is a department or
-    the platform are never demanded, because they are fetched. A document may follow later only if the item is open to
-    provisional acceptance.
-    """
-    is_open = bool(item.get("provisional_acceptance", {}).get("open"))
-    required = [
-        each
-        for each in documents_of(item).values()
-        if each.is_required and each.source == "applicant" and each.code not in present
-    ]
-    later = tuple(each.code for each in required if is_open and each.may_follow)
-    now = [each for each in required if each.code not in later]
-    return Missing(tuple(each.code for each in now), later, tuple(each.code for each in now if each.by_acceptance))
 
 
 def declarable(item: Mapping[str, Any]) -> list[str]:

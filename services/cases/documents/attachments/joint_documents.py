@@ -54,14 +54,6 @@ def described(catalogue: Catalogue, item: ServiceItem, form: Mapping[str, Any] |
     )
 
 
-def has_conditions(catalogue: Catalogue, joint: ServiceItem) -> bool:
-    return any(
-        conditional_documents.has_conditions(catalogue.get(each.item).description)
-        for each in joint.parts
-        if each.item in catalogue
-    )
-
-
 def _with_joint_conditions(part: joint_parts.Part, item: dict[str, Any]) -> dict[str, Any]:
     """Return a part whose documents depend on the questions of the joint form."""
 

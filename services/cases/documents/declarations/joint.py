@@ -59,8 +59,8 @@ def _declarable(item: Mapping[str, Any]) -> set[str]:
 
 
 def _needed(item: Mapping[str, Any]) -> set[str]:
-    missing = attachment_rules.missing(item, ())
-    return {*missing.now, *missing.later}
+    documents = attachment_rules.documents_of(item).values()
+    return {document.code for document in documents if document.is_required and document.source == "applicant"}
 
 
 def list_active(tx: Transaction, joint: str, parts: Sequence[Part]) -> list[Declaration]:

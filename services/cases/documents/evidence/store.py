@@ -55,11 +55,7 @@ _OF_FILED_DRAFT = text(
     ORDER BY document
     """  # noqa: S608
 )
-_DOCUMENTS_OF_DRAFTS = text(
-    "SELECT CAST(draft AS text) AS draft, array_agg(document) AS documents FROM evidence"
-    " WHERE draft = ANY (CAST(:drafts AS uuid[])) AND status = ANY (:statuses)"
-    " AND NOT (is_instant AND status = 'asked') GROUP BY 1"
-)
+_STATES_OF_DRAFTS = text(f"SELECT {_COLUMNS} FROM evidence WHERE draft = ANY (CAST(:drafts AS uuid[]))")  # noqa: S608
 _NUMBER = text("SELECT number FROM evidence WHERE id = CAST(:id AS uuid)")
 _HAND_OVER = text(
     "UPDATE evidence SET number = :number, draft = NULL, document = :document WHERE id = CAST(:id AS uuid)"
@@ -101,8 +97,10 @@ _STATUSES_OF_JOINT = text(
 )
 _FETCHED_OF_JOINT = text(
     """
-    SELECT code FROM evidence JOIN unnest(CAST(:codes AS text[])) AS code ON document = code_in_part(number, code)
+    SELECT code, max(status) AS status
+    FROM evidence JOIN unnest(CAST(:codes AS text[])) AS code ON document = code_in_part(number, code)
     WHERE number IN (SELECT number FROM joint_parts WHERE joint = :joint) AND status IN ('asked', 'provided', 'used')
+    GROUP BY code
     """
 )
 _UNSEEN = text(
@@ -218,9 +216,8 @@ def list_of_draft(session: Session, cipher: DataCipher, draft: str) -> list[tupl
     return [_decrypted(row, cipher) for row in session.execute(text(_OF_DRAFT), {"draft": draft})]
 
 
-def list_documents_of_drafts(session: Session, drafts: list[str], statuses: tuple[str, ...]) -> dict[str, list[str]]:
-    rows = session.execute(_DOCUMENTS_OF_DRAFTS, {"drafts": drafts, "statuses": list(statuses)})
-    return {row.draft: row.documents for row in rows}
+def list_states_of_drafts(session: Session, drafts: list[str]) -> list[Evidence]:
+    return [Evidence(*row) for row in session.execute(_STATES_OF_DRAFTS, {"drafts": drafts})]
 
 
 def list_of_filed_draft(
@@ -267,9 +264,10 @@ def list_statuses_of_joint(session: Session, joint: str) -> dict[tuple[str, str]
     return {(row.number, row.document): row.status for row in session.execute(_STATUSES_OF_JOINT, {"joint": joint})}
 
 
-def list_fetched_of_joint(session: Session, joint: str, codes: set[str]) -> set[str]:
-    """`codes` are those of the joint case, which may differ from its parts'."""
-    return set(session.scalars(_FETCHED_OF_JOINT, {"joint": joint, "codes": sorted(codes)}))
+def list_fetched_of_joint(session: Session, joint: str, codes: set[str]) -> dict[str, str]:
+    """Map documents to their statuses. `codes` are those of the joint case, which may differ from its parts'."""
+    rows = session.execute(_FETCHED_OF_JOINT, {"joint": joint, "codes": sorted(codes)})
+    return {row.code: row.status for row in rows}
 
 
 def list_earlier(

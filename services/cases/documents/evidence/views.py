@@ -130,11 +130,6 @@ def own_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
     return evidence_view(evidence, Content(), catalogue, may, is_shown=False) | more
 
 
-def fetched_in(shown: Iterable[Mapping[str, Any]]) -> set[str]:
-    """Return the documents in a list of `evidence_view` that the applicant need not hand in."""
-    return {each["document"] for each in shown if each["status"] in domain.FETCHED}
-
-
 def source_name(document_kind: str, catalogue: Catalogue) -> dict[str, str] | None:
     """Return the name of the source, or None for a department that is known only by its code."""
     issuer = catalogue.issuer_of(document_kind)

@@ -1,1 +1,1 @@
-"""The documents that an application needs, and how each one was provided: as a file, on paper or as a declaration."""
+"""The checklist: which documents an application needs, how each one is provided, and what is outstanding."""

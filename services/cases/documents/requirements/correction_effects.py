@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from onehall.contracts.questions import conditional_documents
@@ -12,23 +12,20 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, joint_documents
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence.source_lookup import either_way
+from services.cases.documents.requirements.checklist import Checklist
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import requests_in
 
 
-def list_due(
-    before: Mapping[str, Any], after: Mapping[str, Any], requested: list[str], present: Collection[str]
-) -> list[str]:
-    """Return the `requested` documents that still apply, and those that the correction newly requires. `before` and
-    `after` are the resolved item. Staff request a correction only once, so they could not ask for the new ones."""
+def list_due(before: Mapping[str, Any], after: Checklist, requested: list[str]) -> list[str]:
+    """Return the `requested` documents that still apply, and those that the correction newly requires. `before` is the
+    resolved item. Staff request a correction only once, so they could not ask for the new ones."""
     old = domain.documents_of(before).keys()
-    possible = {each["code"] for each in conditional_documents.all_documents(after)} - (
-        old - domain.documents_of(after).keys()
-    )
+    dropped = old - {line.code for line in after.lines}
+    possible = {document["code"] for document in conditional_documents.all_documents(after.item)} - dropped
     # a declaration or a consent is possible only once the answers are saved
-    excused = {*domain.declarable(after), *either_way(after["documents"])}
-    added = domain.missing(after, {*old, *present, *requested, *excused}).now
-    return [*(code for code in requested if code in possible), *added]
+    excused = {*old, *requested, *domain.declarable(after.item), *either_way(after.item["documents"])}
+    return [code for code in requested if code in possible] + [code for code in after.missing if code not in excused]
 
 
 def set_aside_unwanted(tx: Transaction, case: Case, item: dict[str, Any]) -> None:

@@ -14,12 +14,13 @@ from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.joint_documents import described, merged_of, of_case
-from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.declarations.store import list_demands
-from services.cases.documents.requirements import from_registries
+from services.cases.documents.requirements import loaders
+from services.cases.documents.requirements.store import JOINT_CASES
 from services.cases.documents.requirements.views import documents_view
+from services.cases.documents.requirements.ways import Facts, always
 
 
 def shown(catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
@@ -40,34 +41,22 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     files = [each for each in attachments.list_of_joint(tx.session, tx.ciphers.files, joint) if is_visible(tx, each)]
     item = _for_reader(tx, joint, parts, {file.document for file in files})
     open_parts = [each.part for each in domain.progress(parts) if each.is_open]
-    declared = joint_declarations.list_active(tx, joint, open_parts)
-    seen = store.list_seen(tx.session, joint)
-    fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, joint, parts))
     applicant = next((part.case.applicant for part in parts if part.case), "")
-    waived = list_waived(item, applicant)
-    return {
-        "documents": documents_view(
-            item,
-            files,
-            declared,
-            seen=seen,
-            fetched=fetched_codes,
-            waived=waived,
-            absent=_load_absent(tx, joint, parts, item),
-            member=tx.actor.member,
-        ),
-        "asked_documents": item["documents"],
-    }
-
-
-def _load_absent(tx: Transaction, joint: str, parts: Sequence[Part], item: dict[str, Any]) -> absences.Reasons:
-    """A reason no longer stands once any part has requested the document."""
-    reasons = absences.load_of_joint(tx, joint, item)
-    if reasons:
-        codes = {part.case.number: part.documents for part in parts if part.case}
-        for number, document in list_demands(tx.session, list(codes)):
-            reasons.pop(joint_code(codes[number], document), None)
-    return reasons
+    absent = absences.load_of_joint(tx, joint, item)
+    codes = {part.case.number: part.documents for part in parts if part.case}
+    demands = list_demands(tx.session, list(codes)) if absent else ()
+    facts = Facts(
+        is_for_applicant=tx.actor.subject == applicant,
+        files=files,
+        seen=always(store.list_seen(tx.session, joint)),
+        declarations=joint_declarations.list_active(tx, joint, open_parts),
+        evidence=loaders.load_evidence_of_joint(tx, joint, item),
+        absent=absent,
+        # a reason no longer stands once any part has requested the document
+        demanded={joint_code(codes[number], document) for number, document in demands},
+    )
+    checklist = loaders.complete(tx, JOINT_CASES, loaders.Application(joint, applicant, item, {}, facts))
+    return {"documents": documents_view(checklist, tx.actor.member), "asked_documents": item["documents"]}
 
 
 def _for_reader(tx: Transaction, joint: str, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:

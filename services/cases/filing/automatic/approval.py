@@ -17,6 +17,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
+from services.cases.documents.requirements.ways import Facts
 from services.cases.filing.automatic import checks
 from services.cases.filing.automatic.listing import Listing, claim_listing
 from services.cases.rules.workflow import renewal
@@ -29,7 +30,7 @@ log = logging.getLogger(__name__)
 _GRANTED: Final = "/granted"
 
 
-def approve_or_refer(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]) -> CaseView:
+def approve_or_refer(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any], facts: Facts) -> CaseView:
     """Approve a new case, or save why an officer gets it. The published version says whether its service is automatic,
     so that switching it off also covers forms that were begun."""
     rule = tx.catalogue.get(case.item).automatic
@@ -38,7 +39,7 @@ def approve_or_refer(tx: Transaction, case: Case, item: ServiceItem, form: Mappi
     listing = claim_listing(tx, case, item, form) if rule.is_listed else Listing()
     try:
         with tx.session.begin_nested():
-            reasons = [*checks.list_reasons(tx, case, item, form, rule), *listing.reasons]
+            reasons = [*checks.list_reasons(tx, case, item, form, rule, facts), *listing.reasons]
             if not reasons:
                 return _approve(tx, case, listing.granted)
     except InvalidInput as refusal:

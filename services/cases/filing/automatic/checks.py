@@ -17,6 +17,7 @@ from services.cases.core.duplicate_claims.queries import lock_repeats
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import list_comparable
 from services.cases.documents.applicant_identity.filer import describe_filer
+from services.cases.documents.requirements.ways import Facts
 from services.cases.filing.automatic import requirements, store
 from services.cases.filing.automatic.proofs import list_confirmed_answers, load_proofs
 from services.cases.rules.case_number import filing_day
@@ -26,13 +27,15 @@ IDENTIFYING: Final = frozenset({facts.NAME, facts.ID_NUMBER, facts.BIRTH_DATE, *
 _CARD_SEEN: Final = frozenset({"id-number", "counter"})
 
 
-def list_reasons(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any], rule: Automatic) -> list[str]:
+def list_reasons(
+    tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any], rule: Automatic, filed: Facts
+) -> list[str]:
     # this lock comes before all reads, so that one of two simultaneous filings sees the other
     store.lock_applicant(tx.session, case.applicant)
     return [
         *_service_reasons(tx, case, rule),
         *(identity_reasons(tx, rule.assurance) or _naming_reasons(tx, item, form)),
-        *requirements.list_reasons(item, form, rule, load_proofs(tx, case, item, form), filing_day(tx.now)),
+        *requirements.list_reasons(item, form, rule, load_proofs(tx, case, item, form, filed), filing_day(tx.now)),
         *_repeat_reasons(tx, case, form),
         *_history_reasons(tx, case, form, rule),
     ]

@@ -2,41 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from chassis.util.chinese_scripts import to_simplified
-from onehall.contracts.questions.conditional_documents import resolve
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.validation.automatic_rules import is_generated
-from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.account_comparison import find_matches, list_comparable
-from services.cases.documents.attachments import store as attachments
-from services.cases.documents.attachments.domain import CLEAN, COUNTED, declarable
-from services.cases.documents.declarations import store as declarations
+from services.cases.documents.attachments.domain import CLEAN, COUNTED, Attachment
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import CERTIFICATE, USED, is_good
 from services.cases.documents.evidence.form_comparison import compared_with
 from services.cases.documents.evidence.source_lookup import sources_of
-from services.cases.documents.requirements.outstanding_requests import waived_in
+from services.cases.documents.requirements import loaders
+from services.cases.documents.requirements.ways import Facts
 from services.cases.documents.results.queries import list_ended
-from services.cases.filing.automatic.requirements import Proofs
+from services.cases.filing.automatic.requirements import Proofs, list_proofs
 from services.cases.filing.drafts.start_page import list_own_certificates
 from services.cases.filing.eligibility.domain import LACKS, certificate_types_of
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import FieldComparison, Outcome
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.renewal import is_renewable
-from services.cases.rules.workflow.states import COUNTER
 
 
-def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]) -> Proofs:
-    documents = waived_in(case, item.description)
-    documents.update(document.code for document in item.documents if is_generated(document, tx.catalogue))
-    if case.channel == COUNTER:
-        documents |= cases.list_seen(tx.session, case.number)
+def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any], filed: Facts) -> Proofs:
+    """`filed` is what the filing has said about the documents."""
+    checklist = loaders.load_for_new_case(
+        tx, loaders.Application(case.number, case.applicant, item.description, form, filed)
+    )
+    proofs = list_proofs(checklist)
+    documents = set(proofs.documents)
     answers = list_confirmed_answers(tx, item, form)
     differing = set()
     for code, comparisons in _compare_evidence(tx, case, item, form):
@@ -45,14 +42,11 @@ def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[st
             answers.update(comparison.field for comparison in comparisons)
         else:
             differing.add(code)
-    declared = declarations.list_of_case(tx.session, case.number) if declarable(item.description) else []
-    return Proofs(
-        is_company=tx.actor.is_company,
+    return replace(
+        proofs,
         documents=documents,
         differing=differing,
-        uploads=_load_uploads(tx, case),
-        declared={declaration.document for declaration in declared},
-        absent=absences.list_standing(tx.session, case.number, resolve(item.description, form)),
+        uploads=_list_uploads(checklist.facts.files),
         answers=answers,
         certificates=_load_certificates(tx, item),
     )
@@ -84,9 +78,9 @@ def _compare_evidence(
             yield code, compared_with(item.description, code, evidence.paper, form, content.fields, tx.catalogue)
 
 
-def _load_uploads(tx: Transaction, case: Case) -> dict[str, bool]:
+def _list_uploads(files: Sequence[Attachment]) -> dict[str, bool]:
     uploads: dict[str, bool] = {}
-    for file in attachments.list_of_case(tx.session, tx.ciphers.files, case.number):
+    for file in files:
         if file.status in COUNTED:
             uploads[file.document] = uploads.get(file.document, True) and file.status == CLEAN
     return uploads

@@ -13,6 +13,8 @@ from onehall.contracts.questions import held_licence
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, find_answer
 from services.cases.catalogue.automatic_approval import Automatic
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.documents.requirements.checklist import Checklist
+from services.cases.documents.requirements.ways import Category
 from services.cases.filing.eligibility.domain import certificate_types_of, condition_fields, unmet_conditions
 from services.cases.rules import validation
 
@@ -37,6 +39,17 @@ class Proofs:
     """The questions whose answers the account or a document confirms."""
     certificates: Mapping[str, bool] = field(default_factory=dict)
     """Whether the applicant holds a certificate, by its type."""
+
+
+def list_proofs(checklist: Checklist) -> Proofs:
+    """Provided is not proven: only ways that say so count. The caller compares what was fetched."""
+    lines = checklist.lines
+    return Proofs(
+        is_company=checklist.facts.is_company,
+        documents={line.code for line in lines if any(way.is_proof for way in line.ways)},
+        declared={line.code for line in lines if line.has(Category.DECLARED)},
+        absent={line.code for line in lines if line.has(Category.ABSENT)},
+    )
 
 
 def list_reasons(item: ServiceItem, form: Mapping[str, Any], rule: Automatic, proofs: Proofs, today: date) -> list[str]:

@@ -12,7 +12,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from chassis.domain.responses.documents import BY_UPLOAD, DocumentsView, OfferView
+from chassis.domain.responses.documents import BY_UPLOAD, OfferView
 from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.errors import Fault, InvalidInput
@@ -21,7 +21,6 @@ from services.cases.core import access_log
 from services.cases.core.draft_access import quota_factor_of
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
-from services.cases.documents.attachments.domain import HANDED_IN
 from services.cases.documents.evidence import domain, joint_sharing, linked_consent, store, views
 from services.cases.documents.evidence.choices import Choice, ChoiceFinder, describe_choices
 from services.cases.documents.evidence.domain import Content, Evidence
@@ -43,27 +42,11 @@ from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 
 
-def add_offers(tx: Transaction, draft: Draft, view: DocumentsView) -> DocumentsView:
-    """Add the offers for the documents that are not waived and have no file. If none is linked, this needs no query."""
+def list_offers(tx: Transaction, draft: Draft, needed: Collection[str]) -> list[OfferView]:
+    """Return the offers for these documents. If none is linked, this needs no query."""
     # consent is the applicant's own, and a partner must not learn what they hold
     if roles.is_partner(tx.actor):
-        return view
-    unfiled = {
-        asked["code"] for asked in view["asked"] if all(file["status"] not in HANDED_IN for file in asked["files"])
-    }
-    offers = _list_offers(tx, draft, unfiled.difference(view.get("waived", ())))
-    if not offers:
-        return view
-    settled = {offer["document"] for offer in offers if offer["is_settled"]}
-    view = {**view, "offers": offers, "fetched": sorted(settled.union(view["fetched"]))}
-    for key in ("missing", "may_follow", "until_acceptance", "declarable"):
-        view[key] = [code for code in view[key] if code not in settled]
-    if "absent" in view:
-        view["absent"] = {code: reason for code, reason in view["absent"].items() if code not in settled}
-    return view
-
-
-def _list_offers(tx: Transaction, draft: Draft, needed: Collection[str]) -> list[OfferView]:
+        return []
     item = tx.item(draft.item, draft.item_version)
     documents = list_linked(tx.catalogue, item, validation.only_asked(draft.form, item.validator))
     documents = {code: linked for code, linked in documents.items() if code in needed}
@@ -76,7 +59,7 @@ def _list_offers(tx: Transaction, draft: Draft, needed: Collection[str]) -> list
         offer = OfferView(document=code, is_settled=False, choices=describe_choices(tx, choices[code]), evidence=None)
         evidence, content = existing.get(code, (None, Content()))
         if evidence and _is_current(tx, linked, choices[code], evidence, content):
-            offer["is_settled"] = _is_settled(evidence)
+            offer["is_settled"] = is_settled(evidence)
             offer["evidence"] = views.evidence_view(evidence, content, tx.catalogue, [], is_shown=True)
         if offer["choices"] or offer["evidence"]:
             offers.append(offer)
@@ -126,7 +109,7 @@ def move_to_cases(
         return []
     applicant = next(iter(filed.values())).applicant
     existing = store.list_of_filed_draft(tx.session, tx.ciphers.evidence, draft, applicant, item.code)
-    chosen = [(found, content) for found, content in existing if found.document in documents and _is_settled(found)]
+    chosen = [(found, content) for found, content in existing if found.document in documents and is_settled(found)]
     if not chosen:
         return []
     choices = _find_choices(tx, applicant, documents)
@@ -165,7 +148,7 @@ def _find_choices(tx: Transaction, applicant: str, documents: Mapping[str, Linke
     return {code: finder.find(linked.source, linked.item.code, linked.form) for code, linked in documents.items()}
 
 
-def _is_settled(evidence: Evidence) -> bool:
+def is_settled(evidence: Evidence) -> bool:
     return evidence.status in domain.FETCHED and not (evidence.is_instant and evidence.status == domain.ASKED)
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import cache, partial
-
 from chassis.domain.responses.documents import DocumentsView
 from chassis.domain.responses.drafts import DraftFile, DraftList, DraftRow
 from onehall.contracts import access
@@ -18,20 +16,16 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log, draft_access
 from services.cases.core.duplicate_claims.queries import list_typed
 from services.cases.core.transaction import Transaction
-from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.attachments import joint_documents
-from services.cases.documents.attachments import store as attachments
-from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations.domain import described
 from services.cases.documents.evidence import domain, fetchable_documents
-from services.cases.documents.evidence.views import fetched_in
-from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import queries as document_queries
-from services.cases.documents.requirements.views import documents_view
+from services.cases.documents.requirements.views import waivers_view
 from services.cases.documents.results.licences import choices as licence_choices
-from services.cases.filing.drafts import evidence, member_answers, offers, store
+from services.cases.filing.drafts import evidence, member_answers, store
 from services.cases.filing.drafts.already_filed import not_found
+from services.cases.filing.drafts.documents import DraftDocuments, load_documents
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.existing_applications import list_existing
 from services.cases.filing.drafts.for_offer import add_offer
@@ -79,10 +73,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)
     settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]
-    files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id, tx.actor.member)
-    waived = list_waived(description, draft.applicant, is_identified=is_identified(tx, item, answers, draft.sources))
-    absent = absences.load_of_draft(tx, draft.id, description)
-    documents = documents_view(description, files, fetched=fetched_in(registry_documents), waived=waived, absent=absent)
+    documents = load_documents(tx, draft, {shown["document"]: shown["status"] for shown in registry_documents})
     where = {
         "region_name": tx.places.name_of(item.region),
         **district_selection.choice_view(tx.catalogue, item.code, tx.places.name_of),
@@ -92,7 +83,8 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
         "is_new_to_member": member_answers.needs_prefill(tx, draft),
         "earlier_answers": list_earlier_answers(tx, draft),
         "item": described(add_offer(tx, description) | where | ({"fetched": fetched} if fetched else {})),
-        "documents": offers.add_offers(tx, draft, documents),
+        "documents": documents.view(),
+        "waivers": waivers_view(documents.checklist),
         "faults": [
             *validation.errors_in(licence_choices.add_default(tx.actor, item, answers), item.validator),
             *licence_choices.list_faults(tx, item, draft.applicant, answers),
@@ -110,14 +102,15 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
 
 def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> DocumentsView:
     """Return the documents that the answers of a draft, a case or a joint case ask for."""
-    load = cache(partial(load_draft, tx))
-    return document_queries.list_documents(
-        tx,
-        target,
-        purpose,
-        lambda draft: load(draft).form,
-        lambda draft, documents: offers.add_offers(tx, load(draft), documents),
-    )
+    if target.keys() == {"draft"}:
+        return get_documents(tx, target["draft"]).view()
+    return document_queries.list_documents(tx, target, purpose)
+
+
+def get_documents(tx: Transaction, draft_id: str) -> DraftDocuments:
+    draft = load_draft(tx, draft_id)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
+    return load_documents(tx, draft)
 
 
 def _can_accept_at_counter(tx: Transaction, item: ServiceItem) -> bool:

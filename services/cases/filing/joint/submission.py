@@ -13,22 +13,18 @@ from services.cases.core.joint_parts.domain import JointCase, Part
 from services.cases.core.parties import stated_company
 from services.cases.core.store import load_resolved
 from services.cases.core.transaction import Transaction
-from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.commands import record_filer
-from services.cases.documents.attachments import commands as attachments
-from services.cases.documents.attachments.waivers import list_waived
 from services.cases.documents.declarations import joint as joint_declarations
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.unusable_consents import LATER_PART, NOT_FETCHED, find_unused
 from services.cases.documents.prefilling import commands as prefilling
-from services.cases.documents.requirements import from_registries
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
-from services.cases.filing.drafts import offers
 from services.cases.filing.idempotency import require_repeat
 from services.cases.filing.joint.application_checks import JointFiling
+from services.cases.filing.new_application import NewApplication
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -41,7 +37,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     acceptance are demanded, too.
     """
     roles.require_registered(tx.account)
-    item, description = filing.item, filing.description
+    item = filing.item
     joint = JointCase("", item.code, item.version, filing.applicant, filing.by.channel, tx.now)
     draft = filing.draft or drafts.hold_draft(tx.session, filing.idempotency_key, filing.applicant)
     number = store.insert(
@@ -59,25 +55,16 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     ready = domain.ready(store.load_parts(tx.session, number))
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}
     begun = _begin_parts(tx, filing, joint, ready, unused)
-    first = next(iter(begun.values())).number
     prefilling.save_joint_mismatches(tx, number, item, filing.answers)
-    attachments.attach_to_case(tx.session, filing, description, draft, number=first, joint=number)
+    new = NewApplication(filing, filing.description, filing.answers, draft, begun, number)
+    new.attach_files(tx)
     if filing.declarations:
         joint_declarations.declare(tx, joint, filing.declarations, filing.by)
         for case in begun.values():
             joint_declarations.copy_to_part(tx, case, filing.by)
-    chosen = offers.move_to_cases(tx, draft, item, filing.answers, begun)
-    draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, begun)
-    absent = absences.move_to_case(tx, draft, filing.applicant, description, number)
-    offers.share_with_parts(tx, number, chosen)
-    # this comes after the files, because files of a deleted draft belong to nothing
-    drafts.file_draft(tx.session, draft, filing.applicant, item.code)
-    fetched_codes = from_registries.of_joint(tx.session, number, description["documents"])
-    fetched_codes |= {code for code in filing.consents if any(code not in reasons for reasons in unused.values())}
-    fetched_codes.update(list_waived(description, filing.applicant))
-    attachments.require_documents(
-        tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes | absent, joint=number
-    )
+    taken_over = new.take_over_draft(tx)
+    usable = [code for code in filing.consents if any(code not in reasons for reasons in unused.values())]
+    new.require_documents(tx, taken_over, usable, is_whole=is_whole)
     if filing.consents:
         _consent(tx, filing, begun.values(), unused)
     return joint

@@ -6,6 +6,7 @@ The result is an upper bound. What cannot be told afterwards, such as the level 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any, Final
 
 from sqlalchemy import Row, text
@@ -16,11 +17,12 @@ from onehall.contracts.automatic_approval import Rehearsal
 from services.cases.catalogue.applicant_facts import MARK
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.validation.automatic_rules import is_generated
 from services.cases.core.transaction import Transaction
-from services.cases.documents.attachments.waivers import list_waived
+from services.cases.documents.requirements import ways
+from services.cases.documents.requirements.loaders import Application, build_from_rows
+from services.cases.documents.requirements.store import select_records
 from services.cases.filing.automatic.checks import IDENTIFYING
-from services.cases.filing.automatic.requirements import Proofs, list_reasons
+from services.cases.filing.automatic.requirements import list_proofs, list_reasons
 from services.cases.filing.automatic.store import WAS_REFUSED
 from services.cases.filing.eligibility.domain import HOLDS, LACKS
 
@@ -29,14 +31,16 @@ WAS_OVERRULED: Final = f"({WAS_REFUSED} OR cases.asked_at IS NOT NULL)"
 
 _LAST: Final = text(
     f"""
-    SELECT item, form, applicant, submitted_at, is_identified, {WAS_OVERRULED} AS was_overruled,
+    WITH last AS (SELECT * FROM cases WHERE item = ANY (:codes) ORDER BY number DESC LIMIT :most)
+    SELECT cases.number, item, form, applicant, submitted_at, is_identified, records,
+        {WAS_OVERRULED} AS was_overruled,
         decision IS NOT NULL AND NOT is_automatic AS was_decided,
         coalesce(joint, partner, filed_hall) IS NULL AS is_direct, filing.actor, filing.details -> 'seen' AS seen,
-        (SELECT fields FROM account_differences WHERE number = cases.number AND item = cases.item) AS differing,
-        ARRAY(SELECT document FROM attachments WHERE number = cases.number AND status = 'clean') AS files,
-        ARRAY(SELECT document FROM absent_documents WHERE number = cases.number) AS absent,
-        ARRAY(SELECT document FROM evidence WHERE number = cases.number AND status = 'used') AS fetched
-    FROM (SELECT * FROM cases WHERE item = ANY (:codes) ORDER BY number DESC LIMIT :most) AS cases
+        (SELECT fields FROM account_differences WHERE number = cases.number AND item = cases.item) AS differing
+    FROM last AS cases LEFT JOIN (
+        SELECT owner, json_agg(found) AS records FROM ({select_records("ARRAY(SELECT number FROM last)")}) AS found
+        GROUP BY owner
+    ) AS recorded ON owner = cases.number
     LEFT JOIN case_history AS filing ON filing.number = cases.number AND filing.sequence = 1
     """  # noqa: S608
 )
@@ -61,16 +65,20 @@ def _would_pass(tx: Transaction, item: ServiceItem, row: Row[Any]) -> bool:
     differing = filter(None, map(item.form.question, row.differing or ()))
     if any(question.schema.get(MARK) in IDENTIFYING for question in differing):
         return False
-    documents = {*row.fetched, *(row.seen or ())}
-    documents.update(list_waived(item.description, row.applicant, is_identified=row.is_identified))
-    documents.update(document.code for document in item.documents if is_generated(document, tx.catalogue))
+    answers = {name: answer for name, answer in row.form.items() if name in item.form.questions}
+    # Originals that staff saw after the filing would have come too late.
+    records = [record for record in row.records or () if record["way"] != ways.SEEN.name]
+    facts = ways.Facts(is_identified=row.is_identified, seen=ways.always(row.seen or ()))
+    checklist = build_from_rows(tx, Application(row.number, row.applicant, item.description, answers, facts), records)
+    fetched = {line.code for line in checklist.lines if ways.FETCHED in line.ways}
+    uploaded = [line for line in checklist.lines if line.has(ways.Category.UPLOADED)]
     conditions = item.description.get("conditions", ())
-    proofs = Proofs(
-        is_company=is_company(row.applicant),
-        documents=documents,
-        uploads=dict.fromkeys(set(row.files).difference(row.absent), True),
+    proofs = list_proofs(checklist)
+    proofs = replace(
+        proofs,
+        documents={*proofs.documents, *fetched},
+        uploads={line.code: True for line in uploaded if ways.ABSENT not in line.recorded},
         answers=item.form.questions.keys(),
         certificates={rule[key]: key == HOLDS for rule in conditions for key in (HOLDS, LACKS) if key in rule},
     )
-    answers = {name: answer for name, answer in row.form.items() if name in item.form.questions}
     return not list_reasons(item, answers, item.automatic, proofs, day_of(row.submitted_at))

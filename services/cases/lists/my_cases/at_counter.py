@@ -15,7 +15,7 @@ from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
-from services.cases.documents.requirements import outstanding_requests
+from services.cases.documents.requirements.loaders import load_for_cases
 from services.cases.lists.my_cases import store
 from services.cases.lists.my_cases.queries import limits_of, list_offers_and_drafts, whose_of
 from services.cases.lists.my_cases.store import Row
@@ -123,7 +123,7 @@ def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     photos = {number: printed_in(item.description) for number, item in items.items()}
     to_check = [case for case in cases if case.status == states.SUBMITTED or photos[case.number]]
-    lacking = outstanding_requests.list_lacking(tx, to_check)
+    lacking = {number: checklist.lacking for number, checklist in load_for_cases(tx, to_check).items()}
     to_accept = [case for case in cases if _may(tx, case, items[case.number], "accept")]
     repeated = find_repeated(tx, to_accept)
     for case in cases:

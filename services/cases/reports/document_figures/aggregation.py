@@ -6,7 +6,6 @@ All rows of a case are replaced each time. So a replay counts nothing twice, and
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from chassis.domain.working_days import day_of
@@ -14,12 +13,25 @@ from onehall.contracts.errors import NotFound
 from onehall.contracts.events import CaseReopened
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
-from services.cases.documents.requirements.outstanding_requests import waived_in
+from services.cases.documents.requirements.checklist import Line
+from services.cases.documents.requirements.loaders import load_for_cases
+from services.cases.documents.requirements.ways import ASKED, REUSED, Category
 from services.cases.reports.document_figures import store
 from services.cases.reports.document_figures.store import CountedDocument, Outcome
 from services.cases.reports.findings.store import list_new
+from services.cases.rules.workflow.case import Case
 
 BATCH_SIZE: Final = 500
+
+_OUTCOMES: Final = {
+    Category.UPLOADED: Outcome.BROUGHT,
+    Category.SEEN: Outcome.BROUGHT,
+    Category.FETCHED: Outcome.SPARED,
+    Category.WAIVED: Outcome.SPARED,
+    Category.DECLARED: Outcome.DECLARED,
+    Category.ABSENT: Outcome.ABSENT,
+    Category.GENERATED: Outcome.UNKNOWN,
+}
 
 
 def count_batch(tx: Transaction) -> bool:
@@ -38,24 +50,28 @@ def count_batch(tx: Transaction) -> bool:
 
 def _list_documents(tx: Transaction, numbers: Sequence[str]) -> Iterator[CountedDocument]:
     decided_at = store.load_decision_times(tx.session, numbers)
-    arrivals = store.load_arrivals(tx.session, numbers)
-    forms = cases.load_forms(tx.session, numbers)
-    for number, case in cases.load_cases(tx.session, list(decided_at)).items():
-        if case.decision is None:
-            continue
-        try:
-            item = tx.item(case.item, case.item_version)
-        except NotFound:
-            # one case whose item is unknown must not stop the counting
-            continue
-        for code in waived_in(case, item.description):
-            arrivals[number, code].add(Outcome.SPARED)
-        month = day_of(decided_at[number]).replace(day=1)
-        to_hand_in = {asked.code for asked in item.form.documents_for(forms[number])}
-        # a held licence that the applicant has chosen replaces its material
-        for asked in replace(item.form, licence_type=None).documents_for(forms[number]):
-            if asked.code not in to_hand_in:
-                arrivals[number, asked.code].add(Outcome.SPARED)
-            if asked.document.is_required:
-                outcome = next((known for known in Outcome if known in arrivals[number, asked.code]), Outcome.UNKNOWN)
-                yield CountedDocument(number, month, case.department, case.region, case.item, asked.code, outcome)
+    decided = [case for case in cases.load_cases(tx.session, list(decided_at)).values() if _is_countable(tx, case)]
+    checklists = load_for_cases(tx, decided)
+    for case in decided:
+        checklist = checklists[case.number]
+        month = day_of(decided_at[case.number]).replace(day=1)
+        for line in (*checklist.lines, *checklist.replaced):
+            if line.is_required:
+                outcome = _find_outcome(case, line)
+                yield CountedDocument(case.number, month, case.department, case.region, case.item, line.code, outcome)
+
+
+def _is_countable(tx: Transaction, case: Case) -> bool:
+    try:
+        tx.item(case.item, case.item_version)
+    except NotFound:
+        # one case whose item is unknown must not stop the counting
+        return False
+    return case.decision is not None
+
+
+def _find_outcome(case: Case, line: Line) -> Outcome:
+    outcomes = {Outcome.REUSED if way is REUSED else _OUTCOMES[way.category] for way in line.ways if way is not ASKED}
+    if case.decision != "approved":
+        outcomes.discard(Outcome.ABSENT)
+    return next((outcome for outcome in Outcome if outcome in outcomes), Outcome.UNKNOWN)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date, datetime
 from enum import StrEnum
@@ -13,11 +12,6 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.events import CaseApproved, CaseRefused
-from services.cases.core.store import is_undone
-from services.cases.documents.absences.store import STANDING
-from services.cases.documents.attachments.domain import HANDED_IN
-from services.cases.documents.attachments.store import is_unsent
-from services.cases.documents.evidence.domain import USED
 
 DECISIONS: Final = (CaseApproved.type, CaseRefused.type)
 
@@ -51,22 +45,6 @@ _MOVE: Final = text(
 )
 _DECIDED_AT: Final = text(
     "SELECT number, max(at) FROM case_history WHERE number = ANY (:numbers) AND event = ANY (:events) GROUP BY number"
-)
-_OF_FILE: Final = "CASE WHEN is_reused THEN 'reused' ELSE 'brought' END"
-_ARRIVALS: Final = text(
-    f"""
-    WITH asked AS (SELECT number, joint, decision FROM cases WHERE number = ANY (:numbers))
-    SELECT number, document, {_OF_FILE} FROM asked JOIN attachments AS file USING (number)
-    WHERE file.joint IS NULL AND status = ANY (:handed_in) AND NOT {is_unsent("file")}
-    UNION SELECT asked.number, code_in_part(asked.number, document), {_OF_FILE}
-    FROM asked JOIN attachments AS file USING (joint) WHERE status = ANY (:handed_in) AND NOT {is_unsent("file")}
-    UNION SELECT number, jsonb_array_elements_text(details -> 'seen'), 'brought'
-    FROM asked JOIN case_history AS entry USING (number) WHERE details ? 'seen' AND NOT {is_undone("entry")}
-    UNION SELECT number, document, 'spared' FROM asked JOIN evidence USING (number) WHERE status = :used
-    UNION SELECT number, document, 'declared' FROM asked JOIN declarations USING (number) WHERE demanded_at IS NULL
-    UNION SELECT number, document, 'absent' FROM asked JOIN ({STANDING}) AS standing USING (number)
-    WHERE decision = 'approved'
-    """  # noqa: S608
 )
 _KEY: Final = ", ".join(CountedDocument._fields[1:])
 # the documents of all rows of a repeating group share one total
@@ -103,15 +81,6 @@ def save_position(session: Session, position: int) -> None:
 def load_decision_times(session: Session, numbers: Sequence[str]) -> dict[str, datetime]:
     rows = session.execute(_DECIDED_AT, {"numbers": numbers, "events": list(DECISIONS)})
     return {row.number: row.max for row in rows}
-
-
-def load_arrivals(session: Session, numbers: Sequence[str]) -> defaultdict[tuple[str, str], set[Outcome]]:
-    """Return all that is recorded of each document, by the number of its case and its code."""
-    found = defaultdict[tuple[str, str], set[Outcome]](set)
-    values = {"numbers": numbers, "handed_in": list(HANDED_IN), "used": USED}
-    for number, document, outcome in session.execute(_ARRIVALS, values):
-        found[number, document].add(Outcome(outcome))
-    return found
 
 
 def replace_outcomes(session: Session, numbers: Sequence[str], documents: Sequence[CountedDocument]) -> None:

@@ -63,11 +63,11 @@ def documents_demanded(history: Sequence[Any]) -> set[str]:
     return {each["document"] for each in named if each.get("document")}
 
 
-def documents_seen(history: Sequence[Any]) -> set[str]:
-    """Return the documents whose originals staff have seen."""
+def documents_seen(history: Sequence[Any]) -> dict[str, datetime]:
+    """Return the documents whose originals staff have seen, and when they last did."""
     undone = undone_in(history)
     rows = (row for row in history if row.sequence not in undone)
-    return {document for row in rows for document in (row.details or {}).get("seen", ())}
+    return {document: row.at for row in rows for document in (row.details or {}).get("seen", ())}
 
 
 def undone_in(history: Sequence[Any]) -> set[int]:

@@ -20,7 +20,7 @@ from services.cases.core import store
 from services.cases.documents.attachments import blank_forms
 from services.cases.documents.attachments.commands import forget_attachments, take_unwanted
 from services.cases.documents.prefilling.commands import update_identified
-from services.cases.documents.requirements.outstanding_requests import list_lacking
+from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts.commands import begin_draft, save_draft
@@ -129,7 +129,7 @@ def test_level_3_needs_no_id_card_until_the_form_names_somebody_else(call):
     case = call(person, submit, FORM, account=ACCOUNT)
     documents = call(EDITOR, case_file.get_case_file, case.number)["documents"]
     assert (documents["missing"], documents["waived"]) == ([], ["card"])
-    assert call(EDITOR, list_lacking, [case]) == {case.number: []}
+    assert call(EDITOR, load_for_case, case).lacking == []
     call(person, update_identified, case, ITEM, FORM | {"full_name": "王小二"}, account=ACCOUNT)
     assert call(EDITOR, case_file.get_case_file, case.number)["documents"]["missing"] == ["card"]
 

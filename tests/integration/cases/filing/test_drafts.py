@@ -35,6 +35,7 @@ from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import device_handover, queries
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, TTL
 from services.cases.filing.joint import commands as joint_commands
+from services.cases.rules.workflow.correction_history import documents_seen
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -351,7 +352,7 @@ def test_originals_are_seen_at_a_counter_only(alice):
             desk._do(lambda tx, seen=seen: submission.submit_draft(tx, draft, seen=[seen]))
     clerk = alice.through("hall", act="clerk-1")
     number = clerk._do(lambda tx: submission.submit_draft(tx, draft, seen=[card]))["number"]
-    assert alice._do(lambda tx: cases_store.list_seen(tx.session, number)) == {card}
+    assert alice._do(lambda tx: documents_seen(cases_store.load_history(tx.session, number))).keys() == {card}
 
 
 def newer_catalogue(cases_database):

@@ -20,11 +20,10 @@ from services.cases.core import store
 from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.attachments.commands import receive_part
 from services.cases.documents.attachments.queries import get_attachment
-from services.cases.documents.requirements.queries import list_documents
 from services.cases.documents.results.queries import get_result
 from services.cases.filing import submission
 from services.cases.filing.drafts.commands import save_draft
-from services.cases.filing.drafts.queries import get_draft, list_drafts
+from services.cases.filing.drafts.queries import get_draft, list_documents, list_drafts
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.lists.partner_case_status import list_missing
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item

@@ -15,7 +15,7 @@ from services.cases.core import store
 from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.attachments.commands import receive_part
 from services.cases.documents.attachments.store import list_handed_in
-from services.cases.documents.requirements.outstanding_requests import list_lacking
+from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.filing import submission
 from services.cases.filing.drafts.commands import save_draft
 from services.cases.filing.drafts.queries import list_documents
@@ -87,7 +87,7 @@ def test_officer_sees_what_the_case_needs_and_may_request_any_other_document(do,
     file = do(case_file.get_case_file, number, by=OFFICER)
     assert [each["code"] for each in file["item"]["documents"]] == ["charter", *IDS]
     assert file["choices"]["request_correction"] == ["charter", "fire-plan", *IDS, "old-licence"]
-    assert do(lambda tx: list_lacking(tx, [store.load_case(tx.session, number)])) == {number: IDS}
+    assert do(lambda tx: load_for_case(tx, store.load_case(tx.session, number))).lacking == IDS
     request(do, number, document="fire-plan")
     assert refused(do, case_actions.act_on_case, number, "correct", form=company_answers()) == ["/documents/fire-plan"]
     upload(do, {"number": number}, "fire-plan")

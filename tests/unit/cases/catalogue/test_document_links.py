@@ -9,7 +9,8 @@ from services.cases.catalogue.links.model import Link, Links, Target
 from services.cases.catalogue.links.proposals import Proposal, Proposer
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.documents.attachments.reusable_files import is_same_document
-from services.cases.documents.attachments.waivers import list_waived
+from services.cases.documents.requirements.checklist import build
+from services.cases.documents.requirements.ways import Facts
 
 BOOK = "household-register"
 propose = Proposer(shipped_types().values()).propose
@@ -121,9 +122,9 @@ def test_the_citys_link_does_not_apply_where_the_name_may_mean_somebody_else(nam
 )
 def test_only_ones_own_document_is_waived(name, for_person, for_company):
     item = {"documents": [compile_document(name).described]}
-    assert not list_waived(item, "ann")
-    assert bool(list_waived(item, "ann", is_identified=True)) is for_person
-    assert bool(list_waived(item, "company:1", is_identified=True)) is for_company
+    assert not build(item, {}, Facts()).lines[0].ways
+    assert bool(build(item, {}, Facts(is_identified=True)).lines[0].ways) is for_person
+    assert bool(build(item, {}, Facts(is_company=True, is_identified=True)).lines[0].ways) is for_company
 
 
 def test_an_earlier_file_fits_the_same_type_and_holder():

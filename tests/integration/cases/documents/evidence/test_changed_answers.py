@@ -18,7 +18,7 @@ from services.cases.documents.evidence import applicant_decisions
 from services.cases.documents.evidence import queries as evidence_queries
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered
 from services.cases.documents.prefilling import store as prefilling
-from services.cases.documents.requirements.outstanding_requests import list_lacking
+from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.rules.workflow.permissions import ANY_VERSION
 from tests.support.cases.driver import CLERK, NOW
 from tests.support.cases.evidence import FIELDS, HANDLER, Hall
@@ -230,7 +230,7 @@ def test_evidence_requested_on_the_last_day_lets_the_correction_be_sent(family):
     family.reply("not-found", document=REGISTER, source=POLICE, at=evening + timedelta(days=1))
     with family.database.transaction() as session:
         tx = transaction(session, catalogue=CATALOGUE)
-        assert list_lacking(tx, [cases.load_case(session, family.case)])[family.case]
+        assert load_for_case(tx, cases.load_case(session, family.case)).lacking
     again = family.act_on(
         "request_correction", CLERK, evening + timedelta(days=1), details={"missing": missing["missing"]}
     )

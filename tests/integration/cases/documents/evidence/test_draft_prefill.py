@@ -70,7 +70,7 @@ class Family:
         return self
 
     def without_documents(self, monkeypatch):
-        monkeypatch.setattr("services.cases.documents.attachments.commands.require_documents", lambda *_, **__: None)
+        monkeypatch.setattr("services.cases.documents.requirements.loaders.list_due_at_filing", lambda *_, **__: [])
         return self
 
 

@@ -12,8 +12,8 @@ from services.cases.casework import joint_case_file
 from services.cases.core import store as case_store
 from services.cases.core.locking_and_history import lock
 from services.cases.documents.attachments import commands, queries, store
-from services.cases.documents.requirements import queries as documents
 from services.cases.filing.drafts import queries as draft_queries
+from services.cases.rules.workflow.correction_history import documents_seen
 from tests.support.cases.attachments import Hall
 from tests.support.cases.driver import NOW
 from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, OFFICERS, REGISTRATION, Birth
@@ -45,7 +45,9 @@ class Filed(Birth):
 
     def files_in(self, target, actor=None):
         with self.database.transaction() as session:
-            shown = documents.list_documents(transaction(session, actor or self.citizen, catalogue=CATALOGUE), target)
+            shown = draft_queries.list_documents(
+                transaction(session, actor or self.citizen, catalogue=CATALOGUE), target
+            )
         return {each["code"]: [file["id"] for file in each["files"]] for each in shown["asked"] if each["files"]}
 
     def read_file(self, file, actor):
@@ -94,16 +96,16 @@ def test_an_original_at_the_counter_counts_for_every_part_that_asks_for_it(birth
     assert filed.value.args == ("draft", draft, "joint case", birth.number)
     with birth.database.transaction() as session:
         parts = birth.parts()
-        assert case_store.list_seen(session, parts[REGISTRATION]["number"]) == {CARDS}
-        assert case_store.list_seen(session, parts[INSURANCE]["number"]) == {CARDS}
-        whole = documents.list_documents(
+        assert documents_seen(case_store.load_history(session, parts[REGISTRATION]["number"])).keys() == {CARDS}
+        assert documents_seen(case_store.load_history(session, parts[INSURANCE]["number"])).keys() == {CARDS}
+        whole = draft_queries.list_documents(
             transaction(session, birth.citizen, catalogue=CATALOGUE), {"joint": birth.number}
         )
     assert whole["seen"] == [CARDS, PHOTOGRAPH]
     assert CARDS not in whole["missing"]
     birth.decide(REGISTRATION)
     with birth.database.transaction() as session:
-        begun_later = case_store.list_seen(session, birth.parts()[CARD]["number"])
+        begun_later = documents_seen(case_store.load_history(session, birth.parts()[CARD]["number"])).keys()
     assert begun_later == {PHOTOGRAPH}
 
 

@@ -12,7 +12,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_form.documents import own_code
 from services.cases.core import store as case_store
 from services.cases.documents.attachments.queries import get_attachment
-from services.cases.documents.requirements.outstanding_requests import list_lacking
+from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.documents.requirements.queries import list_documents
 from services.cases.filing.joint import commands
 from tests.support.cases.bundles import bundle_of, compiled, part_sources
@@ -39,7 +39,7 @@ class Restaurant(Birth):
 
     def lacking(self, item):
         number = self.parts()[item]["number"]
-        return self.do(lambda tx: list_lacking(tx, [case_store.load_case(tx.session, number)]))[number]
+        return self.do(lambda tx: load_for_case(tx, case_store.load_case(tx.session, number))).lacking
 
 
 @pytest.fixture

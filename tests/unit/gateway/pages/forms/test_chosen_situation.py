@@ -6,7 +6,9 @@ import pytest
 
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions import conditional_documents
+from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule
+from services.cases.documents.requirements.ways import Facts
 from tests.support.cases.company_item import company_answers, company_item
 from tests.support.gateway import counter, kiosk
 from tests.support.gateway.applicant_client import EN, FakeDraft, Filled
@@ -39,7 +41,7 @@ def test_choice_begins_the_draft(base: str, form: str) -> None:
 class ResolvedDraft(FakeDraft):
     def read(self, *_: Any) -> dict[str, Any]:
         item = conditional_documents.resolve(ITEM, self.form)
-        return super().read() | {"item": item, "documents": documents_view(item, [])}
+        return super().read() | {"item": item, "documents": documents_view(build(item, None, Facts()))}
 
 
 def test_clerk_sees_the_documents_of_a_changed_situation_before_filing() -> None:
@@ -63,7 +65,12 @@ def test_correction_offers_the_documents_of_its_unsent_answers(base: str) -> Non
         conditional_documents.resolve(ITEM, form),
         CASE | kiosk.OWN | {"form": form, "status": "correction_requested"},
     )
-    file = FILE | {"item": item, "case": case, "actions": ["correct"], "documents": documents_view(item, [])}
+    file = FILE | {
+        "item": item,
+        "case": case,
+        "actions": ["correct"],
+        "documents": documents_view(build(item, None, Facts())),
+    }
     answers = {
         "cases.get_case_file": file | {"uploads_by_rule": uploads_by_rule(ITEM["documents"], [], None)},
         "cases.act_on_case": InvalidInput(

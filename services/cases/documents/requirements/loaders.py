@@ -1,0 +1,232 @@
+"""Collects the facts for checklists. What an item cannot have costs no statement."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from onehall.contracts.actors import is_company
+from onehall.contracts.questions import conditional_documents
+from services.cases.catalogue.validation.automatic_rules import is_generated
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.absences import store as absences
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.access import is_visible
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.declarations import store as declarations
+from services.cases.documents.evidence import store as evidence_store
+from services.cases.documents.evidence.source_lookup import list_linked_types
+from services.cases.documents.requirements import store, ways
+from services.cases.documents.requirements.checklist import Checklist, build, list_documents
+from services.cases.documents.requirements.ways import Category, Facts
+from services.cases.rules.workflow import correction_history
+from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import AWAITING
+
+_KEEP_LINES: Final = (Category.UPLOADED, Category.SEEN, Category.FETCHED)
+
+
+@dataclass(frozen=True, slots=True)
+class Application:
+    """A draft, case or joint case. `owner` is its id or number, and `facts` are what the caller knows already."""
+
+    owner: str
+    applicant: str
+    item: dict[str, Any]
+    answers: Mapping[str, Any]
+    facts: Facts = Facts()  # noqa: RUF009 - it is immutable
+
+    def add(self, **facts: Any) -> Application:
+        return replace(self, facts=replace(self.facts, **facts))
+
+
+def load_for_item(tx: Transaction, item: dict[str, Any], applicant: str, obtainable: Collection[str]) -> Checklist:
+    """Return what somebody needs who has not begun an application."""
+    return build(item, None, _add_known(tx, item, applicant, Facts(obtainable=obtainable)))
+
+
+def load_for_draft(tx: Transaction, draft: Application) -> Checklist:
+    files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.owner, tx.actor.member)
+    return complete(
+        tx, store.DRAFTS, draft.add(files=files, absent=absences.load_of_draft(tx, draft.owner, draft.item))
+    )
+
+
+def load_for_drafts(tx: Transaction, drafts: Sequence[Application]) -> dict[str, Checklist]:
+    ids = [draft.owner for draft in drafts]
+    files = attachments.list_of_many(tx.session, tx.ciphers.files, drafts=ids)
+    absent = absences.load_of_drafts(tx, ids)
+    loaded = []
+    for draft in drafts:
+        own = [file for file in files[draft.owner] if not file.is_withheld_from(tx.actor.member)]
+        loaded.append(draft.add(files=own, absent=absent[draft.owner]))
+    return _complete_all(tx, store.DRAFTS, loaded)
+
+
+def list_due_at_filing(tx: Transaction, new: Application, *, is_joint: bool, is_whole: bool) -> list[str]:
+    """Return what a new case or joint case must have and lacks. Most items need no document before the acceptance, so
+    evidence and files are read only while something is due."""
+
+    def is_anything_due() -> bool:
+        return bool(build_from_rows(tx, new, ()).list_due_at_filing(is_whole=is_whole))
+
+    if _list_fetchable(new.item) and is_anything_due():
+        stored = load_evidence_of_joint(tx, new.owner, new.item) if is_joint else load_evidence(tx, new.owner)
+        new = new.add(evidence={**stored, **new.facts.evidence})
+    if not is_anything_due():
+        return []
+    if not is_joint:
+        return load_for_new_case(tx, new).list_due_at_filing(is_whole=is_whole)
+    new = new.add(files=attachments.list_of_joint(tx.session, tx.ciphers.files, new.owner))
+    return complete(tx, store.JOINT_CASES, new).list_due_at_filing(is_whole=is_whole)
+
+
+def load_for_new_case(tx: Transaction, new: Application) -> Checklist:
+    """Add the files to what a filing says."""
+    return complete(tx, store.CASES, new.add(files=attachments.list_of_case(tx.session, tx.ciphers.files, new.owner)))
+
+
+def load_evidence(tx: Transaction, number: str) -> dict[str, str]:
+    return {evidence.document: evidence.status for evidence in evidence_store.list_states(tx.session, number)}
+
+
+def load_evidence_of_joint(tx: Transaction, joint: str, item: Mapping[str, Any]) -> dict[str, str]:
+    """A document that is fetched for one part counts for all, because the others get it from that part."""
+    fetchable = _list_fetchable(item)
+    return evidence_store.list_fetched_of_joint(tx.session, joint, fetchable) if fetchable else {}
+
+
+def load_for_page(
+    tx: Transaction,
+    found: cases.LoadedCase,
+    item: dict[str, Any],
+    *,
+    history: Sequence[Any],
+    files: Sequence[Attachment],
+    evidence: Mapping[str, str],
+) -> Checklist:
+    """Return a case's checklist for the actor, from the records that a page shows anyway."""
+    case = found.case
+    requests = correction_history.requests_in(history)
+    facts = Facts(
+        is_identified=case.is_identified,
+        is_for_applicant=tx.actor.subject == case.applicant,
+        files=[file for file in files if is_visible(tx, file)],
+        seen=correction_history.documents_seen(history),
+        declarations=declarations.list_of_case(tx.session, case.number) if found.has_declarations else [],
+        evidence=evidence,
+        absent=absences.load_of_case(tx, case.number, item),
+        demanded=correction_history.documents_demanded(history),
+        request=requests[-1] if requests else None,
+        is_answer_awaited=case.status in AWAITING,
+    )
+    return complete(tx, store.CASES, Application(case.number, case.applicant, item, found.form, _keep_lines(facts)))
+
+
+def load_for_case(tx: Transaction, case: Case, *, is_for_applicant: bool = False) -> Checklist:
+    return load_for_cases(tx, [case], is_for_applicant=is_for_applicant)[case.number]
+
+
+def load_for_cases(tx: Transaction, listed: Sequence[Case], *, is_for_applicant: bool = False) -> dict[str, Checklist]:
+    """Return the checklists by the numbers of their cases, as staff see them or as the applicants do. They say how
+    documents are provided, but have no files, declarations or reasons to show."""
+    rows = store.RECORDS.execute(tx.session, {"numbers": [case.number for case in listed]}) if listed else ()
+    return build_for_cases(tx, listed, (row._asdict() for row in rows), is_for_applicant=is_for_applicant)
+
+
+def build_for_cases(
+    tx: Transaction, listed: Sequence[Case], rows: Iterable[store.Row], *, is_for_applicant: bool = False
+) -> dict[str, Checklist]:
+    """`rows` come from `store.RECORDS`, which a list can send together with its other statements."""
+    items = {case.number: tx.item(case.item, case.item_version).description for case in listed}
+    conditional = [number for number, item in items.items() if conditional_documents.has_conditions(item)]
+    forms = cases.load_forms(tx.session, conditional)
+    by_case = _group(rows)
+    # Most cases of a list have the same item, and lack the same.
+    built: dict[object, Checklist] = {}
+    checklists = {}
+    for case in listed:
+        item = items[case.number]
+        own = by_case[case.number]
+        key: object = case.number
+        if case.number not in forms and all(row["way"] != store.DEMANDED for row in own):
+            provided = frozenset((row["way"], row["document"]) for row in own)
+            key = id(item), is_company(case.applicant), case.is_identified, provided
+        if key not in built:
+            facts = Facts(
+                is_identified=case.is_identified,
+                is_for_applicant=is_for_applicant,
+                is_answer_awaited=case.status in AWAITING,
+            )
+            application = Application(case.number, case.applicant, item, forms.get(case.number, {}), facts)
+            built[key] = build_from_rows(tx, application, own)
+        checklists[case.number] = built[key]
+    return checklists
+
+
+def build_from_rows(tx: Transaction, case: Application, rows: Sequence[store.Row]) -> Checklist:
+    facts = store.add_records(_add_known(tx, case.item, case.applicant, case.facts), rows)
+    return build(case.item, case.answers, _keep_lines(facts))
+
+
+def _list_fetchable(item: Mapping[str, Any]) -> set[str]:
+    """Return the documents that a source can give although the applicant could also hand them in."""
+    return {
+        document.code
+        for document in list_documents(item)
+        if document.source == "applicant" and (document.keys or list_linked_types(document))
+    }
+
+
+def _add_known(tx: Transaction, item: Mapping[str, Any], applicant: str, facts: Facts) -> Facts:
+    """Add the facts that need no statement."""
+    generated = [document.code for document in list_documents(item) if is_generated(document, tx.catalogue)]
+    return replace(facts, is_company=is_company(applicant), generated=generated)
+
+
+def complete(tx: Transaction, asked: str, application: Application) -> Checklist:
+    """Run the SQL of the ways that cannot `find` their records in the facts. `asked` is one of `store`'s selections."""
+    return _complete_all(tx, asked, [application])[application.owner]
+
+
+def _complete_all(tx: Transaction, asked: str, applications: Sequence[Application]) -> dict[str, Checklist]:
+    known = [
+        replace(application, facts=_add_known(tx, application.item, application.applicant, application.facts))
+        for application in applications
+    ]
+    unread = [way for way in ways.WAYS if way.sql and not way.find and _may_provide(way, known)]
+    owners = [application.owner for application in known]
+    rows = _group(store.list_records(tx.session, asked, owners, unread) if unread else ())
+    return {
+        application.owner: build(
+            application.item, application.answers, store.add_records(application.facts, rows[application.owner])
+        )
+        for application in known
+    }
+
+
+def _may_provide(way: ways.Way, applications: Sequence[Application]) -> bool:
+    return any(
+        way.rule(document, application.facts)
+        for application in applications
+        for document in list_documents(application.item)
+    )
+
+
+def _keep_lines(facts: Facts) -> Facts:
+    """A case keeps the documents that were requested or handed in, whatever a correction does to its answers."""
+    kept = {*facts.demanded, *(file.document for file in facts.files)}
+    for way in ways.WAYS:
+        if way.category in _KEEP_LINES and (way is not ways.UNSENT or facts.is_for_applicant):
+            kept.update(way.list_records(facts) or ())
+    return replace(facts, kept=kept)
+
+
+def _group(rows: Iterable[store.Row]) -> defaultdict[str, list[store.Row]]:
+    grouped = defaultdict[str, list[store.Row]](list)
+    for row in rows:
+        grouped[row["owner"]].append(row)
+    return grouped

@@ -1,0 +1,199 @@
+"""The ways in which a document is provided. Each has its rule and its SQL here, and all readers get it from `WAYS`.
+
+`docs/develop/recipes/documents.md` says how to add one.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from enum import Enum, auto
+from typing import Final
+
+from chassis.domain import document_name_detection
+from onehall.contracts.questions import Document
+from services.cases.core.store import is_undone
+from services.cases.documents.absences.domain import is_excusable
+from services.cases.documents.attachments.domain import CLEAN, HANDED_IN, Attachment
+from services.cases.documents.declarations.domain import Declaration, active_documents
+from services.cases.documents.evidence import domain as evidence
+from services.cases.rules.workflow.correction_history import Request
+
+Records = Mapping[str, datetime]
+"""When documents were last provided in one way, by their codes. One from before a request does not answer it."""
+ALWAYS: Final = datetime.max.replace(tzinfo=UTC)
+
+
+class Category(Enum):
+    """What readers know of a way. It decides how pages, bookings, the case file and the figures show the document."""
+
+    UPLOADED = auto()
+    SEEN = auto()
+    FETCHED = auto()
+    DECLARED = auto()
+    WAIVED = auto()
+    GENERATED = auto()
+    ABSENT = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class Facts:
+    """What is known about the documents of an application. Whatever is left out provides nothing."""
+
+    is_company: bool = False
+    is_identified: bool = False
+    """Whether a clerk has seen the applicant's ID card, and the form names nobody else."""
+    is_for_applicant: bool = False
+    """Whether the reader is the applicant, for whom it counts that they can do no more about a document."""
+    files: Sequence[Attachment] = ()
+    seen: Records = field(default_factory=dict)
+    declarations: Sequence[Declaration] = ()
+    evidence: Mapping[str, str] = field(default_factory=dict)
+    """The status of each document's evidence."""
+    absent: Mapping[str, str] = field(default_factory=dict)
+    """The applicant's reasons for not having documents."""
+    generated: Collection[str] = ()
+    obtainable: Collection[str] = ()
+    """What could be fetched if the applicant consented."""
+    demanded: Collection[str] = ()
+    """What staff have ever requested by name."""
+    request: Request | None = None
+    """The last request of staff."""
+    is_answer_awaited: bool = False
+    kept: Collection[str] = ()
+    """Documents that keep their line although the answers no longer ask for them."""
+    records: Mapping[Way, Records] = field(default_factory=dict)
+    """What the ways' SQL has found."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Way:
+    """A way provides a document if its `rule` allows that, and if `sql` or `find` has a record of it. A way with
+    neither needs no record."""
+
+    name: str
+    category: Category
+    rule: Callable[[Document, Facts], bool] = lambda document, facts: True
+    sql: str | None = None
+    """Selects `owner`, the document's code and a time from `asked` (`store`). NULL is `ALWAYS`."""
+    find: Callable[[Facts], Records] | None = None
+    """Finds the same in what a page loads anyway, which saves the statement."""
+    is_void: Callable[[Document, Facts], bool] = lambda document, facts: False
+    """Whether it stays on record, but does not count."""
+    is_proof: bool = False
+    """Whether automatic approval takes the document as proven, without a comparison."""
+
+    def list_records(self, facts: Facts) -> Records | None:
+        if self.find is None and self.sql is None:
+            return None
+        found = self.find(facts) if self.find else {}
+        return {**found, **facts.records.get(self, {})}
+
+
+def always(documents: Iterable[str]) -> Records:
+    return dict.fromkeys(documents, ALWAYS)
+
+
+def _list_checked_at(files: Iterable[Attachment]) -> Records:
+    """Once a file is clean, `expires_at` is the time of its check. Nobody could read it before."""
+    records: dict[str, datetime] = {}
+    for file in files:
+        if file.status in HANDED_IN:
+            at = file.expires_at if file.status == CLEAN else ALWAYS
+            records[file.document] = max(at, records.get(file.document, at))
+    return records
+
+
+UPLOADED: Final = Way(
+    "uploaded",
+    Category.UPLOADED,
+    sql="SELECT owner, document, checked_at FROM files WHERE NOT is_unsent AND NOT is_reused",
+    find=lambda facts: _list_checked_at(file for file in facts.files if not (file.is_unsent or file.is_reused)),
+)
+REUSED: Final = Way(
+    "reused",
+    Category.UPLOADED,
+    sql="SELECT owner, document, checked_at FROM files WHERE NOT is_unsent AND is_reused",
+    find=lambda facts: _list_checked_at(file for file in facts.files if file.is_reused and not file.is_unsent),
+)
+UNSENT: Final = Way(
+    "unsent",
+    Category.UPLOADED,
+    rule=lambda document, facts: facts.is_for_applicant,
+    sql="SELECT owner, document, checked_at FROM files WHERE is_unsent",
+    find=lambda facts: _list_checked_at(file for file in facts.files if file.is_unsent),
+)
+SEEN: Final = Way(
+    "seen",
+    Category.SEEN,
+    sql=f"""
+        SELECT owner, jsonb_array_elements_text(entry.details -> 'seen'), entry.at
+        FROM asked JOIN case_history AS entry USING (number) WHERE entry.details ? 'seen' AND NOT {is_undone("entry")}
+    """,  # noqa: S608 - of constants
+    find=lambda facts: facts.seen,
+    # The photo that a certificate shows has to be a file.
+    is_void=lambda document, facts: bool(document.described.get("is_printed")),
+    is_proof=True,
+)
+FETCHED: Final = Way(
+    "fetched",
+    Category.FETCHED,
+    sql="SELECT owner, document, NULL FROM asked JOIN evidence USING (number) WHERE status = 'used'",
+    find=lambda facts: always(code for code, status in facts.evidence.items() if status == evidence.USED),
+)
+ASKED: Final = Way(
+    "asked",
+    Category.FETCHED,
+    sql="SELECT owner, document, NULL FROM asked JOIN evidence USING (number) WHERE status IN ('asked', 'provided')",
+    find=lambda facts: always(
+        code for code, status in facts.evidence.items() if status in (evidence.ASKED, evidence.PROVIDED)
+    ),
+)
+"""The source is asked, or the applicant has yet to accept its response. So staff do not have the document."""
+DECLARED: Final = Way(
+    "declared",
+    Category.DECLARED,
+    sql="SELECT owner, document, NULL FROM asked JOIN declarations USING (number) WHERE demanded_at IS NULL",
+    find=lambda facts: always(active_documents(facts.declarations)),
+)
+ABSENT: Final = Way(
+    "absent",
+    Category.ABSENT,
+    sql="""
+        SELECT owner, CASE WHEN joint IS NULL THEN document ELSE code_in_part(asked.number, document) END, NULL
+        FROM asked JOIN absent_documents AS absent ON absent.number = coalesce(joint, asked.number)
+    """,
+    find=lambda facts: always(facts.absent),
+    is_void=lambda document, facts: not is_excusable(document) or document.code in facts.demanded,
+)
+
+_PROOF_OF_IDENTITY: Final = re.compile("身份证明(?:文件|材料)?")
+"""Asked of a company, this means its licence or the card of the member who submits, and both are verified."""
+
+
+def _is_verified_card(document: Document, facts: Facts) -> bool:
+    """A linked 工伤职工身份证 is the applicant's when the worker files, but not the member's when the employer does."""
+    if not (facts.is_identified and document.is_own_id):
+        return False
+    if not facts.is_company or document.holder is None:
+        return True
+    return document_name_detection.is_own_id(_PROOF_OF_IDENTITY.sub("身份证", document.name["zh-Hans"]))
+
+
+OWN_LICENCE: Final = Way(
+    "own-licence",
+    Category.WAIVED,
+    # A company has an account only once a clerk or the register has confirmed its licence.
+    rule=lambda document, facts: facts.is_company and document.is_own_licence,
+    is_proof=True,
+)
+OWN_ID: Final = Way("own-id", Category.WAIVED, rule=_is_verified_card, is_proof=True)
+GENERATED: Final = Way(
+    "generated", Category.GENERATED, rule=lambda document, facts: document.code in facts.generated, is_proof=True
+)
+HELD_LICENCE: Final = Way("held-licence", Category.WAIVED)
+"""The applicant has chosen their electronic licence. The form then drops its document, so this is not in `WAYS`."""
+
+WAYS: Final = (UPLOADED, REUSED, UNSENT, SEEN, FETCHED, ASKED, DECLARED, OWN_LICENCE, OWN_ID, GENERATED, ABSENT)

@@ -1,0 +1,79 @@
+"""The checklist of a draft. `documents` cannot import drafts, so they pass in their answers, evidence and offers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from chassis.domain.responses.documents import DocumentsView, OfferView
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import joint_documents
+from services.cases.documents.evidence import store as evidence_store
+from services.cases.documents.evidence.source_lookup import either_way
+from services.cases.documents.prefilling.id_card_waiver import is_identified
+from services.cases.documents.requirements import loaders
+from services.cases.documents.requirements.checklist import Checklist, State, build
+from services.cases.documents.requirements.views import documents_view
+from services.cases.documents.requirements.ways import Facts
+from services.cases.filing.drafts import offers
+from services.cases.filing.drafts.domain import Draft
+from services.cases.filing.drafts.evidence import sources_for
+from services.cases.rules import validation
+
+
+@dataclass(frozen=True, slots=True)
+class DraftDocuments:
+    checklist: Checklist
+    offers: list[OfferView]
+
+    def view(self) -> DocumentsView:
+        view = documents_view(self.checklist)
+        if self.offers:
+            view["offers"] = self.offers
+        return view
+
+
+def load_documents(tx: Transaction, draft: Draft, evidence: Mapping[str, str] | None = None) -> DraftDocuments:
+    """`evidence` has the statuses of what registers give for the draft, if the caller has loaded them."""
+    application = _describe(tx, draft, evidence or {})
+    if evidence is None and either_way(application.item.get("documents", ())):
+        keyed = sources_for(tx, tx.item(draft.item, draft.item_version))
+        stored = evidence_store.list_states_of_drafts(tx.session, [draft.id])
+        application = _describe(
+            tx, draft, {found.document: found.status for found in stored if found.document in keyed}
+        )
+    checklist = loaders.load_for_draft(tx, application)
+    needed = [line.code for line in checklist.lines if not line.ways or line.state is State.STATED_ABSENT]
+    offered = offers.list_offers(tx, draft, needed)
+    if offered:
+        statuses = dict(checklist.facts.evidence)
+        for offer in offered:
+            if offer["evidence"] and offer["is_settled"]:
+                statuses[offer["document"]] = offer["evidence"]["status"]
+        obtainable = [offer["document"] for offer in offered if not offer["evidence"]]
+        facts = replace(checklist.facts, evidence=statuses, obtainable=obtainable)
+        checklist = build(application.item, application.answers, facts)
+    return DraftDocuments(checklist, offered)
+
+
+def load_checklists(tx: Transaction, drafts: Sequence[Draft]) -> dict[str, Checklist]:
+    """Return the checklists by the drafts' ids. Only a single draft checks whether a chosen offer still holds."""
+    stored = evidence_store.list_states_of_drafts(tx.session, [draft.id for draft in drafts])
+    applications = []
+    for draft in drafts:
+        keyed = sources_for(tx, tx.item(draft.item, draft.item_version))
+        evidence = {
+            found.document: found.status
+            for found in stored
+            if found.draft == draft.id and (found.document in keyed or offers.is_settled(found))
+        }
+        applications.append(_describe(tx, draft, evidence))
+    return loaders.load_for_drafts(tx, applications)
+
+
+def _describe(tx: Transaction, draft: Draft, evidence: Mapping[str, str]) -> loaders.Application:
+    item = tx.item(draft.item, draft.item_version)
+    answers = validation.only_asked(draft.form, item.validator)
+    facts = Facts(is_identified=is_identified(tx, item, answers, draft.sources), evidence=evidence)
+    description = joint_documents.described(tx.catalogue, item, answers)
+    return loaders.Application(draft.id, draft.applicant, description, answers, facts)

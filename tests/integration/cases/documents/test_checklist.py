@@ -1,0 +1,130 @@
+"""All readers say the same about the documents of an application."""
+
+import uuid
+from dataclasses import replace
+from datetime import datetime
+
+import pytest
+
+from chassis.domain.places import Hall
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.identity_documents import ID_NUMBER
+from services.cases.casework.case_actions import act_on_case
+from services.cases.casework.case_file import get_case_file
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import compile_source
+from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.domain import Attachment
+from services.cases.filing.drafts.commands import begin_draft, save_draft
+from services.cases.filing.drafts.queries import get_draft, list_documents
+from services.cases.filing.submission import submit_draft
+from services.cases.hall_queue import bookings
+from services.cases.hall_queue.booking_notices import get_booking_notices
+from services.cases.hall_queue.booking_queries import get_booking
+from services.cases.lists.worklist import list_work
+from tests.support.cases.transactions import opened
+
+NOW = datetime.fromisoformat("2026-03-02T09:00:00+08:00")
+OPENING = {"periods": [{"days": "working", "times": [["09:00", "12:00"]]}]}
+LINE = {"letter": "A", "name": {}, "minutes": 10, "places": 50, "bookable": 30, "opening": OPENING}
+PLACES = replace(EVERYWHERE_ONE_REGION, halls={"a": Hall("a", "511602", {}, lines={"A": LINE})})
+OFFICER = Actor("dan", "web", roles=("officer",), department="civil-affairs")
+NOTIFY = Actor("notify", "notify", scopes=("contacts",))
+
+
+def make_item(code, **keys):
+    source = {"code": code, "name": code, "department": "civil-affairs", "region": "511602"}
+    source |= {"promised_days": 3, "statutory_days": 10}
+    return ServiceItem(compile_source(source | keys, online=True)[0] | {"version": 1})
+
+
+DOCUMENTS = {"card": {"name": "身份证"}, "deed": {"name": "结婚证"}, "plan": {"name": "平面图", "optional": True}}
+ONLINE = make_item("online", documents=DOCUMENTS)
+VISIT = make_item("visit", documents=DOCUMENTS, handling="visit")
+PERMIT = make_item(
+    "permit", documents={"photo": {"name": "照片"}}, result={"name": "许可证", "electronic": True, "photo": "photo"}
+)
+CATALOGUE = Catalogue([ONLINE, VISIT, PERMIT])
+FORM = ONLINE.description["example"]
+ACCOUNT = {"name": FORM["full_name"], "is_name_confirmed": True, "documents": [[ID_NUMBER, FORM["id_number"]]]}
+
+
+@pytest.fixture
+def call(cases_database):
+    def in_transaction(actor, function, *args, account=None, **named):
+        fields = {"actor": actor, "now": NOW, "catalogue": CATALOGUE, "places": PLACES, "account": account}
+        with opened(cases_database, **fields) as tx:
+            return function(tx, *args, **named)
+
+    return in_transaction
+
+
+@pytest.fixture
+def citizen():
+    return Actor(str(uuid.uuid4()), "web", acr=3)
+
+
+def begin(tx, item):
+    draft = str(uuid.uuid4())
+    begin_draft(replace(tx, account=ACCOUNT), draft, item.code, ACCOUNT)
+    begun = get_draft(tx, draft)["draft"]
+    save_draft(tx, draft, item.code, FORM | begun["form"], begun["revision"])
+    return draft
+
+
+def upload(tx, draft, document):
+    file = (str(uuid.uuid4()), tx.actor.subject, draft, None, document, "a.pdf", 1, 1, (), "clean")
+    attachments.insert(tx.session, tx.ciphers.files, Attachment(*file, None, None, None, "web", tx.now, tx.now))
+
+
+def count_lacking(tx, number):
+    rows = list_work(tx, None, None, 100, None)["items"]
+    return next(row["lacking"] for row in rows if row["number"] == number)
+
+
+def test_a_drafts_page_and_its_list_of_documents_both_waive_the_id_card(call, citizen):
+    draft = call(citizen, begin, ONLINE)
+    listed = call(citizen, list_documents, {"draft": draft})
+    assert (listed["waived"], listed["missing"]) == (["card"], ["deed"])
+    assert listed == call(citizen, get_draft, draft)["documents"]
+
+
+def test_a_certificates_photo_that_was_only_seen_is_lacking_for_the_acceptance_too(call, citizen):
+    at_counter = replace(citizen, client="hall", channel="hall", act="carol")
+    number = call(at_counter, submit_draft, call(citizen, begin, PERMIT), seen=["photo"])["number"]
+    assert call(OFFICER, count_lacking, number) == 1
+    assert call(OFFICER, get_case_file, number)["unseen"] == ["photo"]
+    with pytest.raises(InvalidInput, match="/seen/photo"):
+        call(OFFICER, act_on_case, number, "accept", details={"seen": []})
+
+
+def book_for_case(call, citizen, item):
+    draft = call(citizen, begin, item)
+    call(citizen, upload, draft, "deed")
+    number = call(citizen, submit_draft, draft, account=ACCOUNT)["number"]
+    return number, call(citizen, bookings.book, item.code, "a", "2026-03-04T09:00:00+08:00", case=number)
+
+
+def read_booking(call, citizen, booking):
+    """Return the statuses of the documents, which the booking and its mail share."""
+    documents = call(citizen, get_booking, booking)["documents"]
+    assert call(NOTIFY, get_booking_notices, [booking])[booking]["notice"]["documents"] == documents
+    return [document["status"] for document in documents]
+
+
+def test_the_case_its_booking_and_the_mail_ask_for_the_originals_of_a_visit(call, citizen):
+    number, booking = book_for_case(call, citizen, VISIT)
+    call(OFFICER, act_on_case, number, "accept")
+    assert read_booking(call, citizen, booking) == ["spared", "bring", "if-needed"]
+    assert call(citizen, get_case_file, number)["to_bring"] == ["deed"]
+
+
+def test_without_a_visit_an_uploaded_document_is_brought_only_if_staff_request_it_again(call, citizen):
+    number, booking = book_for_case(call, citizen, ONLINE)
+    assert read_booking(call, citizen, booking) == ["spared", "provided", "if-needed"]
+    later = NOW.replace(hour=10)
+    details = {"missing": [{"document": "deed", "text": "看不清"}]}
+    call(OFFICER, lambda tx: act_on_case(replace(tx, now=later), number, "request_correction", details=details))
+    assert read_booking(call, citizen, booking) == ["spared", "bring", "if-needed"]
