@@ -172,7 +172,7 @@ class _Builder:
         self._declarable = declarable(item)
         self._is_provisional = bool(item.get("provisional_acceptance", {}).get("open"))
         self._is_visit = is_visit
-        self.requested = self._list_requested()
+        self.requested = self._list_requested(item)
 
     def build_line(self, document: Document, *known: Way) -> Line:
         recorded = known + tuple(
@@ -186,15 +186,20 @@ class _Builder:
         may_declare = is_open and document.code in self._declarable
         return Line(document, ways, recorded, state, self._find_bring(document, ways, state), may_declare)
 
-    def _list_requested(self) -> tuple[str, ...]:
+    def _list_requested(self, item: Mapping[str, Any]) -> tuple[str, ...]:
         request = self._facts.request
         if request is None:
             return ()
-        answered: set[str] = set()
+        # The document of a row that was removed has no line.
+        documents = {document.code: document for document in list_documents(item)}
+        answered = set()
         for way, records in self._records.items():
             is_hidden = way in (UNSENT, ASKED) and not self._facts.is_for_applicant
-            if records and way.category in _ANSWERS_REQUEST and not is_hidden:
-                answered.update(code for code, at in records.items() if at >= request.at)
+            if not records or way.category not in _ANSWERS_REQUEST or is_hidden:
+                continue
+            for code, at in records.items():
+                if at >= request.at and (code not in documents or way.rule(documents[code], self._facts)):
+                    answered.add(code)
         return tuple(code for code in request.documents if code not in answered)
 
     def _find_state(self, document: Document, ways: tuple[Way, ...]) -> State:

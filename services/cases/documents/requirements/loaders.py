@@ -220,7 +220,7 @@ def _keep_lines(facts: Facts) -> Facts:
     """A case keeps the documents that were requested or handed in, whatever a correction does to its answers."""
     kept = {*facts.demanded, *(file.document for file in facts.files)}
     for way in ways.WAYS:
-        if way.category in _KEEP_LINES and (way is not ways.UNSENT or facts.is_for_applicant):
+        if way.find and way.category in _KEEP_LINES and (way is not ways.UNSENT or facts.is_for_applicant):
             kept.update(way.list_records(facts) or ())
     return replace(facts, kept=kept)
 

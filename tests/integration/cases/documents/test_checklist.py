@@ -6,6 +6,7 @@ from datetime import datetime
 
 import pytest
 
+from chassis.db.prepared_statements import Prepared
 from chassis.domain.places import Hall
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
@@ -15,8 +16,14 @@ from services.cases.casework.case_file import get_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
+from services.cases.core.store import load_case
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.attachments.begin_upload import begin_attachment
+from services.cases.documents.attachments.commands import receive_part
 from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.requirements import checklist, store, ways
+from services.cases.documents.requirements.loaders import load_for_case
+from services.cases.documents.requirements.queries import get_checklist
 from services.cases.filing.drafts.commands import begin_draft, save_draft
 from services.cases.filing.drafts.queries import get_draft, list_documents
 from services.cases.filing.submission import submit_draft
@@ -25,6 +32,7 @@ from services.cases.hall_queue.booking_notices import get_booking_notices
 from services.cases.hall_queue.booking_queries import get_booking
 from services.cases.lists.worklist import list_work
 from tests.support.cases.transactions import opened
+from tests.support.repository import ROOT
 
 NOW = datetime.fromisoformat("2026-03-02T09:00:00+08:00")
 OPENING = {"periods": [{"days": "working", "times": [["09:00", "12:00"]]}]}
@@ -128,3 +136,57 @@ def test_without_a_visit_an_uploaded_document_is_brought_only_if_staff_request_i
     details = {"missing": [{"document": "deed", "text": "看不清"}]}
     call(OFFICER, lambda tx: act_on_case(replace(tx, now=later), number, "request_correction", details=details))
     assert read_booking(call, citizen, booking) == ["spared", "bring", "if-needed"]
+
+
+def test_a_page_and_a_list_have_the_same_lines_after_each_step(call, citizen):
+    number, _ = book_for_case(call, citizen, ONLINE)
+
+    def read(tx):
+        on_page = get_checklist(tx, number)
+        in_list = load_for_case(tx, load_case(tx.session, number), is_for_applicant=tx.actor == citizen)
+        assert (on_page.lines, on_page.requested) == (in_list.lines, in_list.requested)
+        return on_page.requested
+
+    def read_by_both():
+        return call(citizen, read), call(OFFICER, read)
+
+    def later(hour, actor, function, *args, **named):
+        return call(actor, lambda tx: function(replace(tx, now=NOW.replace(hour=hour)), *args, **named))
+
+    assert read_by_both() == ((), ())
+    later(10, OFFICER, act_on_case, number, "request_correction", details={"missing": [{"document": "deed"}]})
+    assert read_by_both() == (("deed",), ("deed",))
+    file = later(11, citizen, begin_attachment, {"number": number}, "deed", "scan.pdf", 9)["id"]
+    outcome = {"media_type": "application/pdf", "sha256": "0" * 64}
+    later(11, citizen, receive_part, file, 0, f"{0:012}-{0:016}", 9, True, outcome)
+    assert read_by_both() == ((), ("deed",)), "staff do not see what is not sent"
+    later(12, citizen, act_on_case, number, "correct")
+    assert read_by_both() == ((), ())
+
+
+@pytest.fixture
+def new_way(monkeypatch):
+    """Add the recipe's example, for another document."""
+    recipe = (ROOT / "docs/develop/recipes/documents.md").read_text()
+    names = vars(ways).copy()
+    exec(recipe.split("```")[1].removeprefix("python").replace('"lease"', '"deed"'), names)  # noqa: S102
+    for module in (ways, checklist, store):
+        monkeypatch.setattr(module, "WAYS", (*module.WAYS, names["APPROVED_BEFORE"]))
+    monkeypatch.setattr(store, "RECORDS", Prepared("with_new_way", store.select_records("CAST(:numbers AS text[])")))
+
+
+def test_a_way_that_is_added_by_the_recipe_holds_for_drafts_filings_cases_and_bookings(call, citizen, new_way):
+    earlier, booking = book_for_case(call, citizen, ONLINE)
+    call(citizen, bookings.cancel, booking)
+    draft = call(citizen, begin, ONLINE)
+    assert call(citizen, list_documents, {"draft": draft})["missing"] == ["deed"]
+    for action in ("accept", "approve"):
+        call(OFFICER, act_on_case, earlier, action)
+
+    assert call(citizen, get_draft, draft)["waivers"] == {"card": "own-id", "deed": "approved-before"}
+    filed = call(citizen, lambda tx: submit_draft(replace(tx, now=NOW.replace(hour=10)), draft), account=ACCOUNT)
+    number = filed["number"]
+    assert call(OFFICER, get_case_file, number)["documents"]["waived"] == ["card", "deed"]
+    booking = call(citizen, bookings.book, ONLINE.code, "a", "2026-03-04T09:00:00+08:00", case=number)
+    assert read_booking(call, citizen, booking) == ["spared", "spared", "if-needed"]
+    assert call(OFFICER, act_on_case, number, "accept", details={"seen": []})["status"] == "accepted"
