@@ -132,3 +132,11 @@ def test_a_licence_that_ends_soon_is_renewed_from_its_case() -> None:
     assert step is not None
     assert step.is_renewal
     assert "1 March 2027" in step.text
+
+
+def test_a_visit_lists_the_originals_that_the_service_names() -> None:
+    item = ITEM | {"steps": [{"code": "visit", "name": NAME, "in_person": True}]}
+    documents = [{"code": code, "name": code, "is_required": True, "files": []} for code in ("deed", "declared")]
+    step = found(documents=documents, item=item, steps={"current": "visit", "is_awaited": True}, to_bring=["deed"])
+    assert step is not None
+    assert step.things == [CATALOGUES["en"]("in-person.identity"), "deed"]
