@@ -121,8 +121,8 @@ def described(
 
 
 def name_waiver(found: CaseFile | DraftFile, document: Document, applicant: str) -> str:
-    """Return the name of the way in which a document is waived. Its texts are `waiver.NAME` for the applicant, and
-    `waiver.NAME-why` for staff."""
+    """Return the name of the way in which a document is waived. Its texts are `waiver.<name>` for the applicant, and
+    `waiver.<name>-why` for staff."""
     # Version skew with 0.6: its services do not name the way.
     usual = "own-licence" if document.is_own_licence and is_company(applicant) else "own-id"
     return found.get("waivers", {}).get(document.code, usual)
