@@ -39,6 +39,8 @@ class Item:
 class Service(Value):
     documents: tuple[str, ...] = ()
     """Those that the answers call for, if these are not all."""
+    left_out: tuple[str, ...] = ()
+    """The required documents that the applicant does not hand in."""
     region = REGION
     needs_visit = False
     lacks_documents = False
@@ -209,6 +211,24 @@ class Lacking(Imported):
         return "a partner makes no statement for the applicant" if combination.channel.name == "partner" else None
 
 
+class Incomplete(Service):
+    """A source with a document that is needed only for the acceptance. The applicant never hands it in."""
+
+    name = "incomplete"
+    documents = ("plan",)
+    left_out = ("lease",)
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        documents = {"plan": {"name": "摊位平面图"}, "lease": {"name": "场地租赁合同", "needed": "acceptance"}}
+        _publish_sources(city, _permit(code, "临时占道许可", edition, {"premises": "占道地点"}, documents=documents))
+
+    def own_answers(self, company: Company) -> dict[str, Any]:
+        return {"premises": INSPECTED_PREMISES, "material": "木材"}
+
+    def why_not(self, combination: Combination) -> str | None:
+        return "the API files only whole applications" if combination.channel.name in ("api", "partner") else None
+
+
 class Automatic(Service):
     """An imported record filing whose only edit is automatic approval."""
 
@@ -300,4 +320,15 @@ class Bundle(Service):
         return {"premises": INSPECTED_PREMISES, "outlet": "后院"}
 
 
-SERVICES = (Written(), Imported(), Lacking(), InPerson(), Township(), Automatic(), Listed(), Template(), Bundle())
+SERVICES = (
+    Written(),
+    Imported(),
+    Lacking(),
+    Incomplete(),
+    InPerson(),
+    Township(),
+    Automatic(),
+    Listed(),
+    Template(),
+    Bundle(),
+)

@@ -43,7 +43,7 @@ class Application:
         self.agent = agent
         self.browser = browser
         self.documents = journey.item.documents
-        self.uploaded: set[str] = set()
+        self.uploaded = {f"_file.{document}" for document in journey.combination.service.left_out}
         self.reasons: dict[str, str] = {}
         if journey.combination.service.lacks_documents:
             self.reasons = {f"_absent.{document}": ABSENCE for document in self.documents}
@@ -187,7 +187,8 @@ class Pages(Channel):
         """Book a later day, so that neither the time of the test nor a reminder matters. Return the booking's id."""
         browser = self.browser(journey, agent)
         day = day_of(datetime.now(UTC)) + timedelta(days=3)
-        form = browser.open(f"{self.base}/items/{journey.item.code}/book?hall={HALL}&day={day}").form("/book")
+        query = f"hall={HALL}&day={day}&case={journey.number}"
+        form = browser.open(f"{self.base}/items/{journey.item.code}/book?{query}").form("/book")
         booked = browser.submit(form, {"starts_at": form.fields["starts_at"][0]}).require_ok()
         return booked.path.rpartition("/")[2]
 
@@ -308,6 +309,7 @@ class Client(Channel):
         if offered:
             api.send(f"{path}/evidence", {"documents": dict.fromkeys(offered)})
             wait_until("the library has responded", lambda: api.read(f"{path}/documents")["fetched"])
+        _compare_with_page(journey, agent, path)
         spared = {*offered, *documents.get("waived", ())} - {ID_CARD}
         for document in item.documents:
             if journey.combination.service.lacks_documents:
@@ -335,6 +337,19 @@ class Client(Channel):
 
     def renew(self, journey: Journey, agent: Agent) -> str:
         return WEB.renew(journey, agent)
+
+
+def _compare_with_page(journey: Journey, agent: Agent, draft: str) -> None:
+    """Before anything is uploaded, the API and the page of a draft miss the same documents."""
+    documents = journey.city.api(agent).read(f"{draft}/documents")
+    item = journey.city.staff_api.read(f"/items/{journey.item.code}")
+    offered = {offer["document"] for offer in documents.get("offers", ())}
+    missing = set(documents["missing"]) - offered
+    page = WEB.browser(journey, agent).open(f"{draft}/documents")
+    needed = translate("document.needed")
+    shown = {one["code"] for one in item.get("documents", ()) if f"{one['name']['zh-Hans']} {needed}" in page.text}
+    if not journey.item.parts:
+        journey.record("checklist.draft", shown == missing, f"{missing} are missing: {page}")
 
 
 def _form(journey: Journey, agent: Agent, version: str = "") -> dict[str, Any]:

@@ -72,6 +72,7 @@ PINNED = (
     "owner-counter-written-correct-deregistered",
     "offline-partner-imported-question-nothing",
     "outsider-kiosk-written-approve-conflict",
+    "person-web-inperson-book-nothing",
 )
 """Journeys that have found a bug which takes three or more values. A new value reshuffles the others, but not these."""
 

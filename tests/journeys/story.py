@@ -7,6 +7,7 @@ import traceback
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
+from tests.journeys import checklist  # noqa: F401 (it registers its invariant)
 from tests.journeys.browser import DeadEnd
 from tests.journeys.city import City
 from tests.journeys.dimensions import Combination
