@@ -86,10 +86,6 @@ def list_warnings(error: InvalidInput, posted: FormData) -> list[str]:
     return [fault["value"] for fault in error.faults if (fault["pointer"], fault["rule"]) == (POINTER, "confirm")]
 
 
-def is_unsupported(error: InvalidInput) -> bool:
-    return any((fault["pointer"], fault["rule"]) == (POINTER, "additionalProperties") for fault in error.faults)
-
-
 def ask_to_confirm(page: Page, number: str, posted: FormData, warnings: list[str], error: InvalidInput) -> Response:
     translate = page.translate
     sentences = [_describe(warning, translate) for warning in warnings]

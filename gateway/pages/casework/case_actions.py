@@ -209,13 +209,7 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
         return None
     details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
     if action in approval_fields.APPROVALS:
-        guarded = (details or {}) | approval_warnings.read_confirmed(posted)
-        try:
-            return await page.call(cases.act_on_case, number, action, note or None, None, guarded, version)
-        except InvalidInput as error:
-            # Version skew with 0.5: its `cases` refuses the detail, and approves as it always has without it.
-            if not approval_warnings.is_unsupported(error):
-                raise
+        details = (details or {}) | approval_warnings.read_confirmed(posted)
     return await page.call(cases.act_on_case, number, action, note or None, None, details, version)
 
 

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from chassis.db import feature_gates
 from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from onehall.contracts.questions import held_licence
@@ -186,9 +185,6 @@ def _require_known(
     case = change.case
     if action == "claim":
         staff_departure.require_at_work(tx)
-    # Version skew with 0.5: its services know neither action, and would ask the applicant to pay again.
-    if action in (states.RETURN, states.TAKE_BACK) and not feature_gates.is_finished(tx.session, "0.6.0"):
-        raise InvalidInput([validation.field_error("/action", "returnAfterUpgrade", True)])
     if action == "withdraw":
         withdrawal.require_untouched(tx, case)
     if action == "transfer":

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis.db import feature_gates, rate_limits
+from chassis.db import rate_limits
 from chassis.db.database import Session
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import access
@@ -45,7 +45,7 @@ from services.cases.rules.workflow import roles, step_rules
 from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import ANNOUNCE, RETURN, TAKE_BACK
+from services.cases.rules.workflow.states import ANNOUNCE
 
 MAX_HELD: Final = 20
 MAX_SHOWN: Final = 50
@@ -74,9 +74,6 @@ def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Se
         actions = [each for each in actions if each not in step_rules.COMPLETING]
     if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
         actions.remove(REOPEN)
-    # Version skew with 0.5: these actions are refused until the upgrade is finished.
-    if {RETURN, TAKE_BACK}.intersection(actions) and not feature_gates.is_finished(tx.session, "0.6.0"):
-        actions = [action for action in actions if action not in (RETURN, TAKE_BACK)]
     if "deliver" in actions and store.is_revoked(tx.session, case.number):
         actions = [action for action in actions if action not in ("deliver", ANNOUNCE)]
     if "approve" in actions and has_lost_basis(tx.session, case):

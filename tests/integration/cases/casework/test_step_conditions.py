@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, NotPermitted
 from services.cases.rules.workflow import step_conditions
@@ -114,7 +113,7 @@ def test_a_step_that_is_passed_the_second_time_needs_no_reason(cases_database):
     assert office.act("approve")["decision"] == "approved"
 
 
-def test_only_the_owning_supervisor_takes_a_case_back(cases_database, monkeypatch):
+def test_only_the_owning_supervisor_takes_a_case_back(cases_database):
     office = ServedCase(cases_database, steps=[COUNTY, "审批"])
     supervisor = replace(office.eve, roles=("officer", "supervisor"))
     office.act("accept")
@@ -123,9 +122,6 @@ def test_only_the_owning_supervisor_takes_a_case_back(cases_database, monkeypatc
     for actor in (office.dan, replace(OLGA, roles=supervisor.roles)):
         with pytest.raises(ActionNotAllowed):
             office.act("take_back", actor)
-    with monkeypatch.context() as patch:
-        patch.setattr(feature_gates, "is_finished", lambda _, version: version != "0.6.0")
-        assert office.refused("take_back", supervisor).keys() == {"returnAfterUpgrade"}
 
     assert 'value="take_back"' in office.page(supervisor).text
     form = {"action": "take_back", "_version": str(read(office)["case"]["sequence"])}

@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ANOTHER_OFFICER, ActionNotAllowed, CorrectionAlreadyRequested, NotPermitted
 from onehall.contracts.filters import EventFilter, matches
@@ -121,10 +120,3 @@ def test_a_return_lets_nobody_check_their_own_work(cases_database, returner):
     with pytest.raises(NotPermitted, match=ANOTHER_OFFICER):
         office.act("finish_step")
     office.act("finish_step", office.eve)
-
-
-def test_a_return_waits_until_the_upgrade_is_finished(office, monkeypatch):
-    office.go_to("notice")
-    monkeypatch.setattr(feature_gates, "is_finished", lambda _, version: version != "0.6.0")
-    assert "return_to_step" not in read(office)["actions"]
-    assert office.refused("return_to_step", to="inspect").keys() == {"returnAfterUpgrade"}

@@ -133,18 +133,6 @@ def test_a_warning_about_a_company_is_asked_again_until_it_has_a_reason() -> Non
     assert gateway.post(SENT_TO, data=confirmed | {"confirmed_reason": "It cancels the licence."}).status_code == 303
 
 
-def test_a_service_that_cannot_ask_about_the_identity_still_approves() -> None:
-    # Version skew with 0.5: its `cases` refuses details that it does not know.
-    def act(_number, _action, _note, _form, details, _version):
-        if details:
-            raise InvalidInput([{"pointer": "/confirmed", "rule": "additionalProperties", "value": False}])
-
-    rpc, gateway = officer()
-    rpc.answers["cases.act_on_case"] = act
-    assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
-    assert [call[4] for call in rpc.of("cases.act_on_case")] == [{"confirmed": []}, None]
-
-
 def test_approving_is_one_press() -> None:
     rpc, gateway = officer()
     assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
