@@ -10,12 +10,11 @@ from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from onehall.contracts.questions import held_licence
 from services.cases.casework import dependent_parts
-from services.cases.casework.approval_warnings import require_confirmed
+from services.cases.casework.action_handlers import HANDLERS, Handler, list_offered_actions
 from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.reminders import commands as reminders
 from services.cases.casework.step_records.commands import require_record
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.city.cross_region import counter_filing_check as cross_region
 from services.cases.core import handler_id_masking, store
 from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import (
@@ -24,29 +23,17 @@ from services.cases.core.handling import (
     assignable_officers,
     conditional_steps,
     deadline_timers,
-    staff_departure,
     staff_notifications,
 )
 from services.cases.core.locking_and_history import as_platform
-from services.cases.core.partners import withdrawal
-from services.cases.core.second_officer.domain import REOPEN
-from services.cases.core.second_officer.requirement import end_request, require_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.declarations import commands as declaration_commands
-from services.cases.documents.declarations import verification
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.requirements import correction_effects, outstanding_requests
-from services.cases.documents.results import issuance
-from services.cases.documents.results import queries as result_queries
-from services.cases.documents.results import store as result_store
-from services.cases.documents.results.collection import add_collection
-from services.cases.documents.results.domain import REVOKED
-from services.cases.documents.results.granted_fields import require_granted
 from services.cases.documents.results.licences import choices as licence_choices
-from services.cases.documents.results.licences.approval import Approval, require_approval
 from services.cases.rules import validation
 from services.cases.rules.workflow import (
     action_context,
@@ -55,12 +42,10 @@ from services.cases.rules.workflow import (
     answer_changes,
     correction_history,
     requested_rows,
-    states,
-    step_returns,
 )
+from services.cases.rules.workflow.base_action import Action
 from services.cases.rules.workflow.case import Case, Change
-from services.cases.rules.workflow.permissions import Versions
-from services.cases.rules.workflow.states import COUNTER
+from services.cases.rules.workflow.permissions import Versions, require_action
 
 
 def act_on_case(
@@ -80,18 +65,15 @@ def act_on_case(
     item = tx.item(case.item, case.item_version)
     form = _with_licence_choice(tx, item, case, _unmasked(tx, item, case, form))
     assignable_officers.remember(tx)
+    rule = require_action(tx.actor, case, action)
     unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
-    if (text is None and actions.is_repeated_claim(case, tx.actor, action)) or _is_done(
-        tx, item, case, action, form, unread
-    ):
+    if (text is None and rule.is_repeated(case, tx.actor)) or _is_done(tx, item, case, rule, form, unread):
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
         return {**case_view(case, tx.catalogue), **assignable_officers.assignment_for_system(case, tx.actor)}
-    answers = _answers_with_rows(
-        tx, item, case, form if action in states.ACTIONS and states.ACTIONS[action].brings_form else None
-    )
+    answers = _answers_with_rows(tx, item, case, form if rule.brings_form else None)
     procedure = conditional_steps.load_procedure(tx, item, case)
-    needs_history = step_returns.needs_history(case, procedure, action)
+    handler = HANDLERS.get(action, Handler)(tx, item, case, rule, parsed, text)
     try:
         change = actions.act(
             case,
@@ -100,41 +82,29 @@ def act_on_case(
             at=tx.now,
             note=text,
             details=parsed,
-            named=outstanding_requests.load_requestable(tx.session, case) if action == "request_correction" else (),
+            named=outstanding_requests.load_requestable(tx.session, case) if rule.only_once else (),
             versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
             procedure=requested_rows.with_cells(procedure, item.form, answers),
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
-            history=store.load_history(tx.session, number) if needs_history else (),
+            history=store.load_history(tx.session, number) if rule.needs_history(case, procedure) else (),
         )
-        require_record(tx, case, item.procedure, action, on_paper=parsed.on_paper)
-        _require_known(tx, change, action, parsed, text)
-        if action == "assign":
-            change = assignable_officers.assigned_to_colleague(tx, change)
-        if action == REOPEN:
-            require_second_officer(tx, case, REOPEN, is_mistake=True)
-            change = issuance.reopen(tx, item, change)
-        approval = require_approval(tx, item, case, parsed) if action == "approve" else Approval(item)
-        granted = require_granted(tx, case, approval.item, parsed) if action == "approve" else {}
+        if rule.completes_step:
+            require_record(tx, case, item.procedure, on_paper=parsed.on_paper)
+        handler.require_possible(change)
+        _follow_request(tx, change.case, rule, parsed, text)
+        change = handler.prepare(change)
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
         named = outstanding_requests.load_requestable(tx.session, case)
-        allowed = result_queries.allowed_actions(tx, case, procedure, named)
-        raise type(error)(*error.args, allowed) from error
-    if action == "request_correction":
-        outstanding_requests.require_reason(tx, case, parsed.missing, text)
-    if action == "approve":
-        change = require_confirmed(tx, item, change, granted, parsed, approval)
-        change = add_collection(tx, item, change)
-    if action in ("accept", "accept_provisionally"):
-        outstanding_requests.require_seen(tx, case, parsed)
-    if states.ACTIONS[action].brings_form:
-        missing_errors = _missing_errors(tx, item, case, action, parsed, form)
-        change = _apply_answer(tx, item, case, change, form, missing_errors)
+        raise type(error)(*error.args, list_offered_actions(tx, case, procedure, named)) from error
+    if rule.brings_form:
+        change = _apply_answer(tx, item, case, change, form, handler.list_missing_errors(form))
         correction_effects.set_aside_unwanted(tx, case, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
-    _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer, approval))
+    handler.follow(change)
+    _apply_side_effects(tx, item, change)
     moved = change.case
     if moved.status != case.status:
         moved = conditional_steps.follow_answers(tx, item, moved)
@@ -163,50 +133,26 @@ def _answers_with_rows(tx: Transaction, item: ServiceItem, case: Case, corrected
 
 
 def _is_done(
-    tx: Transaction, item: ServiceItem, case: Case, action: str, form: object, unread: Sequence[str] | None
+    tx: Transaction, item: ServiceItem, case: Case, rule: Action, form: object, unread: Sequence[str] | None
 ) -> bool:
     """Return whether the applicant has done this action already, with the same form."""
-    if not applicant_version_conflicts.is_done(action, unread):
+    if not applicant_version_conflicts.is_done(rule.name, unread):
         return False
-    if action == "finish_step":
+    if rule.completes_step:
         # if the case waits now, the step that was finished in the meantime is another one
         return item.procedure.awaited(case.step, case.status) is None
     return form is None or bool(validation.as_filed(form, item.validator) == store.load_form(tx.session, case.number))
 
 
-def _require_known(
-    tx: Transaction, change: Change, action: str, parsed: action_context.Details, note: str | None
+def _follow_request(
+    tx: Transaction, case: Case, rule: Action, parsed: action_context.Details, note: str | None
 ) -> None:
-    """Check the action against data outside the case, such as whether a colleague or an office exists, and whether a
-    requested document is being fetched already.
-
-    If staff ask for a document that was declared, the declaration no longer replaces it.
-    """
-    case = change.case
-    if action == "claim":
-        staff_departure.require_at_work(tx)
-    if action == "withdraw":
-        withdrawal.require_untouched(tx, case)
-    if action == "transfer":
-        cross_region.require_office(case, tx.places)
-    if action in ("deliver", states.ANNOUNCE) and result_store.is_revoked(tx.session, case.number):
-        raise ActionNotAllowed(action, REVOKED)
-    if action == "approve" and change.before and result_queries.has_lost_basis(tx.session, change.before):
-        raise ActionNotAllowed(action, change.before.status)
+    """Check whether a requested document is being fetched already. If staff ask for a document that was declared, the
+    declaration no longer replaces it."""
     if parsed.missing:
         evidence.release_requested(tx, case, {each.document for each in parsed.missing})
-    if "missing" in states.ACTIONS[action].details:
+    if "missing" in rule.details:
         declaration_commands.demand(tx, case.number, [each.document for each in parsed.missing if each.document], note)
-
-
-def _missing_errors(
-    tx: Transaction, item: ServiceItem, case: Case, action: str, parsed: action_context.Details, form: object
-) -> list[Fault]:
-    """Return an error for everything that staff have asked for and that has not been handed in."""
-    if action == "supply" and tx.actor.channel == COUNTER and parsed.seen is None:
-        # API clients at a counter have always supplied paper documents without naming them, and that must keep working
-        return []
-    return outstanding_requests.answer_errors(tx, case, item, form, parsed.seen or ())
 
 
 def _apply_answer(
@@ -249,23 +195,12 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> 
     return details
 
 
-def _apply_side_effects(
-    tx: Transaction, item: ServiceItem, change: Change, action: str, decision_input: issuance.DecisionInput
-) -> None:
-    """Apply the side effects of a change of a case.
-
-    This concerns results, checks of declarations, other parts of a joint case, reminders, and the next date when
-    something is due.
-    """
+def _apply_side_effects(tx: Transaction, item: ServiceItem, change: Change) -> None:
+    """Apply what follows from every action: notifications, other parts of a joint case, reminders, and the next date
+    when something is due."""
     case = change.case
-    if action == REOPEN and change.before:
-        end_request(tx, change.before)
-        if change.before.decision == "approved":
-            staff_notifications.notify_lost_basis(tx, case)
     staff_notifications.notify_assignment(tx.session, change)
     staff_notifications.notify_appointment_off(tx, change)
-    issuance.follow(tx, item, change, action, decision_input)
-    verification.follow(tx, item, case, action)
     if dependent_parts.begin_parts(tx, case.joint):
         # share the evidence with the new parts first: if the case has ended, `evidence.follow` deletes it
         joint_sharing.share(tx, case.joint, as_platform(change.actor))

@@ -14,6 +14,7 @@ from onehall.contracts.doubts import find_doubts
 from onehall.contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from onehall.contracts.responses.form_versions import AnswerChangeList
 from services.cases.casework import joint_case_file, offer_views
+from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.applicant_contact.queries import call_view
 from services.cases.casework.applicant_questions.queries import thread_of
 from services.cases.casework.consultations import queries as consultations
@@ -180,7 +181,7 @@ def file_of(
     rows = store.load_history(tx.session, number)
     named = correction_history.requestable_again(rows)
     procedure = step_conditions.resolve(item.procedure, item.form, form)
-    actions = result_queries.allowed_actions(tx, case, procedure, named)
+    actions = list_offered_actions(tx, case, procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
     case_opinions = consultations.list_for(tx, case) if found.has_opinions else []
     others = [*askers.values(), *([waiting.asked_by] if waiting else []), *consultations.people_in(case_opinions)]

@@ -6,6 +6,7 @@ from typing import Final
 
 from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
+from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core import store
 from services.cases.core.handling import assignable_officers, conditional_steps, deadline_timers, idempotency
@@ -13,7 +14,6 @@ from services.cases.core.handling.staff_version_conflicts import reporting_chang
 from services.cases.core.transaction import Transaction
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import photos
-from services.cases.documents.results import queries as result_queries
 from services.cases.rules import validation
 from services.cases.rules.workflow import one_step_decision_path, roles, states
 from services.cases.rules.workflow.case import Case
@@ -73,7 +73,7 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
             tx.item(case.item, case.item_version).procedure,
             outstanding_requests.load_requestable(tx.session, case),
         )
-        raise ActionNotAllowed(*refusal.args, result_queries.allowed_actions(tx, case, procedure, named)) from refusal
+        raise ActionNotAllowed(*refusal.args, list_offered_actions(tx, case, procedure, named)) from refusal
     return present_after(tx, number, photos.ASK)
 
 
@@ -122,4 +122,4 @@ def _refusal(tx: Transaction, case: Case, name: str, parts: list[str], procedure
     if isinstance(refusal, NotPermitted):
         return refusal
     named = outstanding_requests.load_requestable(tx.session, case)
-    return ActionNotAllowed(name, case.status, result_queries.allowed_actions(tx, case, procedure, named))
+    return ActionNotAllowed(name, case.status, list_offered_actions(tx, case, procedure, named))

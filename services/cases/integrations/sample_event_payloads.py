@@ -11,8 +11,9 @@ from typing import Any, Final
 from onehall.contracts.events import Event, EvidenceEvent
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.views import time_view
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import ACTIONS, SYSTEM
+from services.cases.rules.workflow.states import SYSTEM
 
 _OF_TYPE: Final[Mapping[str, Mapping[str, str]]] = {
     "case.suspended": {"reason": "hearing"},

@@ -15,7 +15,7 @@ from click.testing import CliRunner
 
 from onehall.departments import AccessRefused, ApiUnreachable, BrokerUnreachable, Conflict, Problem, sample
 from onehall.departments.sample import decide, main, open_database, poll_photos, save, send, take
-from services.cases.rules.workflow.states import ACTIONS
+from services.cases.rules.workflow.action_rules import ACTIONS
 from tests.support.messaging.department_broker import event
 
 OFFICIAL = ("8017", "欧阳明")

@@ -13,6 +13,7 @@ from onehall.contracts.files import ANSWER_PHOTO
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.attachments.views import attachment_view
 from services.cases.rules.workflow import permissions, roles, states
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.case import Case
 
 EVENTS: Final = (QuestionAsked.type, QuestionAnswered.type)
@@ -20,7 +21,7 @@ EVENTS: Final = (QuestionAsked.type, QuestionAnswered.type)
 
 def role_to_ask(actor: Actor, case: Case) -> str | None:
     """Whoever works on the case asks, so that the applicant hears one voice."""
-    own = permissions.roles_for(actor, case, states.ACTIONS["request_correction"])
+    own = ACTIONS["request_correction"].roles_for(actor, case)
     return own[0] if own and roles.may_work_on(actor, case) and permissions.is_free_for(actor, case, own) else None
 
 

@@ -19,8 +19,8 @@ from services.cases.core.handling.staff_version_conflicts import reporting_chang
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation
 from services.cases.rules.workflow import action_details, actions, roles, states
-from services.cases.rules.workflow import validation as workflow_validation
 from services.cases.rules.workflow.action_context import NO_DETAILS, Appointment, Details
+from services.cases.rules.workflow.action_rules.decision import appointment_errors
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.event_details import facts_in, iso
 from services.cases.rules.workflow.permissions import Versions
@@ -61,7 +61,7 @@ def arrange(
     ):
         return []
     _require_possible(tx, case, versions, details)
-    errors = workflow_validation.appointment_errors(details, tx.now)
+    errors = appointment_errors(details, tx.now)
     if errors:
         raise InvalidInput(errors)
     if warns and (found := scheduling_warnings.find(tx, case, details.appointment, last.get("appointment") or {})):

@@ -12,7 +12,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments import store as attachments
 from services.cases.rules import validation
-from services.cases.rules.workflow import answer_changes, roles, step_rules
+from services.cases.rules.workflow import answer_changes, roles
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
 
@@ -52,10 +52,8 @@ def _is_outdated(tx: Transaction, number: str, record: store.Record) -> bool:
     return answer_changes.compare_since(cases.load_history(tx.session, number), record.saved_at)["outcome"] != "same"
 
 
-def require_record(tx: Transaction, case: Case, procedure: Procedure, action: str, *, on_paper: bool) -> None:
-    """Raise `InvalidInput` if the action would complete a step that lacks its answers or files."""
-    if action not in step_rules.COMPLETING:
-        return
+def require_record(tx: Transaction, case: Case, procedure: Procedure, *, on_paper: bool) -> None:
+    """Raise `InvalidInput` if the current step lacks the answers or files with which it can be completed."""
     step, errors = procedure.step(case.step, case.status), []
     key, document = step_files.key_for(case, step.code), step_files.document_for(case, step.code)
     if step.form and key not in store.load(tx.session, tx.ciphers.steps, case.number):

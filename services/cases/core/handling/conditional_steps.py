@@ -11,7 +11,7 @@ from services.cases.rules.workflow import effects, step_conditions
 from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import ACCEPTED, PROVISIONALLY_ACCEPTED, RETURN
+from services.cases.rules.workflow.states import ACCEPTED, PROVISIONALLY_ACCEPTED
 
 
 def load_procedure(tx: Transaction, item: ServiceItem, case: Case) -> Procedure:
@@ -35,7 +35,7 @@ def follow_answers(tx: Transaction, item: ServiceItem, case: Case) -> Case:
     case = store.load_cases(tx.session, [case.number])[case.number]
     calendar = tx.calendars.of(case.region)
     actor = as_platform(tx.actor)
-    context = ActionContext(case, actor, RETURN, tx.now, None, NO_DETAILS, procedure, calendar, tx.rules, history)
+    context = ActionContext(case, actor, tx.now, None, NO_DETAILS, procedure, calendar, tx.rules, history)
     change = effects.move_to_step(context, due)
     store.save_change(tx.session, change, None)
     staff_notifications.notify_assignment(tx.session, change)

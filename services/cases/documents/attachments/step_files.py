@@ -24,6 +24,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.domain import STEP_PREFIX, Attachment
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import permissions, roles, states, step_rules
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure, Step
 
@@ -53,8 +54,8 @@ def may_read(actor: Actor, case: Case, step: Step) -> bool:
 
 def error_of_change(actor: Actor, case: Case, procedure: Procedure, code: str) -> ServiceError | None:
     """Return why the actor may not change the step's record and files now, or None."""
-    actor_roles = permissions.roles_for(actor, case, states.ACTIONS["finish_step"])
-    is_applicant, step = permissions.is_applicants(actor_roles), procedure.steps.get(code)
+    actor_roles = ACTIONS["finish_step"].roles_for(actor, case)
+    is_applicant, step = roles.is_applicants(actor_roles), procedure.steps.get(code)
     if not (is_applicant or actor.is_case_system or (actor_roles and roles.may_work_on(actor, case))):
         return NotPermitted(RECORD)
     if step is None or not step.has_record or case.status not in states.OPEN:

@@ -33,21 +33,20 @@ DEADLINE_EVENT: Final = "declaration-check"
 CHECK: Final = "check_declarations"
 
 
-def follow(tx: Transaction, item: ServiceItem, case: Case, action: str) -> None:
-    """Begin a check when a case with declarations is approved. Cancel it when the decision is reviewed.
-
-    The case must be locked.
-    """
-    if action == "reopen":
-        store.drop_check(tx.session, case.number)
-        job_scheduler.cancel(tx.session, DEADLINE_EVENT, case.number)
-    elif action == "approve" and _rests_on_declarations(tx.session, case):
+def begin_check(tx: Transaction, item: ServiceItem, case: Case) -> None:
+    """Begin a check if the approved case rests on declarations. The case must be locked."""
+    if _rests_on_declarations(tx.session, case):
         today, days = day_of(tx.now), domain.check_days(item.description)
         last = add_days(tx.calendars.of(case.region), today, days)
         store.begin_check(tx.session, case, last)
         job_scheduler.at(
             tx.session, end_of(last), DEADLINE_EVENT, case.number, deadline_data(tx.calendars, today, days)
         )
+
+
+def cancel_check(tx: Transaction, case: Case) -> None:
+    store.drop_check(tx.session, case.number)
+    job_scheduler.cancel(tx.session, DEADLINE_EVENT, case.number)
 
 
 def recalculate_deadline(tx: Transaction, due: Due) -> None:

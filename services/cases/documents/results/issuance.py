@@ -75,16 +75,11 @@ def reopen(tx: Transaction, item: ServiceItem, change: Change) -> Change:
     return replace(change, events=(change.case.event(CaseReopened, revoked=revoked, restored=revocation.restored),))
 
 
-def follow(tx: Transaction, item: ServiceItem, change: Change, action: str, decision_input: DecisionInput) -> None:
-    """Issue the result of a decision. Ignore other actions.
+def issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: DecisionInput) -> None:
+    """Issue the result of a decision.
 
     Raise `InvalidInput` if the officer has to be asked which certificate is to be valid, or if it would lack answers.
     """
-    if change.case.decision and action in ("approve", "refuse"):
-        _issue(tx, item, change, decision_input)
-
-
-def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: DecisionInput) -> None:
     case, decision = change.case, change.case.decision or ""
     approval = decision_input.approval or Approval(item)
     item = approval.item

@@ -19,9 +19,7 @@ from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.beneficiary_name import list_named
 from services.cases.core.draft_access import parse_id
-from services.cases.core.joint_parts.domain import lost_basis
-from services.cases.core.joint_parts.store import load_parts
-from services.cases.core.second_officer.domain import REOPEN, REVOKE
+from services.cases.core.second_officer.domain import REVOKE
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, holder, official_seals, store
@@ -40,12 +38,8 @@ from services.cases.documents.results.views import (
     verified_view,
 )
 from services.cases.rules.case_number import filing_day
-from services.cases.rules.workflow import actions as workflow_actions
-from services.cases.rules.workflow import roles, step_rules
-from services.cases.rules.workflow.action_context import Missing
+from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import ANNOUNCE
 
 MAX_HELD: Final = 20
 MAX_SHOWN: Final = 50
@@ -64,26 +58,6 @@ def list_certificates_by_type(tx: Transaction, holder: str, types: list[str]) ->
     """Return what `certificates_of` returns now, for several types with one query."""
     limit = MAX_HELD * len(types)
     return store.list_held(tx.session, tx.ciphers.results, holder, types, tx.now, filing_day(tx.now), limit)
-
-
-def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Sequence[Missing]) -> list[str]:
-    """Return the actions on the case that the actor may do now, alone. A result that was revoked cannot be
-    delivered."""
-    actions = workflow_actions.allowed_actions(tx.actor, case, procedure, named)
-    if step_rules.is_too_early(case, tx.now):
-        actions = [each for each in actions if each not in step_rules.COMPLETING]
-    if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
-        actions.remove(REOPEN)
-    if "deliver" in actions and store.is_revoked(tx.session, case.number):
-        actions = [action for action in actions if action not in ("deliver", ANNOUNCE)]
-    if "approve" in actions and has_lost_basis(tx.session, case):
-        actions.remove("approve")
-    return actions
-
-
-def has_lost_basis(session: Session, case: Case) -> bool:
-    """Return whether the case is a part of a joint case, and a part that it needs is no longer approved."""
-    return case.joint is not None and bool(lost_basis(load_parts(session, case.joint), case.number))
 
 
 def list_ended(session: Session, ids: Sequence[str]) -> set[str]:

@@ -34,6 +34,7 @@ from services.cases.filing.drafts.views import draft_view, listed_view, named_in
 from services.cases.filing.eligibility.views import unmet_conditions_in
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.states import CLERK, COUNTER, SUBMITTED
 
 
@@ -120,7 +121,7 @@ def _can_accept_at_counter(tx: Transaction, item: ServiceItem) -> bool:
     """
     region, procedure = tx.places.region_of(tx.actor.counter), item.procedure
     is_local = region is None or is_within(region, item.region)
-    return is_local and procedure.allows(procedure.first, SUBMITTED, "accept", CLERK)
+    return is_local and ACTIONS["accept"].is_allowed_in(procedure.first, procedure, SUBMITTED, CLERK)
 
 
 def load_draft(tx: Transaction, draft_id: str) -> Draft:

@@ -12,7 +12,6 @@ from onehall.contracts.actors import Actor
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import Rules
 from services.cases.rules.workflow.procedure import Procedure, Step
-from services.cases.rules.workflow.states import ACTIONS, Action
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +99,6 @@ class ActionContext:
 
     case: Case
     actor: Actor
-    name: str
     at: datetime
     note: str | None
     details: Details
@@ -108,11 +106,7 @@ class ActionContext:
     calendar: Calendar
     rules: Rules
     history: Sequence[Any] = ()
-    """The entries of the case, if `step_returns.needs_history`."""
-
-    @property
-    def action(self) -> Action:
-        return ACTIONS[self.name]
+    """The entries of the case, if `Action.needs_history`."""
 
     @property
     def step(self) -> Step:

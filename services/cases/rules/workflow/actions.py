@@ -1,8 +1,8 @@
 """Runs the actions of the state machine: who may do them, when, and what follows. This module uses no clock and no
 database.
 
-Each stage has its module: `permissions` decides whether the action is possible, `validation` checks its input, and
-`effects` computes the result. Changes without an action are in `automatic_changes`.
+`permissions` decides whether an action is possible, and `effects` computes the result. Both ask the action's rule
+(`action_rules`) for what is special about it. Changes without an action are in `automatic_changes`.
 """
 
 from __future__ import annotations
@@ -16,24 +16,22 @@ from chassis.domain.working_days import WEEKDAYS, Calendar
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from onehall.contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted
-from services.cases.rules.workflow import deadlines, states, step_returns
+from services.cases.rules.workflow import deadlines, states
 from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext, Details, Missing
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.deadlines import RULES, Rules
 from services.cases.rules.workflow.effects import change_of, handler_of
 from services.cases.rules.workflow.permissions import (
     Versions,
     error_by_state,
-    is_applicants,
     list_allowed,
     require_nothing_new,
     require_person,
     require_version,
-    takers,
 )
 from services.cases.rules.workflow.procedure import Procedure, standard
-from services.cases.rules.workflow.states import ACTIONS
-from services.cases.rules.workflow.validation import errors_of
+from services.cases.rules.workflow.roles import is_applicants
 
 
 def allowed_actions(
@@ -77,13 +75,14 @@ def act(
     state_error = error_by_state(actor, case, name, actor_roles, procedure, named)
     if state_error is not None:
         raise state_error
-    if name == "request_correction":
+    action = ACTIONS[name]
+    if action.only_once:
         require_nothing_new(case, details.missing, named)
-    context = ActionContext(case, actor, name, at, note, details, procedure, calendar, rules, history)
-    errors = errors_of(context)
+    context = ActionContext(case, actor, at, note, details, procedure, calendar, rules, history)
+    errors = action.list_errors(context)
     if errors:
         raise InvalidInput(errors)
-    return change_of(context)
+    return change_of(action, context)
 
 
 def _waits_twice(case: Case, procedure: Procedure) -> bool:
@@ -94,28 +93,14 @@ def _waits_twice(case: Case, procedure: Procedure) -> bool:
     return following is not None and procedure.waits(following)
 
 
-def is_repeated_claim(case: Case, actor: Actor, name: str) -> bool:
-    """Return whether the actor claims a case that they have claimed already. Such a repeated claim changes nothing."""
-    return name == "claim" and (case.status, name) in states.TRANSITIONS and case.assignee == actor.assignee
-
-
 def choices(case: Case, procedure: Procedure) -> dict[str, list[str]]:
     """Map each action that needs more than a note to its choices, such as the reasons for a suspension.
 
     The choices for `assign` are added by the caller.
     """
     procedure = procedure.at(case.department)
-    step = procedure.step(case.step, case.status)
-    return {
-        "request_correction": sorted(procedure.documents),
-        "accept_provisionally": sorted(procedure.may_follow),
-        "suspend": list(states.SUSPENSION_REASONS),
-        "finish_step": [each.code for each in procedure.onward(step)],
-        states.RETURN: [earlier.code for earlier in step_returns.list_earlier(procedure, step)],
-        "delegate": takers(case, procedure),
-        "deliver": list(procedure.delivery),
-        "pass_on": sorted(procedure.documents),
-    }
+    listed = {name: action.list_choices(case, procedure) for name, action in ACTIONS.items()}
+    return {name: codes for name, codes in listed.items() if codes is not None}
 
 
 def rate(

@@ -13,6 +13,7 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
 from services.cases.rules.workflow import deadlines, undelivered_request_hold
 from services.cases.rules.workflow.action_context import NO_DETAILS, ActionContext
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.deadlines import RULES, Rules
 from services.cases.rules.workflow.effects import change_of
@@ -41,7 +42,9 @@ def pass_time(
                 case, replace(held, **undelivered_request_hold.restarted(case, calendar, rules, now)), now
             )
         procedure = (procedure or standard(case.department)).at(case.department)
-        return change_of(ActionContext(case, SYSTEM, "lapse", now, None, NO_DETAILS, procedure, calendar, rules))
+        return change_of(
+            ACTIONS["lapse"], ActionContext(case, SYSTEM, now, None, NO_DETAILS, procedure, calendar, rules)
+        )
     stage = deadlines.stage_reached(case, calendar, rules, now)
     if stage > case.due_stage:
         return _next_stage(case, stage, rules, now)
@@ -91,7 +94,7 @@ def deadlines_moved(case: Case, moved: Case, now: datetime) -> Change:
 def release(case: Case, now: datetime, procedure: Procedure) -> Change:
     """Return the change that releases a case whose assignee can no longer work on it."""
     procedure = procedure.at(case.department)
-    return change_of(ActionContext(case, SYSTEM, "release", now, None, NO_DETAILS, procedure, WEEKDAYS, RULES))
+    return change_of(ACTIONS["release"], ActionContext(case, SYSTEM, now, None, NO_DETAILS, procedure, WEEKDAYS, RULES))
 
 
 def _next_stage(case: Case, reached: int, rules: Rules, now: datetime) -> Change:

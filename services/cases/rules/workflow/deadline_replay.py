@@ -15,13 +15,14 @@ from chassis.domain.working_days import Calendar, day_of
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.events import CaseOverdue
 from services.cases.rules.workflow import deadlines
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.actions import begun
 from services.cases.rules.workflow.automatic_changes import deadlines_moved
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.deadlines import Rules
 from services.cases.rules.workflow.effects import status_after
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import ACTIONS, CORRECTION_REQUESTED, SUBMITTED, TRANSITIONS
+from services.cases.rules.workflow.states import CORRECTION_REQUESTED, SUBMITTED, TRANSITIONS
 
 _ACTION_OF: Final = {action.events[0].type: name for name, action in ACTIONS.items()}
 _COUNTED: Final = (

@@ -19,9 +19,6 @@ _PLATFORM: Final = "platform"
 _DIRECT: Final = 2
 """The length of a path from the start to a step that follows it directly."""
 
-_BY_CLERKS_ANYWHERE: Final = ("request_correction", "deliver")
-"""Actions that clerks may do even in an officer's step: request what is missing, and hand out the result."""
-
 _CONFIRMABLE: Final = (SUBMITTED, ACCEPTED, PROVISIONALLY_ACCEPTED)
 """The statuses in which a step of the applicant can be confirmed."""
 
@@ -54,6 +51,9 @@ class Step:
     @property
     def has_record(self) -> bool:
         return self.form is not None or self.takes_files
+
+    def lists(self, action: str) -> bool:
+        return self.actions is None or action in self.actions
 
     @property
     def is_staffs(self) -> bool:
@@ -259,51 +259,11 @@ class Procedure:
     def department_of(self, step: Step) -> str:
         return step.department or self.department
 
-    def allows(self, step: Step, status: str, action: str, role: str) -> bool:
-        """Return whether the step allows this action, for actions that depend on the step."""
-        if action == "finish_step" and self.waits(step):
-            return role in states.STAFF or not step.in_person
-        if role not in states.STAFF or (role == CLERK and step.role == OFFICER and action not in _BY_CLERKS_ANYWHERE):
-            return False
-        return (step.actions is None or action in step.actions) and self._is_possible(step, status, action)
-
-    def _is_possible(self, step: Step, status: str, action: str) -> bool:
-        is_accepted = status in (ACCEPTED, PROVISIONALLY_ACCEPTED)
-        match action:
-            case "delegate":
-                return bool(step.delegates)
-            case "request_correction":
-                return is_accepted or status == SUBMITTED
-            case "not_accept":
-                return status == SUBMITTED
-            case "refuse":
-                return is_accepted
-            case "suspend" | "approve" if step.in_person:
-                return is_accepted and (action == "suspend" or self._is_last_before_approval(step))
-            case _:
-                return not self.waits(step) and self._can_proceed(step, status, action)
-
-    def _is_last_before_approval(self, visit: Step) -> bool:
-        """Clients of releases up to 0.5 know no visit, and approve without it. That must skip no rule of the decision.
-        Pages are refused by `casework.approval_warnings`."""
-        step = self.usual_after(visit)
-        if step is None or step.has_record or step.min_days or step.department:
-            return False
-        return self.allows(step, ACCEPTED, "approve", OFFICER)
-
-    def _can_proceed(self, step: Step, status: str, action: str) -> bool:
-        if status == SUBMITTED:
-            may_follow = self.provisional_days is not None and bool(self.may_follow)
-            return action == "accept" or (action == "accept_provisionally" and may_follow)
-        if action == "finish_step":
-            return bool(self.onward(step))
-        return action == "suspend" or (action == "approve" and self._can_grant(step))
-
     def decides(self, step: Step) -> bool:
         """Return whether the procedure itself has a decision in this step."""
-        return self._can_grant(step) or any(not self.steps[code].next for code in step.next)
+        return self.can_grant(step) or any(not self.steps[code].next for code in step.next)
 
-    def _can_grant(self, step: Step) -> bool:
+    def can_grant(self, step: Step) -> bool:
         """Return whether a case can be approved in this step.
 
         It can if no step that needs work follows, or if the platform continues, for example by issuing the result.

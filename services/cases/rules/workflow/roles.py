@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -233,6 +233,27 @@ def is_local(actor: Actor, case: Case) -> bool:
     """Return whether the clerk's hall is in the region that decides the case. An unknown hall counts as being in this
     region."""
     return actor.region is None or regions.is_within(actor.region, case.region)
+
+
+def is_officer(actor: Actor, case: Case) -> bool:
+    """Return whether the actor is an officer in this case. Clerks may also be officers of another department."""
+    return OFFICER in roles_of(actor, case)
+
+
+def is_applicants(actor_roles: Sequence[str]) -> bool:
+    """Return whether an actor with these roles is the applicant, or the partner that has filed the case."""
+    return not {CITIZEN, PARTNER}.isdisjoint(actor_roles)
+
+
+def is_filing_hall(actor: Actor, case: Case) -> bool:
+    return actor.has_role(CLERK) and actor.hall is not None and actor.hall == case.filed_hall
+
+
+def is_only_filed_here(actor: Actor, case: Case) -> bool:
+    """Return whether the case was filed at this hall and another region decides it. A later transfer to the hall's
+    region ends this."""
+    is_filed_here = case.papers is not None and is_filing_hall(actor, case)
+    return is_filed_here and not (actor.region and is_local(actor, case))
 
 
 def may_work_on(actor: Actor, case: Case) -> bool:

@@ -1,39 +1,8 @@
-"""The state machine of a case as data: statuses, actions and transitions."""
+"""The state machine of a case as data: statuses and transitions. The actions are in `action_rules`."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Final
-
-from onehall.contracts.events import (
-    CaseAccepted,
-    CaseApproved,
-    CaseAssigned,
-    CaseClosed,
-    CaseCorrected,
-    CaseDelegated,
-    CaseDelivered,
-    CaseEvent,
-    CaseHandedBack,
-    CaseLapsed,
-    CaseNotAccepted,
-    CasePapersReceived,
-    CasePapersReturned,
-    CasePassedOn,
-    CaseProvisionallyAccepted,
-    CaseRefused,
-    CaseReleased,
-    CaseReopened,
-    CaseResumed,
-    CaseStepFinished,
-    CaseSupplied,
-    CaseSuspended,
-    CaseTransferred,
-    CaseWithdrawn,
-    CollectionAnnounced,
-    CorrectionRequested,
-    StepReturned,
-)
 
 SUBMITTED: Final = "submitted"
 ACCEPTED: Final = "accepted"
@@ -88,99 +57,6 @@ COUNTER: Final = "hall"
 RETURN: Final = "return_to_step"
 TAKE_BACK: Final = "take_back"
 ANNOUNCE: Final = "announce_collection"
-
-HANDLER: Final = "handler"
-EITHER: Final = "either"
-COMPETENT: Final = "competent"
-
-
-@dataclass(frozen=True, slots=True)
-class Action:
-    """An action: who may do it, its events in order, and its conditions.
-
-    `of_step`: the current step of the case must allow it.
-
-    `at`: the department whose officers may do it. `handler` is the one that handles the case now, and `competent` is
-    the competent one while it handles the case itself. `either` is both of them.
-
-    `is_work`: if somebody has claimed the case, only they may do it.
-
-    `needs_version`: the actor must name the version that they have read, because the status does not show whether
-    somebody else has acted since.
-
-    `brings_form`: it may come with a new form. A correction may also come without one, because perhaps only a document
-    or an answer was missing.
-
-    `details`: the parts of `Details` that it accepts besides a note.
-    """
-
-    by: tuple[str, ...]
-    events: tuple[type[CaseEvent], ...]
-    needs_note: bool = False
-    brings_form: bool = False
-    decision: str | None = None
-    of_step: bool = False
-    at: str = HANDLER
-    is_work: bool = True
-    needs_version: bool = False
-    details: tuple[str, ...] = ()
-
-
-ACTIONS: Final[dict[str, Action]] = {
-    "accept": Action(by=STAFF, events=(CaseAccepted,), of_step=True, details=("seen",)),
-    "accept_provisionally": Action(
-        by=STAFF, events=(CaseProvisionallyAccepted,), of_step=True, details=("missing", "until", "seen")
-    ),
-    "not_accept": Action(by=(OFFICER,), events=(CaseNotAccepted,), of_step=True, needs_note=True),
-    "request_correction": Action(
-        by=STAFF, events=(CorrectionRequested,), of_step=True, needs_note=True, details=("missing", "until")
-    ),
-    "correct": Action(by=(CITIZEN, PARTNER), events=(CaseCorrected,), brings_form=True, details=("seen",)),
-    "supply": Action(by=(CITIZEN, PARTNER), events=(CaseSupplied,), brings_form=True, details=("seen",)),
-    "suspend": Action(
-        by=(OFFICER,), events=(CaseSuspended,), of_step=True, needs_note=True, details=("reason", "appointment")
-    ),
-    "resume": Action(by=(OFFICER,), events=(CaseResumed,)),
-    "finish_step": Action(
-        by=(*STAFF, CITIZEN, PARTNER), events=(CaseStepFinished,), of_step=True, needs_version=True, details=("to",)
-    ),
-    RETURN: Action(by=(OFFICER,), events=(StepReturned,), needs_note=True, needs_version=True, details=("to",)),
-    "approve": Action(by=(OFFICER,), events=(CaseApproved, CaseClosed), of_step=True, decision="approved"),
-    "refuse": Action(
-        by=(OFFICER,), events=(CaseRefused, CaseClosed), of_step=True, needs_note=True, decision="refused"
-    ),
-    "claim": Action(by=STAFF, events=(CaseAssigned,)),
-    "assign": Action(by=(OFFICER,), events=(CaseAssigned,), is_work=False, needs_version=True, details=("to",)),
-    "release": Action(by=STAFF, events=(CaseReleased,), is_work=False, needs_version=True),
-    "delegate": Action(
-        by=(OFFICER,), events=(CaseDelegated,), of_step=True, needs_note=True, needs_version=True, details=("to",)
-    ),
-    "hand_back": Action(by=(OFFICER,), events=(CaseHandedBack,), at=EITHER, is_work=False, needs_version=True),
-    TAKE_BACK: Action(
-        by=(OFFICER,), events=(CaseHandedBack,), at=EITHER, is_work=False, needs_note=True, needs_version=True
-    ),
-    ANNOUNCE: Action(by=STAFF, events=(CollectionAnnounced,), at=EITHER, is_work=False),
-    "deliver": Action(by=STAFF, events=(CaseDelivered,), at=EITHER, is_work=False, details=("way", "tracking")),
-    "transfer": Action(
-        by=(OFFICER,),
-        events=(CaseTransferred,),
-        at=COMPETENT,
-        is_work=False,
-        needs_note=True,
-        needs_version=True,
-        details=("to", "region"),
-    ),
-    "pass_on": Action(by=STAFF, events=(CasePassedOn,), is_work=False, needs_version=True, details=("papers",)),
-    "receive_papers": Action(by=STAFF, events=(CasePapersReceived,), is_work=False, needs_version=True),
-    "return_papers": Action(
-        by=(OFFICER,), events=(CasePapersReturned,), is_work=False, needs_note=True, needs_version=True
-    ),
-    "withdraw": Action(by=(CITIZEN, PARTNER), events=(CaseWithdrawn,)),
-    "lapse": Action(by=(SYSTEM,), events=(CaseLapsed,)),
-    "reopen": Action(
-        by=(OFFICER,), events=(CaseReopened,), at=EITHER, is_work=False, needs_note=True, needs_version=True
-    ),
-}
 
 BEFORE_CORRECTION: Final = "the status before the correction request"
 SAME: Final = "the same status"

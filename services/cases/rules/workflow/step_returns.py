@@ -18,9 +18,9 @@ from onehall.contracts.events import (
 )
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.event_details import handover_fields, step_fields
 from services.cases.rules.workflow.procedure import Procedure, Step
 from services.cases.rules.workflow.roles import post_of
-from services.cases.rules.workflow.states import RETURN
 
 PASSED_OVER: Final = "passed_over"
 """The detail that names the steps of the applicant which were not repeated."""
@@ -47,13 +47,6 @@ def _list_paths(procedure: Procedure, start: Step, avoided: Collection[Step]) ->
         seen.update(following)
         paths += [[*path, step] for step in following]
     return paths
-
-
-def needs_history(case: Case, procedure: Procedure, action: str) -> bool:
-    """Return whether the result of an action depends on the steps that the case has been through."""
-    if action == "finish_step":
-        return any(procedure.waits(step) for step in procedure.onward(procedure.step(case.step, case.status)))
-    return action == RETURN
 
 
 def find_previous_officer(context: ActionContext, target: Step) -> str | None:
@@ -101,11 +94,12 @@ def _list_done_before_return(history: Sequence[Any]) -> set[str]:
     return done
 
 
-def list_handover_events(before: Case, after: Case) -> tuple[type[CaseEvent], ...]:
-    """Return the event that follows a return to a step of another department. Subscribers that do not name
-    `step.returned` must still learn that their department has got or lost the case."""
-    if after.handled_by == before.handled_by:
-        return ()
-    if after.handled_by == after.department:
-        return (CaseHandedBack,)
-    return (CaseDelegated,)
+def build_events(event: type[CaseEvent], context: ActionContext, moved: Case) -> tuple[CaseEvent, ...]:
+    """Return the event of a move to another step, and a second one if that is a step of another department.
+    Subscribers that do not name `step.returned` must still learn that their department has got or lost the case."""
+    case = context.case
+    step_event = case.event(event, **step_fields(context, moved))
+    if moved.handled_by == case.handled_by:
+        return (step_event,)
+    handover = CaseHandedBack if moved.handled_by == moved.department else CaseDelegated
+    return step_event, case.event(handover, **handover_fields(context, moved))

@@ -7,18 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date, datetime, timedelta
-from typing import Any, Final
+from typing import Any
 
 from chassis.domain.working_days import Calendar, add_days, day_of
 from services.cases.rules.workflow.action_context import ActionContext
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure, Step
 from services.cases.rules.workflow.roles import post_of
-from services.cases.rules.workflow.states import RETURN
-
-COMPLETING: Final = ("finish_step", "approve")
-"""The actions that complete a step. A refusal is not among them: it waits for no period and no record."""
-BARRED: Final = (*COMPLETING, "refuse", "claim", RETURN)
+from services.cases.rules.workflow.states import OPEN
 
 
 def on_entering(context: ActionContext, step: Step) -> dict[str, Any]:
@@ -27,7 +23,7 @@ def on_entering(context: ActionContext, step: Step) -> dict[str, Any]:
     if not procedure.has_step_rules:
         return {}
     # who reopens a case, or confirms a step for the applicant, has done no step of staff
-    has_worked = context.name != "reopen" and context.step.is_staffs
+    has_worked = case.status in OPEN and context.step.is_staffs
     previous = post_of(context.actor.hand) if has_worked else case.barred_officer
     has_elapsed = case.decision == "approved"
     return {
@@ -51,14 +47,6 @@ def is_too_early(case: Case, now: datetime) -> bool:
 def is_barred(subject: str, case: Case, procedure: Procedure) -> bool:
     """Return whether the current step needs somebody else than this account or official."""
     return case.barred_officer == post_of(subject) and procedure.step(case.step, case.status).another_officer
-
-
-def is_barred_from(action: str, subject: str, case: Case, procedure: Procedure) -> bool:
-    """An approval that skips the visit is the work of the deciding step."""
-    step = procedure.step(case.step, case.status)
-    if action == "approve" and step.in_person:
-        step = procedure.usual_after(step) or step
-    return step.another_officer and case.barred_officer == post_of(subject)
 
 
 def has_passed(step: Step, record: Mapping[str, Any] | None) -> bool | None:

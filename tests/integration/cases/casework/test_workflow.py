@@ -22,6 +22,7 @@ from services.cases.core import store
 from services.cases.core.handling import assignable_officers, deadline_timers, notes
 from services.cases.lists import bulk_assignment, next_case, officers, worklist
 from services.cases.rules.workflow import states
+from services.cases.rules.workflow.action_rules import ACTIONS
 from tests.support.cases.driver import CLERK, NOW, OFFICER
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import transaction
@@ -541,7 +542,7 @@ def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(
 
 
 def test_every_staff_action_counts_as_done_except_assignments_and_returns():
-    acts = {each.type for act in states.ACTIONS.values() if set(act.by) & set(states.STAFF) for each in act.events}
+    acts = {each.type for act in ACTIONS.values() if set(act.by) & set(states.STAFF) for each in act.events}
     assert acts - set(officers.DONE) == {
         "case.assigned",
         "case.released",

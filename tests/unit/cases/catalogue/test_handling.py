@@ -7,6 +7,7 @@ from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.source.decompiler import lift
 from services.cases.catalogue.validation import item_rules
+from services.cases.rules.workflow.action_rules import ACTIONS
 from tests.support.factories.official_lists import as_csv
 
 DOG = {"事项名称": "养犬登记", "实施主体": "公安局", "区划": "511602", "承诺时限": "3工作日", "法定时限": "9工作日"}
@@ -62,7 +63,7 @@ def test_the_visit_precedes_the_decision_and_skips_none_of_its_rules():
     item = imported({}, handling="visit", steps=steps)
     visit = item.procedure.usual_after(item.procedure.steps["inspect"])
     assert (visit.in_person, visit.next) == (True, ("decide",))
-    assert not item.procedure.allows(visit, "accepted", "approve", "officer")
+    assert not ACTIONS["approve"].is_allowed_in(visit, item.procedure, "accepted", "officer")
     assert compile_source(lift(item.description), online=True) == [item.description]
 
 

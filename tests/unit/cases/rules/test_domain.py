@@ -17,10 +17,11 @@ from onehall.contracts.errors import (
     VersionNeeded,
 )
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.rules.workflow import actions, automatic_changes, roles, states
+from services.cases.rules.workflow import actions, automatic_changes, roles
 from services.cases.rules.workflow.action_context import Details, Missing, Paper
+from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.procedure import Procedure
-from services.cases.rules.workflow.states import ACTIONS, BEFORE_CORRECTION, OPEN, RUNNING, SAME, STATUSES, TRANSITIONS
+from services.cases.rules.workflow.states import BEFORE_CORRECTION, OPEN, RUNNING, SAME, STATUSES, TRANSITIONS
 from tests.support.cases.domain import AT, create_case
 
 CATALOGUE = shipped()
@@ -566,7 +567,7 @@ def assert_consistent(case, types):
 
 
 @pytest.mark.parametrize("role", ["operator", "auditor"])
-@pytest.mark.parametrize("action", states.ACTIONS)
+@pytest.mark.parametrize("action", ACTIONS)
 def test_operators_and_auditors_cannot_act_on_a_case(role, action):
     somebody = Actor(subject="sam", client="web", roles=(role,), department="civil-affairs")
     with pytest.raises(NotFound):

@@ -2,7 +2,8 @@
 
 from collections import defaultdict
 
-from services.cases.rules.workflow.states import ACTIONS, BEFORE_CORRECTION, OPEN, SAME, STATUSES, TRANSITIONS
+from services.cases.rules.workflow.action_rules import ACTIONS
+from services.cases.rules.workflow.states import BEFORE_CORRECTION, OPEN, SAME, STATUSES, TRANSITIONS
 from tests.support.repository import ROOT
 
 PAGE = ROOT / "docs/integrate/api/cases.md"

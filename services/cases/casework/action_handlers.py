@@ -1,0 +1,186 @@
+"""The steps of single actions that need the database. `case_actions` calls them after the action's rule has agreed."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from onehall.contracts.errors import ActionNotAllowed, Fault
+from services.cases.casework.approval_warnings import require_confirmed
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.city.cross_region import counter_filing_check as cross_region
+from services.cases.core.handling import assignable_officers, staff_departure, staff_notifications
+from services.cases.core.joint_parts.domain import lost_basis
+from services.cases.core.joint_parts.store import load_parts
+from services.cases.core.partners import withdrawal
+from services.cases.core.second_officer.domain import REOPEN
+from services.cases.core.second_officer.requirement import end_request, needs_second_officer, require_second_officer
+from services.cases.core.transaction import Transaction
+from services.cases.documents.declarations import verification
+from services.cases.documents.requirements import outstanding_requests
+from services.cases.documents.results import issuance
+from services.cases.documents.results import store as result_store
+from services.cases.documents.results.collection import add_collection
+from services.cases.documents.results.domain import REVOKED
+from services.cases.documents.results.granted_fields import require_granted
+from services.cases.documents.results.licences.approval import require_approval
+from services.cases.rules.workflow import actions, states, step_rules
+from services.cases.rules.workflow.action_context import Details, Missing
+from services.cases.rules.workflow.action_rules import ACTIONS
+from services.cases.rules.workflow.base_action import Action
+from services.cases.rules.workflow.case import Case, Change
+from services.cases.rules.workflow.procedure import Procedure
+
+
+@dataclass
+class Handler:
+    """Handles one request. `case` is the locked case before the action."""
+
+    tx: Transaction
+    item: ServiceItem
+    case: Case
+    rule: Action
+    details: Details
+    note: str | None
+
+    @staticmethod
+    def is_offered(tx: Transaction, case: Case) -> bool:
+        """Return whether to list the action as possible. Every page of a case may ask this."""
+        return True
+
+    def require_possible(self, change: Change) -> None:
+        """Check the action against data outside the case, before anything is written."""
+
+    def prepare(self, change: Change) -> Change:
+        """Return the change that is to be saved, or raise an error about the input."""
+        return change
+
+    def list_missing_errors(self, form: object) -> list[Fault]:
+        """If the action brings a form, return an error for everything that staff have asked for in vain."""
+        seen = self.details.seen or ()
+        return outstanding_requests.answer_errors(self.tx, self.case, self.item, form, seen)
+
+    def follow(self, change: Change) -> None:
+        """Apply the side effects of the saved change."""
+
+
+class Accept(Handler):
+    def prepare(self, change: Change) -> Change:
+        outstanding_requests.require_seen(self.tx, self.case, self.details)
+        return change
+
+
+class RequestCorrection(Handler):
+    def prepare(self, change: Change) -> Change:
+        outstanding_requests.require_reason(self.tx, self.case, self.details.missing, self.note)
+        return change
+
+
+class Supply(Handler):
+    def list_missing_errors(self, form: object) -> list[Fault]:
+        # API clients at a counter have always supplied paper documents without naming them, and that must keep working
+        if self.tx.actor.channel == states.COUNTER and self.details.seen is None:
+            return []
+        return super().list_missing_errors(form)
+
+
+class Approve(Handler):
+    @staticmethod
+    def is_offered(tx: Transaction, case: Case) -> bool:
+        """A part of a joint case cannot be approved if a part that it needs is no longer approved."""
+        return case.joint is None or not lost_basis(load_parts(tx.session, case.joint), case.number)
+
+    def require_possible(self, change: Change) -> None:
+        if not self.is_offered(self.tx, self.case):
+            raise ActionNotAllowed(self.rule.name, self.case.status)
+
+    def prepare(self, change: Change) -> Change:
+        approval = require_approval(self.tx, self.item, self.case, self.details)
+        granted = require_granted(self.tx, self.case, approval.item, self.details)
+        self._decision = issuance.DecisionInput(self.note, granted, self.details.newer, approval)
+        change = require_confirmed(self.tx, self.item, change, granted, self.details, approval)
+        return add_collection(self.tx, self.item, change)
+
+    def follow(self, change: Change) -> None:
+        issuance.issue(self.tx, self.item, change, self._decision)
+        verification.begin_check(self.tx, self.item, change.case)
+
+
+class Refuse(Handler):
+    def follow(self, change: Change) -> None:
+        issuance.issue(self.tx, self.item, change, issuance.DecisionInput(self.note, newer=self.details.newer))
+
+
+class Claim(Handler):
+    def require_possible(self, change: Change) -> None:
+        staff_departure.require_at_work(self.tx)
+
+
+class Assign(Handler):
+    def prepare(self, change: Change) -> Change:
+        return assignable_officers.assigned_to_colleague(self.tx, change)
+
+
+class HandOutResult(Handler):
+    @staticmethod
+    def is_offered(tx: Transaction, case: Case) -> bool:
+        return not result_store.is_revoked(tx.session, case.number)
+
+    def require_possible(self, change: Change) -> None:
+        if not self.is_offered(self.tx, self.case):
+            raise ActionNotAllowed(self.rule.name, REVOKED)
+
+
+class Transfer(Handler):
+    def require_possible(self, change: Change) -> None:
+        cross_region.require_office(change.case, self.tx.places)
+
+
+class Withdraw(Handler):
+    def require_possible(self, change: Change) -> None:
+        withdrawal.require_untouched(self.tx, change.case)
+
+
+class Reopen(Handler):
+    @staticmethod
+    def is_offered(tx: Transaction, case: Case) -> bool:
+        return not needs_second_officer(tx, case, REOPEN, is_mistake=True)
+
+    def prepare(self, change: Change) -> Change:
+        require_second_officer(self.tx, self.case, REOPEN, is_mistake=True)
+        return issuance.reopen(self.tx, self.item, change)
+
+    def follow(self, change: Change) -> None:
+        end_request(self.tx, self.case)
+        if self.case.decision == "approved":
+            staff_notifications.notify_lost_basis(self.tx, change.case)
+        verification.cancel_check(self.tx, change.case)
+
+
+HANDLERS: Final[Mapping[str, type[Handler]]] = {
+    "accept": Accept,
+    "accept_provisionally": Accept,
+    "request_correction": RequestCorrection,
+    "supply": Supply,
+    "approve": Approve,
+    "refuse": Refuse,
+    "claim": Claim,
+    "assign": Assign,
+    states.ANNOUNCE: HandOutResult,
+    "deliver": HandOutResult,
+    "transfer": Transfer,
+    "withdraw": Withdraw,
+    REOPEN: Reopen,
+}
+
+
+def list_offered_actions(tx: Transaction, case: Case, procedure: Procedure, named: Sequence[Missing]) -> list[str]:
+    """Return the actions on the case that the actor may do now, alone."""
+    names = actions.allowed_actions(tx.actor, case, procedure, named)
+    if step_rules.is_too_early(case, tx.now):
+        names = [name for name in names if not ACTIONS[name].completes_step]
+    # actions that share a handler share its statement
+    handlers = dict.fromkeys(HANDLERS[name] for name in names if name in HANDLERS)
+    refusing = [handler for handler in handlers if not handler.is_offered(tx, case)]
+    return [name for name in names if HANDLERS.get(name) not in refusing]
