@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from enum import Enum, auto
 from typing import Any, Final
 
 from starlette.datastructures import FormData
@@ -11,7 +12,8 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_fields, certificate_conflict
+from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict
+from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN
 from gateway.pages.documents.evidence import fetched
 from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
@@ -20,7 +22,6 @@ from gateway.web.page import text_in
 from onehall.contracts.correction_reasons import OTHER, with_reason
 from onehall.contracts.questions import Form, conditional_documents
 
-ACCEPTING: Final = ("accept", "accept_provisionally", "accept_and_approve")
 REASON: Final = "reason."
 """The prefix of the names of fields that say why a document is asked for again. Its code follows."""
 
@@ -28,38 +29,11 @@ ASKS_SEEN: Final = "_asks_seen"
 """The name of a hidden field in forms that show missing documents. If a form has this field, `cases` can ask whether
 staff have seen the originals. Without it, `cases` does not ask."""
 
-PLAIN: Final = (
-    "accept",
-    "approve",
-    "resume",
-    "claim",
-    "release",
-    "hand_back",
-    "receive_papers",
-    "announce_collection",
-)
-"""The actions for which the page has no field except a note."""
-
-WITH_FIELDS: Final = (
-    *("accept_provisionally", "finish_step", "return_to_step", "suspend", "deliver", "assign", "delegate"),
-    *("transfer", "pass_on", "return_papers", "take_back"),
-)
-_MISSING: Final = ("request_correction", "accept_provisionally")
 _THINGS: Final = {"document": "missing", "field": "missing_field", "text": "missing_text"}
 """The kinds of things that may be missing, each with the name of its checkboxes on the page. A thing is a document, a
 field of the form, or something that staff have described in words."""
-_APPROVING: Final = ("approve", "accept_and_approve")
 _REQUEST_EVENTS: Final = ("case.correction-requested", "case.provisionally-accepted")
 _ANSWER_EVENTS: Final = ("case.corrected", "case.supplied")
-_ONE: Final = {
-    "suspend": "reason",
-    "deliver": "way",
-    "assign": "to",
-    "delegate": "to",
-    "finish_step": "to",
-    "return_to_step": "to",
-    "transfer": "to",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,20 +49,228 @@ class Choice:
 
 
 @dataclass(frozen=True, slots=True)
-class ActionForm:
-    """The fields that belong to one action of staff: checkboxes (`things`), radio buttons (`answers`) and text fields
-    (`typed`).
+class FilledAction:
+    """An action's checkboxes (`things`), the options of its list (`answers`), and its text fields (`typed`)."""
 
-    All actions of the page are in one HTML form, so that nothing that was typed is lost. So that their fields differ,
-    the name of each begins with its action (`_field`).
+    name: str
+    hint: str
+    things_label: str
+    things: list[Choice]
+    answers: list[tuple[str, str]]
+    chosen: str
+    typed: dict[str, str]
+    is_open: bool
+
+
+class Layout(Enum):
+    BUTTON = auto()
+    """A button among the other actions."""
+    FIELDS = auto()
+    """A section of its own among the other actions, with its fields and a hint."""
+    CUSTOM = auto()
+    """The template places it."""
+
+
+@dataclass(frozen=True)
+class ActionForm:
+    """How staff do an action on the page of a case. A subclass adds fields.
+
+    All actions are in one HTML form, so that nothing typed is lost. So the name of a field begins with its action.
     """
 
     name: str
-    things: list[Choice]
-    answers: list[Choice]
-    has_day: bool
-    typed: dict[str, str]
-    is_open: bool
+    layout: Layout = Layout.BUTTON
+    event: str = ""
+    """The event by which a second press of the button is recognised, and which the page of the next case reports."""
+    hint: str = "work.note-above"
+    required_error: str = ""
+    things_label: str = "work.missing"
+    inputs: tuple[str, ...] = ()
+    """Its text fields, which `cases/case_actions.html` must know."""
+    may_be_first: bool = False
+    """The page's first button is the first such action that is possible."""
+    accepts: bool = False
+    approves: bool = False
+    completes_step: bool = False
+
+    def read_details(self, posted: FormData) -> dict[str, Any]:
+        """Return what was posted for the action, without the note, as `cases` takes it. `cases` checks the values."""
+        details = {name: value for name, value in self.read_fields(posted).items() if value}
+        if self.accepts and ASKS_SEEN in posted:
+            # send an empty list, too: it says that staff have looked at the documents
+            details["seen"] = seen_in(posted)
+        if self.approves:
+            details |= _of_certificate(posted) | approval_warnings.read_confirmed(posted)
+        return details
+
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        return {}
+
+    def list_things(self, file: CaseFile, translate: Catalogue, posted: FormData) -> list[Choice]:
+        return []
+
+    def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+        return []
+
+    def fill(self, file: CaseFile, translate: Catalogue, posted: FormData) -> FilledAction:
+        return FilledAction(
+            name=self.name,
+            hint=self.hint,
+            things_label=self.things_label,
+            things=self.list_things(file, translate, posted),
+            answers=self.list_answers(file, translate),
+            chosen=_typed(posted, self.name, "choice"),
+            typed={field: _typed(posted, self.name, field) for field in self.inputs},
+            is_open=text_in(posted, "action") == self.name,
+        )
+
+
+@dataclass(frozen=True)
+class ChoiceForm(ActionForm):
+    """Staff choose one of the action's `choices`, which is sent as `detail`. `words` is the prefix of their texts."""
+
+    detail: str = "to"
+    words: str = ""
+
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        return {self.detail: _typed(posted, self.name, "choice")[:64]}
+
+    def list_answers(self, file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+        return [self.describe(choice, file, translate) for choice in file["choices"].get(self.name, [])]
+
+    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
+        return choice, translate.word(self.words, choice)
+
+
+class StepForm(ChoiceForm):
+    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
+        names = {step["code"]: step["name"] for step in file["item"].get("steps", ())}
+        return choice, translate.pick(names[choice]) if choice in names else choice
+
+
+class ColleagueForm(ChoiceForm):
+    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
+        subject = choice["subject"]
+        return subject, translate("work.unnamed", account=subject[:8]) if choice["name"] == subject else choice["name"]
+
+
+class OfficeForm(ChoiceForm):
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        department, _, region = super().read_fields(posted)["to"].partition(" ")
+        return {"to": department, "region": region}
+
+    def describe(self, choice: Any, file: CaseFile, translate: Catalogue) -> tuple[str, str]:
+        label = f"{translate.word('department', choice['department'])}, {translate.pick(choice['region_name'])}"
+        return f"{choice['department']} {choice['region']}", label
+
+
+class DeliveryForm(ChoiceForm):
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        fields = super().read_fields(posted)
+        return fields | {"tracking": _typed(posted, self.name, "tracking") if fields["way"] == "post" else ""}
+
+
+class MissingForm(ActionForm):
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        missing = [{kind: code} for kind, field in _THINGS.items() for code in _ticked(posted, self.name, field)]
+        return {"missing": missing, "until": _typed(posted, self.name, "until")[:20]}
+
+    def list_things(self, file: CaseFile, translate: Catalogue, posted: FormData) -> list[Choice]:
+        ticked = {*_ticked(posted, self.name, "missing"), *(() if "_version" in posted else _missing_now(file))}
+        documents = _list_requestable(self.name, file, translate)
+        return [Choice(f"{self.name}.{field}", code, label, code in ticked) for field, code, label in documents]
+
+
+class CorrectionForm(MissingForm):
+    """Its checkboxes stand beside the documents and answers (`correction_of`), and their names have no prefix."""
+
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        fields = super().read_fields(posted)
+        for thing in fields["missing"]:
+            if "document" in thing and (reason := text_in(posted, REASON + thing["document"])[:64]):
+                thing["reason"] = reason
+        return fields
+
+
+class PapersForm(ActionForm):
+    def read_fields(self, posted: FormData) -> dict[str, Any]:
+        form = _typed(posted, self.name, "paper_form")[:20] or "original"
+        return {"papers": [{"document": code, "form": form} for code in _ticked(posted, self.name, "missing")]}
+
+    def list_things(self, file: CaseFile, translate: Catalogue, posted: FormData) -> list[Choice]:
+        names, ticked = _document_names(file, translate), _ticked(posted, self.name, "missing")
+        codes = file["choices"].get(self.name, [])
+        return [Choice(f"{self.name}.missing", code, names.get(code, code), code in ticked) for code in codes]
+
+
+@dataclass(frozen=True)
+class ReasonedForm(ActionForm):
+    """Staff confirm the action on a page of its own, where they write the reason (`refusal_confirmation`)."""
+
+    worded_as: str = ""
+    """Another action with the same result for the applicant, whose texts that page uses."""
+    text_uses: tuple[str | None, ...] = (None, "refusal")
+    """The purposes of the standard texts that it offers. Texts for approvals give no reason for a refusal."""
+
+    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
+        return [translate("refusal.objecting")]
+
+
+class ReopenForm(ReasonedForm):
+    def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
+        return list(describe_restored(file, translate))
+
+
+_IN_PAGE_ORDER: Final = (
+    ActionForm(
+        "accept_and_approve",
+        Layout.CUSTOM,
+        "case.approved",
+        may_be_first=True,
+        accepts=True,
+        approves=True,
+        completes_step=True,
+    ),
+    ActionForm("accept", event="case.accepted", may_be_first=True, accepts=True),
+    ActionForm("approve", event="case.approved", approves=True, completes_step=True),
+    MissingForm("accept_provisionally", Layout.FIELDS, inputs=("until",), accepts=True),
+    StepForm("finish_step", Layout.FIELDS, "case.step-finished", may_be_first=True, completes_step=True),
+    ActionForm("resume", event="case.resumed", may_be_first=True),
+    ActionForm("claim"),
+    ActionForm("release"),
+    ActionForm("hand_back"),
+    ActionForm("receive_papers"),
+    ActionForm("announce_collection"),
+    StepForm("return_to_step", Layout.FIELDS, "step.returned", hint="answer-changes.return-hint"),
+    ChoiceForm("suspend", Layout.FIELDS, detail="reason", words="suspension"),
+    DeliveryForm("deliver", Layout.FIELDS, inputs=("tracking",), detail="way", words="delivered-by"),
+    ColleagueForm("assign", Layout.FIELDS),
+    ChoiceForm("delegate", Layout.FIELDS, words="department"),
+    OfficeForm("transfer", Layout.FIELDS),
+    PapersForm("pass_on", Layout.FIELDS, things_label="cross-region.papers", inputs=("paper_form",)),
+    ActionForm("return_papers", Layout.FIELDS),
+    ActionForm("take_back", Layout.FIELDS, "case.handed-back", hint="step.take-back-hint"),
+    CorrectionForm(
+        "request_correction", Layout.CUSTOM, "case.correction-requested", required_error="staff-case.nothing-asked"
+    ),
+    ActionForm("ask_for_photo", Layout.CUSTOM, "case.photo-requested"),
+    ActionForm("ask_applicant", Layout.CUSTOM, "question.asked", required_error="ask.question-needed"),
+    ReasonedForm("refuse", Layout.CUSTOM, "case.refused"),
+    ReasonedForm("accept_and_refuse", Layout.CUSTOM, "case.refused", worded_as="refuse"),
+    ReasonedForm("not_accept", event="case.not-accepted"),
+    ReopenForm("reopen", event="case.reopened", text_uses=(None,)),
+)
+FORMS: Final = {form.name: form for form in _IN_PAGE_ORDER}
+REASONED: Final = {form.name: form for form in _IN_PAGE_ORDER if isinstance(form, ReasonedForm)}
+
+
+def find_form(action: str) -> ActionForm:
+    """An action of the applicant has no fields, and `cases` refuses one that is unknown."""
+    return FORMS.get(action) or ActionForm(action)
+
+
+def list_forms(layout: Layout, actions: Collection[str]) -> list[ActionForm]:
+    return [form for form in _IN_PAGE_ORDER if form.layout is layout and form.name in actions]
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,8 +292,10 @@ def correction_of(file: CaseFile, translate: Catalogue, posted: FormData) -> Cor
     name = "request_correction"
     if name not in file["actions"]:
         return None
-    things = _things(name, file["choices"].get(name, []), file, translate)
-    if "again" not in file:
+    if "again" in file:
+        things = [_thing_again(named, file["item"], translate) for named in file["again"]]
+    else:
+        things = _list_requestable(name, file, translate)
         answers = Form.of(file["item"]).walk(file["case"].get("form") or {})
         things += [
             ("missing_field", each.key, translate.pick(each.title)) for each in answers if not each.question.computed
@@ -123,7 +307,7 @@ def correction_of(file: CaseFile, translate: Catalogue, posted: FormData) -> Cor
     for field, value, label in things:
         is_ticked = value in (_ticked(posted, name, field) if ticked is None else ticked.get(field, ()))
         reason = text_in(posted, f"{REASON}{value}") if field == _THINGS["document"] else ""
-        boxes[field][value] = Choice(_field(name, field), value, label, is_ticked, reason)
+        boxes[field][value] = Choice(field, value, label, is_ticked, reason)
     texts = tuple(boxes[_THINGS["text"]].values())
     return Correction(boxes[_THINGS["document"]], boxes[_THINGS["field"]], texts, _typed(posted, name, "until"))
 
@@ -170,53 +354,10 @@ def _is_as_before(file: CaseFile, key: str, since: int) -> bool:
     return True
 
 
-def forms_of(file: CaseFile, translate: Catalogue, posted: FormData) -> list[ActionForm]:
-    """Return the fields of all possible actions that need more than a note. If the page is shown again, they contain
-    what was `posted`."""
-    return [_form(name, file, translate, posted) for name in WITH_FIELDS if name in file["actions"]]
-
-
-def details_in(posted: FormData, action: str) -> dict[str, Any] | None:
-    """Return what was posted for the action, without the note, as `cases` takes it. `cases` checks the values. Return
-    `None` if there is nothing."""
-    details: dict[str, Any] = {}
-    if action in _MISSING:
-        named = [
-            {kind: each} | _reason_in(posted, action, kind, each)
-            for kind, field in _THINGS.items()
-            for each in _ticked(posted, action, field)
-        ]
-        details = {"missing": named, "until": _typed(posted, action, "until")[:20]}
-    elif action == "pass_on":
-        form = _typed(posted, action, "paper_form")[:20] or "original"
-        details = {"papers": [{"document": code, "form": form} for code in _ticked(posted, action, "missing")]}
-    elif action == "transfer":
-        department, _, region = _typed(posted, action, "choice")[:64].partition(" ")
-        details = {"to": department, "region": region}
-    elif action in _ONE:
-        details = {_ONE[action]: _typed(posted, action, "choice")[:64]}
-        if action == "deliver" and details["way"] == "post":
-            details["tracking"] = _typed(posted, action, "tracking")
-    payload = {name: value for name, value in details.items() if value}
-    if action in ACCEPTING and ASKS_SEEN in posted:
-        # send an empty list, too: it says that staff have looked at the documents
-        payload["seen"] = seen_in(posted)
-    if action in _APPROVING:
-        payload |= _of_certificate(posted)
-    return payload or None
-
-
 def without_request_for(posted: FormData, document: str) -> FormData:
     """Return the posted form without the tick that requests this document, because a file was just added to it."""
     checkbox = (_THINGS["document"], document)
     return FormData([pair for pair in posted.multi_items() if pair != checkbox])
-
-
-def _reason_in(posted: FormData, action: str, kind: str, code: str) -> dict[str, str]:
-    """Return the reason that staff have chosen for requesting a document again, if any."""
-    has_reason = action == "request_correction" and kind == "document"
-    reason = text_in(posted, f"{REASON}{code}")[:64] if has_reason else ""
-    return {"reason": reason} if reason else {}
 
 
 def _of_certificate(posted: FormData) -> dict[str, Any]:
@@ -233,10 +374,6 @@ def seen_in(posted: FormData) -> list[str]:
     """Return the codes of the documents for which staff have ticked that they have them on paper, or have seen the
     original."""
     return [str(code)[:64] for code in posted.getlist("seen")][:50]
-
-
-def _field(action: str, name: str) -> str:
-    return name if action == "request_correction" else f"{action}.{name}"
 
 
 def _read_as(posted: FormData, action: str, name: str) -> str:
@@ -320,34 +457,13 @@ def _last_request(file: CaseFile) -> HistoryEntry | None:
     return next((entry for entry in reversed(file["history"]) if entry["event"] in _REQUEST_EVENTS), None)
 
 
-def _form(name: str, file: CaseFile, translate: Catalogue, posted: FormData) -> ActionForm:
-    given = file["choices"].get(name, [])
-    things = _things(name, given, file, translate)
-    answers = [] if name in (*_MISSING, "pass_on") else _answers(name, given, file["item"], translate)
-    chosen = _typed(posted, name, "choice")
-    missing = _missing_now(file) if name == "accept_provisionally" and "_version" not in posted else ()
-    return ActionForm(
-        name=name,
-        things=[
-            Choice(_field(name, field), value, label, value in (*missing, *_ticked(posted, name, field)))
-            for field, value, label in things
-        ],
-        answers=[Choice(_field(name, "choice"), value, label, value == chosen) for value, label in answers],
-        has_day=name in _MISSING,
-        typed={field: _typed(posted, name, field) for field in ("until", "tracking", "paper_form")},
-        is_open=text_in(posted, "action") == name,
-    )
+def _document_names(file: CaseFile, translate: Catalogue) -> dict[str, str]:
+    return {each["code"]: translate.pick(each["name"]) for each in conditional_documents.all_documents(file["item"])}
 
 
-def _things(name: str, given: list[Any], file: CaseFile, translate: Catalogue) -> list[tuple[str, str, str]]:
-    """Return the checkboxes of an action. Each is a tuple: the name of its field, its value, and its label."""
-    if name not in (*_MISSING, "pass_on"):
-        return []
-    names = {each["code"]: translate.pick(each["name"]) for each in conditional_documents.all_documents(file["item"])}
-    if name == "pass_on":
-        return [("missing", code, names.get(code, code)) for code in given]
-    if name == "request_correction" and "again" in file:
-        return [_thing_again(each, file["item"], translate) for each in file["again"]]
+def _list_requestable(action: str, file: CaseFile, translate: Catalogue) -> list[tuple[str, str, str]]:
+    """Return the checkboxes for documents. Each is a tuple: the name of its field, its value, and its label."""
+    given, names = file["choices"].get(action, []), _document_names(file, translate)
     names |= {code: translate("declaration.named", document=names[code]) for code in _declared(file)}
     # leave out documents that the platform is getting or has got from their issuers
     chosen = {
@@ -368,27 +484,6 @@ def _declared(file: CaseFile) -> list[str]:
     """Return the codes of the documents that the applicant has replaced by a declaration."""
     declared = file["documents"]["declared"]
     return [each["document"] for each in declared if not (each["is_demanded"] or each["is_handed_in"])]
-
-
-def _answers(name: str, given: list[Any], item: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
-    if name == "assign":
-        return [(each["subject"], _colleague(each, translate)) for each in given]
-    if name == "transfer":
-        return [(f"{each['department']} {each['region']}", _office(each, translate)) for each in given]
-    if name in ("finish_step", "return_to_step"):
-        steps = {step["code"]: translate.pick(step["name"]) for step in item.get("steps", ())}
-        return [(code, steps.get(code, code)) for code in given]
-    family = {"suspend": "suspension", "deliver": "delivered-by", "delegate": "department"}.get(name)
-    return [(code, translate.word(family, code)) for code in given] if family else []
-
-
-def _colleague(officer: dict[str, str], translate: Catalogue) -> str:
-    is_unnamed = officer["name"] == officer["subject"]
-    return translate("work.unnamed", account=officer["subject"][:8]) if is_unnamed else officer["name"]
-
-
-def _office(office: dict[str, Any], translate: Catalogue) -> str:
-    return f"{translate.word('department', office['department'])}, {translate.pick(office['region_name'])}"
 
 
 def cross_region_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:

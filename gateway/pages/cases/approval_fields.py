@@ -25,7 +25,6 @@ from onehall.contracts.questions.question import questions_of
 SENT: Final = "_granted"
 """The name of a hidden field. A page that has it asks for everything that the result needs. Its value is `1`, and then
 the names of the fields whose answer is yes or no, `name[]` for several choices, and `name:code` for a shared list."""
-APPROVALS: Final = ("approve", "accept_and_approve")
 CONFIRM: Final = "granted"
 """The query parameter that makes the page after an approval repeat what was granted. The values are not in the URL."""
 _PREFIX: Final = "granted."

@@ -14,7 +14,7 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from gateway.auth.sessions import JUST_DECIDED
-from gateway.pages.cases import refusal_confirmation
+from gateway.pages.cases.action_forms import find_form
 from gateway.web.page import Page, text_in
 
 APPLICANT_FIELD: Final = "_applicant"
@@ -23,7 +23,7 @@ PASSED_ON: Final = {"finish_step": "finish_and_leave", "return_to_step": "return
 GIVEN_AWAY: Final = {
     "transfer": "case.transferred",
     "hand_back": "case.handed-back",
-    **{name: refusal_confirmation.EVENTS[action] for action, name in PASSED_ON.items()},
+    **{name: find_form(action).event for action, name in PASSED_ON.items()},
 }
 """The actions after which the officer may no longer be able to open the case, with their events."""
 _MAX_AGE_SECONDS: Final = 60
@@ -47,10 +47,11 @@ def remember_applicant(page: Page, response: Response, number: str, posted: Form
 def find_decision(page: Page) -> Decision | None:
     """Return the decision from which `worklist.redirect_to_next_case` has led here."""
     query = page.request.query_params
-    event = (refusal_confirmation.EVENTS | GIVEN_AWAY).get(query.get("did", ""))
+    did = query.get("did", "")
+    event = GIVEN_AWAY.get(did) or find_form(did).event
     number = query.get("before", "")
     if not event or not _NUMBER.fullmatch(number):
         return None
     # another tab may have decided another case since
     remembered, _, label = unquote(page.cookies.read(page.request, JUST_DECIDED) or "").partition(":")
-    return Decision(event, number, label if remembered == number else "", query["did"] in GIVEN_AWAY)
+    return Decision(event, number, label if remembered == number else "", did in GIVEN_AWAY)

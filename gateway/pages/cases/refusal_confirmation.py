@@ -16,34 +16,9 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import second_officer_panel
-from gateway.pages.cases.held_licence import describe_restored
+from gateway.pages.cases.action_forms import REASONED, find_form
 from gateway.web.confirm_page import fields_of
 from gateway.web.page import text_in
-
-REFUSING: Final = ("refuse", "accept_and_refuse")
-REASONED: Final = (*REFUSING, "not_accept", "reopen")
-
-EVENTS: Final = {
-    "accept": "case.accepted",
-    "finish_step": "case.step-finished",
-    "return_to_step": "step.returned",
-    "take_back": "case.handed-back",
-    "resume": "case.resumed",
-    "request_correction": "case.correction-requested",
-    "ask_for_photo": "case.photo-requested",
-    "ask_applicant": "question.asked",
-    "approve": "case.approved",
-    "accept_and_approve": "case.approved",
-    "refuse": "case.refused",
-    "accept_and_refuse": "case.refused",
-    "not_accept": "case.not-accepted",
-    "reopen": "case.reopened",
-}
-"""The name of the event that each of these actions adds to the history of the case."""
-
-_WORDED_AS: Final = {"accept_and_refuse": "refuse"}
-"""Maps an action to another one that has the same result for the applicant. Both use the texts of the second one on
-their confirmation page."""
 
 _APPROVAL: Final = re.compile(
     r"(拟|擬|审核|審核|审查|審查|情况属实|情況屬實|材料齐全|材料齊全|符合条件|符合條件|予以)*"
@@ -113,17 +88,11 @@ class Refusal:
 
 
 def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
-    worded_as = _WORDED_AS.get(action, action)
-    ends = [translate(f"refusal.ends-{worded_as}")]
-    if action == "reopen":
-        ends += describe_restored(file, translate)
-    else:
-        ends.append(translate("refusal.objecting"))
+    form = REASONED[action]
+    worded_as = form.worded_as or action
     note = note_of_page(posted)
     is_shared = action in second_officer_panel.needed_for(file)
     is_asked_before = f"{action}.reason" in posted
-    # leave out standard texts for approvals, since they give no reason for a refusal
-    uses = (None,) if action == "reopen" else (None, "refusal")
     hidden_fields = [pair for pair in fields_of(posted) if pair[0] not in ("note", "standard_text", f"{action}.reason")]
     return Refusal(
         action=action,
@@ -132,10 +101,10 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
         # leave out an approval, since somebody who wrote one has pressed the wrong button
         reason=note_in(posted, action) if is_asked_before else "" if reason_error(note, translate) else note,
         fault=error,
-        ends=ends,
+        ends=[translate(f"refusal.ends-{worded_as}"), *form.list_consequences(file, translate)],
         button=translate("second-officer.ask" if is_shared else f"refusal.yes-{worded_as}"),
         before=translate("second-officer.needed") if is_shared else "",
-        texts=[each for each in file.get("texts", ()) if each["used_for"] in uses],
+        texts=[each for each in file.get("texts", ()) if each["used_for"] in form.text_uses],
         fields=[*hidden_fields, ("note", text_in(posted, "note") if is_asked_before else note)],
     )
 
@@ -143,6 +112,6 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
 def is_done(file: CaseFile, action: str, note: str, version: int) -> bool:
     """Return whether the case has already got exactly this decision after the `version` that staff had on the page.
     Then somebody has pressed the button twice."""
-    event = EVENTS.get(action)
+    event = find_form(action).event
     since = (entry for entry in file["history"] if entry["sequence"] > version)
     return any(entry["event"] == event and (entry["note"] or "") == note for entry in since)

@@ -28,7 +28,7 @@ from gateway.pages.cases import (
     workflow_steps,
     worklist,
 )
-from gateway.pages.cases.action_forms import Choice, Correction
+from gateway.pages.cases.action_forms import FORMS, REASONED, Choice, Correction, Layout, find_form, list_forms
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import document_names, name_waiver
@@ -42,8 +42,6 @@ from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 from onehall.contracts.questions import Document, Form
 from onehall.contracts.questions.arithmetic import Gap
 
-BEGINNING: Final = ("accept_and_approve", "accept", "finish_step", "resume")
-"""The actions that the page's first button can have. It takes the first of them that is possible for the case."""
 _SHOWN_AS: Final = {MEDIA_TYPES[kind]: "picture" for kind in PICTURES} | {MEDIA_TYPES[PDF]: "pdf"}
 
 
@@ -93,17 +91,20 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     # without the photo or an answer, the page offers to ask for it and not to approve the case
     lost = _lost_basis(file)
     unanswered = _unanswered(file, correction, page)
-    hidden = step_records.blocked_actions(file) or (approval_fields.APPROVALS if photo or lost or unanswered else ())
-    if "licence" in file and file["licence"]["obstacle"]:
-        hidden = (*hidden, *approval_fields.APPROVALS)
-    may_approve = not hidden and ("approve" in actions or "accept_and_approve" in decisions)
-    begins_with = _first_button(file, hidden)
+    is_held_up = bool(photo or lost or unanswered or ("licence" in file and file["licence"]["obstacle"]))
+    is_blocked = step_records.is_blocked(file)
+    hidden = [
+        name for name, form in FORMS.items() if (form.completes_step and is_blocked) or (form.approves and is_held_up)
+    ]
+    available = [name for name in (*actions, *decisions) if name not in hidden]
+    may_approve = any(find_form(name).approves for name in available)
+    begins_with = _first_button(file, available)
     is_at_work = bool(file["assigned"] or file.get("opinions"))
     is_officer = page.channel is WEB_CHANNEL and page.actor.has_role("officer") and is_at_work
     # the page says who has the case before it offers to return it, so it does not offer that twice
     system = (file.get("system") or {}) | {"may_return": "release" in actions} if file.get("system") else None
     unknown = _find_unknown(file, common["form"])
-    shown_elsewhere = (begins_with, *hidden, *(["release"] if system else []))
+    shown_elsewhere = (begins_with, *REASONED, *(["release"] if system else []))
     return {
         "history": file["history"],
         "list_offer": file.get("list_offer"),
@@ -136,12 +137,12 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "repeats": file.get("repeats", ()),
         "answers_in_words": partial(answers_in_words, file["item"], common["form"].content, page),
         "begins_with": begins_with,
-        "refuses_by": next((each for each in refusal_confirmation.REFUSING if each in (*actions, *decisions)), ""),
+        "refuses_by": next((form.name for form in list_forms(Layout.CUSTOM, available) if form.name in REASONED), ""),
         "leads_on": is_officer,
         "texts": file.get("texts", ()),
-        "forms": [each for each in action_forms.forms_of(file, page.translate, posted) if each.name not in hidden],
+        "forms": [form.fill(file, page.translate, posted) for form in list_forms(Layout.FIELDS, available)],
         "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
-        "plain": [each for each in action_forms.PLAIN if each in actions and each not in shown_elsewhere],
+        "plain": [form.name for form in list_forms(Layout.BUTTON, available) if form.name not in shown_elsewhere],
         "photo": photo,
         "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
         "asks_for_photo": missing_certificate_photo.ASK if photo and "approve" in actions else "",
@@ -150,11 +151,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
         "confirmed_fields": approval_warnings.list_kept_fields(posted) if common["faults"] else (),
         "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
-        "reasoned": [
-            each
-            for each in refusal_confirmation.REASONED
-            if each in possible and each not in refusal_confirmation.REFUSING
-        ],
+        "reasoned": [form.name for form in list_forms(Layout.BUTTON, possible) if form.name in REASONED],
         "reasons": refusal_confirmation.reasons_in(posted),
         "missing": action_forms.missing_of(file, page.translate),
         "note_asked": action_forms.request_note(file),
@@ -254,10 +251,9 @@ def answers_in_words(item: dict[str, Any], answers: dict[str, Any], page: Page, 
     return page.translate("list.comma").join(page.translate.pick(titles.get(key)) or key for key in keys)
 
 
-def _first_button(file: CaseFile, hidden: Collection[str]) -> str:
-    for name in (each for each in BEGINNING if each not in hidden):
-        has_choice = len(file["choices"].get(name, ())) > 1
-        if name in (*file["actions"], *file.get("decisions", ())) and not has_choice:
+def _first_button(file: CaseFile, available: Collection[str]) -> str:
+    for name, form in FORMS.items():
+        if form.may_be_first and name in available and len(file["choices"].get(name, ())) <= 1:
             return name
     return ""
 
@@ -394,7 +390,7 @@ def _typed_in_vain(file: CaseFile, posted: FormData, *, may_approve: bool) -> li
     """Return texts that somebody has typed into fields that the page no longer has, because a colleague was faster. The
     page shows them, so that they are not lost."""
     possible = refusal_confirmation.possible_in(file)
-    gone = [f"{action}.reason" for action in refusal_confirmation.REASONED if action not in possible]
+    gone = [f"{action}.reason" for action in REASONED if action not in possible]
     if not possible:
         gone.append("note")
     if not may_approve:

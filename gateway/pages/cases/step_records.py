@@ -43,7 +43,6 @@ def _record(view: StepRecordView, file: CaseFile, page: Page) -> Record:
     return Record(view, step, item, form, [describe_file(each, page) for each in view["files"]])
 
 
-def blocked_actions(file: CaseFile) -> tuple[str, ...]:
-    """Return the actions that `cases` would refuse, because the step lacks its record or has not lasted long enough."""
-    is_blocked = file.get("steps", {}).get("is_too_early") or any(each["is_incomplete"] for each in views_in(file))
-    return ("finish_step", "approve", "accept_and_approve") if is_blocked else ()
+def is_blocked(file: CaseFile) -> bool:
+    """Return whether the step cannot be completed, because it lacks its record or has not lasted long enough."""
+    return bool(file.get("steps", {}).get("is_too_early")) or any(view["is_incomplete"] for view in views_in(file))

@@ -32,7 +32,7 @@ def is_bare_correction(posted: FormData, action: str) -> bool:
     """Return whether staff request a correction in words alone, and have not been warned. It may be a question."""
     if action != "request_correction" or is_confirmed(posted):
         return False
-    is_ticked = "missing" in (action_forms.details_in(posted, action) or {})
+    is_ticked = "missing" in action_forms.find_form(action).read_details(posted)
     return not is_ticked and bool(refusal_confirmation.note_of_page(posted))
 
 

@@ -13,7 +13,6 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.pages.cases import (
-    action_forms,
     approval_fields,
     approval_warnings,
     certificate_conflict,
@@ -23,6 +22,7 @@ from gateway.pages.cases import (
     second_officer_panel,
     worklist,
 )
+from gateway.pages.cases.action_forms import REASONED, find_form
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.casework import second_officer_confirmation
 from gateway.pages.casework.applicant_questions import ASK, ASK_BUTTON, is_bare_correction, warn_of_correction
@@ -102,7 +102,7 @@ async def act_on_case(page: ThisPage, number: str) -> Response:
         # no action was chosen: somebody has pressed Enter in a field, only uploaded a file, or gone back from a
         # question. Show the form with what was typed
         return await show_page(page, number, posted=posted)
-    if action in refusal_confirmation.REASONED:
+    if action in REASONED:
         error = (
             refusal_confirmation.reason_error(refusal_confirmation.note_in(posted, action), page.translate)
             if is_confirmed(posted)
@@ -194,7 +194,7 @@ async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, 
         return await show_page(page, number, 422, posted=posted, errors=error.faults)
     if all(field_error["rule"] == "original" for field_error in error.faults):
         return await _ask_whether_seen(page, number, action, posted)
-    if action in refusal_confirmation.REASONED:
+    if action in REASONED:
         return await _ask_before_refusing(page, number, action, posted, describe_error(error.faults[0], page.translate))
     at = "note" if error.faults[0]["pointer"] in ("/note", "/action") or action == ASK else "actions"
     return await show_page(page, number, 422, _note_error(page, error, action), at, posted=posted)
@@ -207,10 +207,8 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
     if action == ASK:
         await page.call(cases.ask_applicant, number, note)
         return None
-    details, version = action_forms.details_in(posted, action), evidence.version_in(posted)
-    if action in approval_fields.APPROVALS:
-        details = (details or {}) | approval_warnings.read_confirmed(posted)
-    return await page.call(cases.act_on_case, number, action, note or None, None, details, version)
+    details = find_form(action).read_details(posted) or None
+    return await page.call(cases.act_on_case, number, action, note or None, None, details, evidence.version_in(posted))
 
 
 async def _show_changed(page: Page, file: CaseFile, action: str, posted: FormData, status: int) -> Response:
@@ -255,7 +253,7 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
     """Show a page that asks staff whether they have seen the originals of the missing documents. Unless they confirm
     this, they cannot accept a case without a required document."""
     file = await page.call(cases.get_case_file, number)
-    named = {each["document"] for each in (action_forms.details_in(posted, action) or {}).get("missing", ())}
+    named = {each["document"] for each in find_form(action).read_details(posted).get("missing", ())}
     names = document_names(file["item"], page.translate)
     unseen = [code for code in file.get("unseen", ()) if code not in named]
     hidden_fields = [(name, str(value)) for name, value in posted.multi_items() if name not in ("seen", "action", NEXT)]
@@ -273,10 +271,8 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
 def _note_error(page: Page, error: InvalidInput, action: str = "") -> str:
     field_error = error.faults[0]
     if field_error["rule"] == "required":
-        if action == ASK:
-            return page.translate("ask.question-needed")
-        if action == "request_correction":
-            return page.translate("staff-case.nothing-asked")
+        if text := find_form(action).required_error:
+            return page.translate(text)
         return page.translate("case.note-needed" if field_error["pointer"] == "/note" else "case.choice-needed")
     return describe_error(field_error, page.translate)
 

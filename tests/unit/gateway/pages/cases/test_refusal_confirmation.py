@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.pages.cases.refusal_confirmation import REASONED
+from gateway.pages.cases.action_forms import REASONED
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 from tests.support.gateway.fakes import (
     CASE,
