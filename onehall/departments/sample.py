@@ -27,6 +27,7 @@ from uuid import uuid4
 
 import click
 
+from onehall.contracts.case_actions import NEED_NOTE
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseEvent
 from onehall.departments import Api, BusError, ClientCredentials, Problem, Subscriber, TryLater
@@ -48,17 +49,7 @@ SUBSCRIPTION = "case-system"
 PAUSE_SECONDS = 1
 PHOTO_POLL_SECONDS = 30
 SERVER_ERROR = 500
-NEED_REASON = (
-    "not_accept",
-    "refuse",
-    "accept_and_refuse",
-    "delegate",
-    "take_back",
-    "transfer",
-    "return_papers",
-    "return_to_step",
-    "reopen",
-)
+NEED_REASON = NEED_NOTE
 
 log = logging.getLogger("case-system")
 

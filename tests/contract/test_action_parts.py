@@ -2,10 +2,10 @@
 
 import pytest
 
-from gateway.api.cases.case_schemas import CaseAction
 from gateway.i18n import Catalogue
 from gateway.pages.cases.action_forms import FORMS, REASONED, ChoiceForm
 from gateway.pages.casework.applicant_questions import ASK
+from onehall.contracts.case_actions import NEED_NOTE
 from onehall.contracts.events import EVENTS
 from services.cases.casework.action_handlers import HANDLERS
 from services.cases.documents.results import photos
@@ -53,6 +53,7 @@ def test_an_action_of_staff_has_its_words(name):
     assert set(keys) <= Catalogue("en").keys
 
 
-@pytest.mark.parametrize("name", ACTIONS)
-def test_the_api_says_which_actions_need_a_note(name):
-    assert (f"`{name}`" in CaseAction.model_fields["note"].description) == ACTIONS[name].needs_note
+def test_clients_know_which_actions_need_a_note():
+    needing = {name for name in (*ACTIONS, *DECISIONS) if ACTIONS[DECISIONS.get(name, name)].needs_note}
+    # `missing` or an `appointment` may stand for the note of these two
+    assert set(NEED_NOTE) == needing - {"request_correction", "suspend"}

@@ -15,6 +15,7 @@ from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, Note, Text, Version
 from onehall.contracts import identity_verification
+from onehall.contracts.case_actions import NEED_NOTE
 from onehall.contracts.responses import tasks
 
 TASKS: Final = "what the applicant has to do, the most urgent first"
@@ -110,10 +111,8 @@ class CaseAction(Body):
     )
     note: Note | None = Field(
         default=None,
-        description="the applicant reads it. Needed with `not_accept`, `refuse`, `accept_and_refuse`, `delegate`,"
-        " `transfer`, `return_papers`, `return_to_step`, `take_back` and `reopen`,"
-        " with `request_correction` without `missing`,"
-        " and with `suspend` without `appointment`",
+        description=f"the applicant reads it. Needed with `{'`, `'.join(NEED_NOTE[:-1])}` and `{NEED_NOTE[-1]}`,"
+        " with `request_correction` without `missing`, and with `suspend` without `appointment`",
     )
     form: Form | None = None
     missing: list[MissingThing] | None = Field(

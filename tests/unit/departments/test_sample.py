@@ -15,7 +15,6 @@ from click.testing import CliRunner
 
 from onehall.departments import AccessRefused, ApiUnreachable, BrokerUnreachable, Conflict, Problem, sample
 from onehall.departments.sample import decide, main, open_database, poll_photos, save, send, take
-from services.cases.rules.workflow.action_rules import ACTIONS
 from tests.support.messaging.department_broker import event
 
 OFFICIAL = ("8017", "欧阳明")
@@ -134,12 +133,6 @@ def test_a_refusal_is_sent_with_its_reason_and_never_with_the_internal_note(
     assert send(database, api)
     official = {"id": "8017", "name": "欧阳明"}
     assert api.actions == [{"action": "accept_and_refuse", "note": "Too young.", "seen": [], "official": official}]
-
-
-def test_it_knows_which_actions_need_a_reason() -> None:
-    needing = {name for name, action in ACTIONS.items() if action.needs_note}
-    # `missing` or an `appointment` may stand for the reason of these two
-    assert set(sample.NEED_REASON) == needing - {"request_correction", "suspend"} | {"accept_and_refuse"}
 
 
 def test_note_and_file_keep_their_idempotency_keys_until_an_action_succeeds(
