@@ -12,6 +12,8 @@ from services.cases.catalogue.data_import.report import Line, Report, group_line
 
 _MAX_ENTRIES: Final = 2_000
 _MAX_LINES: Final = 200
+_MAX_WARNED_LINES: Final = 12
+"""One warning often concerns the whole list. Errors and skipped rows must be found one by one."""
 _MAX_TEXT: Final = 100
 
 
@@ -66,6 +68,7 @@ def _reading(written: str, meaning: str, count: int) -> Reading:
 
 def _remark(level: Literal["error", "skipped", "warning"], text: str, lines: set[Line]) -> Remark:
     numbers = defaultdict(list)
-    for line in sorted(lines)[:_MAX_LINES]:
+    limit = _MAX_WARNED_LINES if level == "warning" else _MAX_LINES
+    for line in sorted(lines)[:limit]:
         numbers[line.table].append(line.number)
     return Remark(level=level, text=text, lines=dict(numbers), count=len(lines))
