@@ -9,13 +9,15 @@ from typing import Final
 
 from chassis.domain.working_days import LOCAL
 from onehall.contracts.errors import NotPermitted
-from onehall.contracts.responses.bookings import BookingNotice, NoticeSource
+from onehall.contracts.responses.bookings import BookedDocument, BookingNotice, NoticeSource
 from services.cases.core import store as cases
 from services.cases.core.draft_access import parse_id
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.linked_documents import list_spared
-from services.cases.documents.requirements.loaders import load_for_cases
+from services.cases.documents.requirements.checklist import Checklist
+from services.cases.documents.requirements.loaders import load_for_cases, load_for_item
 from services.cases.hall_queue import booking_parties, booking_queries, booking_times, store
+from services.cases.rules.workflow.case import Case
 
 OTHER_TIMES: Final = 3
 
@@ -50,11 +52,24 @@ def get_booking_notices(tx: Transaction, ids: list[str]) -> dict[str, NoticeSour
         if target.item in tx.catalogue and ticket.conflict:
             notice["other_times"] = _list_nearest(list_free(ticket.hall, target.item), ticket.starts_at or tx.now)
         elif ticket.case_number in checklists:
-            notice["documents"] = booking_queries.list_documents(checklists[ticket.case_number])
+            notice["documents"] = _list_for_mail(tx, filed[ticket.case_number], checklists[ticket.case_number])
         elif target.item in tx.catalogue:
             notice["documents"] = booking_queries.list_usual_documents(tx, ticket, spared(target.item))
         sources[ticket.id] = NoticeSource(notice=notice, target=asdict(target))
     return sources
+
+
+def _list_for_mail(tx: Transaction, case: Case, own: Checklist) -> list[BookedDocument]:
+    """A mail is not private. So it says of conditional and optional documents only what it says to everybody: that a
+    diagnosis is to be brought would reveal an answer."""
+    usual = load_for_item(tx, tx.item(case.item, case.item_version).description, case.applicant, ())
+    own_lines = {line.code: line for line in own.lines}
+    documents = []
+    for line in usual.lines:
+        is_everybodys = line.is_required and not line.document.asked_if
+        shown = own_lines.get(line.code, line) if is_everybodys else line
+        documents.append(BookedDocument(name=line.document.name, status=shown.bring.value))
+    return documents
 
 
 def _list_nearest(free: list[datetime], booked: datetime) -> list[str]:

@@ -20,6 +20,7 @@ from onehall.contracts.responses.bookings import (
 from services.cases.core import draft_access
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import joint_documents
 from services.cases.documents.evidence.linked_documents import list_spared
 from services.cases.documents.requirements.checklist import Checklist
 from services.cases.documents.requirements.loaders import load_for_item
@@ -91,7 +92,7 @@ def get_booking(tx: Transaction, booking: str) -> BookingDetail:
 
 def list_usual_documents(tx: Transaction, ticket: Ticket, spared: Mapping[str, str]) -> list[BookedDocument]:
     """Return the documents of the booked item, without regard to a draft."""
-    description = tx.catalogue.get(ticket.item).description
+    description = joint_documents.described(tx.catalogue, tx.catalogue.get(ticket.item))
     codes = [code for code, way in spared.items() if way != "certificate"]
     return list_documents(load_for_item(tx, description, ticket.account or "", codes))
 

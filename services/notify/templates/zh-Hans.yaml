@@ -1141,7 +1141,7 @@ booking:
     {% endif %}
     预约码：{{ code }}
 
-    请带上身份证。下面如列有材料，请一并带上。
+    请带上身份证。下面如列有材料，请一并带上原件。
 
     {% for name, status in documents if status == "bring" %}
     - {{ name }}

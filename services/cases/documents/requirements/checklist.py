@@ -8,8 +8,11 @@ from enum import Enum, StrEnum, auto
 from typing import Any, Final
 
 from onehall.contracts.questions import ApplicableDocument, Document, Form, conditional_documents, held_licence
+from onehall.contracts.questions.conditions import Condition
 from services.cases.documents.attachments.domain import ACCEPTANCE, DEPARTMENT, declarable, printed_in
 from services.cases.documents.requirements.ways import ASKED, HELD_LICENCE, UNSENT, WAYS, Category, Facts, Records, Way
+from services.cases.rules.workflow import step_conditions
+from services.cases.rules.workflow.procedure import Procedure
 
 
 class State(Enum):
@@ -89,7 +92,7 @@ class Checklist:
     replaced: tuple[Line, ...]
     """The documents that the form has dropped, because the applicant has chosen the licence that they hold."""
     is_visit: bool
-    """Whether the applicant finishes in person, and so brings originals."""
+    """Whether the applicant has yet to come in person, and so brings originals."""
 
     def list_in(self, *states: State) -> list[str]:
         return [line.code for line in self.lines if line.state in states]
@@ -119,7 +122,7 @@ def build(item: dict[str, Any], answers: Mapping[str, Any] | None, facts: Facts)
     """Return the checklist for an item's description. Without `answers`, the situation is unknown."""
     if answers is not None:
         item = _resolve(item, answers, facts)
-    is_visit = answers is not None and any(step.get("in_person") for step in item.get("steps", ()))
+    is_visit = answers is not None and not facts.is_visit_over and _needs_visit(item, answers)
     builder = _Builder(item, facts, is_visit=is_visit)
     lines = tuple(builder.build_line(document) for document in list_documents(item))
     replaced = tuple(builder.build_line(document, HELD_LICENCE) for document in _list_replaced(item, answers))
@@ -138,6 +141,14 @@ def list_documents(item: Mapping[str, Any]) -> list[Document]:
 def is_owed(document: Document) -> bool:
     """The documents of departments and of the platform are never demanded, because they are fetched."""
     return bool(document.described["required"]) and document.source == "applicant"
+
+
+def _needs_visit(item: Mapping[str, Any], answers: Mapping[str, Any]) -> bool:
+    visits = [step for step in item.get("steps", ()) if step.get("in_person")]
+    if not any(map(Condition.of_entry, visits)):
+        return bool(visits)
+    skipped = step_conditions.resolve(Procedure.of(item), Form.of(item), answers).skipped
+    return any(step["code"] not in skipped for step in visits)
 
 
 def _resolve(item: dict[str, Any], answers: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
@@ -198,7 +209,7 @@ class _Builder:
             if not records or way.category not in _ANSWERS_REQUEST or is_hidden:
                 continue
             for code, at in records.items():
-                if at >= request.at and (code not in documents or way.rule(documents[code], self._facts)):
+                if at >= request.at and (code not in documents or way.counts(documents[code], self._facts)):
                     answered.add(code)
         return tuple(code for code in request.documents if code not in answered)
 

@@ -24,7 +24,7 @@ from services.cases.documents.requirements.checklist import Checklist, build, li
 from services.cases.documents.requirements.ways import Category, Facts
 from services.cases.rules.workflow import correction_history
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import AWAITING
+from services.cases.rules.workflow.states import AWAITING, ENDED
 
 _KEEP_LINES: Final = (Category.UPLOADED, Category.SEEN, Category.FETCHED)
 
@@ -122,6 +122,7 @@ def load_for_page(
         demanded=correction_history.documents_demanded(history),
         request=requests[-1] if requests else None,
         is_answer_awaited=case.status in AWAITING,
+        is_visit_over=_is_visit_over(tx, case),
     )
     return complete(tx, store.CASES, Application(case.number, case.applicant, item, found.form, _keep_lines(facts)))
 
@@ -151,15 +152,17 @@ def build_for_cases(
     for case in listed:
         item = items[case.number]
         own = by_case[case.number]
+        is_visit_over = _is_visit_over(tx, case)
         key: object = case.number
         if case.number not in forms and all(row["way"] != store.DEMANDED for row in own):
             provided = frozenset((row["way"], row["document"]) for row in own)
-            key = id(item), is_company(case.applicant), case.is_identified, provided
+            key = id(item), is_company(case.applicant), case.is_identified, is_visit_over, provided
         if key not in built:
             facts = Facts(
                 is_identified=case.is_identified,
                 is_for_applicant=is_for_applicant,
                 is_answer_awaited=case.status in AWAITING,
+                is_visit_over=is_visit_over,
             )
             application = Application(case.number, case.applicant, item, forms.get(case.number, {}), facts)
             built[key] = build_from_rows(tx, application, own)
@@ -170,6 +173,18 @@ def build_for_cases(
 def build_from_rows(tx: Transaction, case: Application, rows: Sequence[store.Row]) -> Checklist:
     facts = store.add_records(_add_known(tx, case.item, case.applicant, case.facts), rows)
     return build(case.item, case.answers, _keep_lines(facts))
+
+
+def _is_visit_over(tx: Transaction, case: Case) -> bool:
+    """In a procedure with branches, a visit may be ahead until the case has ended."""
+    item = tx.item(case.item, case.item_version)
+    if item.handling != "visit":
+        return False
+    if case.status in ENDED:
+        return True
+    line = item.procedure.line
+    current = item.procedure.step(case.step, case.status)
+    return current in line and not any(step.in_person for step in line[line.index(current) :])
 
 
 def _list_fetchable(item: Mapping[str, Any]) -> set[str]:

@@ -62,6 +62,7 @@ class Facts:
     request: Request | None = None
     """The last request of staff."""
     is_answer_awaited: bool = False
+    is_visit_over: bool = False
     kept: Collection[str] = ()
     """Documents that keep their line although the answers no longer ask for them."""
     records: Mapping[Way, Records] = field(default_factory=dict)
@@ -84,6 +85,9 @@ class Way:
     """Whether it stays on record, but does not count."""
     is_proof: bool = False
     """Whether automatic approval takes the document as proven, without a comparison."""
+
+    def counts(self, document: Document, facts: Facts) -> bool:
+        return self.rule(document, facts) and not self.is_void(document, facts)
 
     def list_records(self, facts: Facts) -> Records | None:
         if self.find is None and self.sql is None:

@@ -9,7 +9,6 @@ from chassis.domain.responses.documents import DocumentsView, OfferView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.evidence import store as evidence_store
-from services.cases.documents.evidence.source_lookup import either_way
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Checklist, State, build
@@ -35,13 +34,11 @@ class DraftDocuments:
 
 def load_documents(tx: Transaction, draft: Draft, evidence: Mapping[str, str] | None = None) -> DraftDocuments:
     """`evidence` has the statuses of what registers give for the draft, if the caller has loaded them."""
-    application = _describe(tx, draft, evidence or {})
-    if evidence is None and either_way(application.item.get("documents", ())):
+    if evidence is None:
         keyed = sources_for(tx, tx.item(draft.item, draft.item_version))
-        stored = evidence_store.list_states_of_drafts(tx.session, [draft.id])
-        application = _describe(
-            tx, draft, {found.document: found.status for found in stored if found.document in keyed}
-        )
+        stored = evidence_store.list_states_of_drafts(tx.session, [draft.id]) if keyed else []
+        evidence = {found.document: found.status for found in stored if found.document in keyed}
+    application = _describe(tx, draft, evidence)
     checklist = loaders.load_for_draft(tx, application)
     needed = [line.code for line in checklist.lines if not line.ways or line.state is State.STATED_ABSENT]
     offered = offers.list_offers(tx, draft, needed)

@@ -15,6 +15,7 @@ from services.cases.casework.case_actions import act_on_case
 from services.cases.casework.case_file import get_case_file
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core.store import load_case
 from services.cases.documents.attachments import store as attachments
@@ -31,6 +32,7 @@ from services.cases.hall_queue import bookings
 from services.cases.hall_queue.booking_notices import get_booking_notices
 from services.cases.hall_queue.booking_queries import get_booking
 from services.cases.lists.worklist import list_work
+from services.cases.rules.workflow.permissions import ANY_VERSION
 from tests.support.cases.transactions import opened
 from tests.support.repository import ROOT
 
@@ -54,7 +56,19 @@ VISIT = make_item("visit", documents=DOCUMENTS, handling="visit")
 PERMIT = make_item(
     "permit", documents={"photo": {"name": "照片"}}, result={"name": "许可证", "electronic": True, "photo": "photo"}
 )
-CATALOGUE = Catalogue([ONLINE, VISIT, PERMIT])
+IF_ILL = {"if": {"ill": True}}
+ASKS = {"情况": {"ill": {"title": "是否患病", "kind": "yes-no"}}}
+DISCREET = make_item(
+    "discreet", handling="visit", asks=ASKS, documents=DOCUMENTS | {"deed": {"name": "诊断证明"} | IF_ILL}
+)
+VISIT_IF_ILL = make_item(
+    "visit-if-ill",
+    documents=DOCUMENTS,
+    handling="visit",
+    asks=ASKS,
+    steps=[{"name": "到场", "by": "applicant", "in_person": True} | IF_ILL, "审批"],
+)
+CATALOGUE = Catalogue([ONLINE, VISIT, PERMIT, DISCREET, VISIT_IF_ILL, *shipped().all()])
 FORM = ONLINE.description["example"]
 ACCOUNT = {"name": FORM["full_name"], "is_name_confirmed": True, "documents": [[ID_NUMBER, FORM["id_number"]]]}
 
@@ -74,11 +88,11 @@ def citizen():
     return Actor(str(uuid.uuid4()), "web", acr=3)
 
 
-def begin(tx, item):
+def begin(tx, item, **answers):
     draft = str(uuid.uuid4())
     begin_draft(replace(tx, account=ACCOUNT), draft, item.code, ACCOUNT)
     begun = get_draft(tx, draft)["draft"]
-    save_draft(tx, draft, item.code, FORM | begun["form"], begun["revision"])
+    save_draft(tx, draft, item.code, item.description["example"] | begun["form"] | answers, begun["revision"])
     return draft
 
 
@@ -108,8 +122,17 @@ def test_a_certificates_photo_that_was_only_seen_is_lacking_for_the_acceptance_t
         call(OFFICER, act_on_case, number, "accept", details={"seen": []})
 
 
-def book_for_case(call, citizen, item):
-    draft = call(citizen, begin, item)
+def test_a_photo_that_was_only_seen_does_not_count_as_having_come(call, citizen):
+    at_counter = replace(citizen, client="hall", channel="hall", act="carol")
+    number = call(at_counter, submit_draft, call(citizen, begin, PERMIT))["number"]
+    call(OFFICER, act_on_case, number, "request_correction", details={"missing": [{"document": "photo"}]})
+    call(at_counter, act_on_case, number, "correct", details={"seen": ["photo"]})
+    file = call(OFFICER, get_case_file, number)
+    assert (file["documents"]["missing"], file["again"][0]["has_come"]) == (["photo"], False)
+
+
+def book_for_case(call, citizen, item, **answers):
+    draft = call(citizen, begin, item, **answers)
     call(citizen, upload, draft, "deed")
     number = call(citizen, submit_draft, draft, account=ACCOUNT)["number"]
     return number, call(citizen, bookings.book, item.code, "a", "2026-03-04T09:00:00+08:00", case=number)
@@ -127,6 +150,41 @@ def test_the_case_its_booking_and_the_mail_ask_for_the_originals_of_a_visit(call
     call(OFFICER, act_on_case, number, "accept")
     assert read_booking(call, citizen, booking) == ["spared", "bring", "if-needed"]
     assert call(citizen, get_case_file, number)["to_bring"] == ["deed"]
+
+
+def list_statuses(found):
+    return [document["status"] for document in found["documents"]]
+
+
+def test_after_the_visit_no_originals_are_brought(call, citizen):
+    number, booking = book_for_case(call, citizen, VISIT)
+    for action in ("accept", "finish_step"):
+        call(OFFICER, act_on_case, number, action, versions=ANY_VERSION)
+    assert read_booking(call, citizen, booking) == ["spared", "provided", "if-needed"]
+    call(OFFICER, act_on_case, number, "approve")
+    assert read_booking(call, citizen, booking) == ["spared", "provided", "if-needed"]
+
+
+@pytest.mark.parametrize(("is_ill", "status"), [(True, "bring"), (False, "provided")])
+def test_originals_are_brought_only_if_the_answers_call_for_the_visit(call, citizen, is_ill, status):
+    _, booking = book_for_case(call, citizen, VISIT_IF_ILL, ill=is_ill)
+    assert list_statuses(call(citizen, get_booking, booking)) == ["spared", status, "if-needed"]
+
+
+def test_a_mail_reveals_neither_answers_nor_optional_uploads(call, citizen):
+    draft = call(citizen, begin, DISCREET, ill=True)
+    for document in ("deed", "plan"):
+        call(citizen, upload, draft, document)
+    number = call(citizen, submit_draft, draft, account=ACCOUNT)["number"]
+    booking = call(citizen, bookings.book, DISCREET.code, "a", "2026-03-04T09:00:00+08:00", case=number)
+    assert list_statuses(call(citizen, get_booking, booking)) == ["spared", "bring", "bring"]
+    notice = call(NOTIFY, get_booking_notices, [booking])[booking]["notice"]
+    assert list_statuses(notice) == ["spared", "if-needed", "if-needed"]
+
+
+def test_a_bundles_booking_lists_documents_without_a_draft(call, citizen):
+    booking = call(citizen, bookings.book, "birth", "a", "2026-03-04T09:00:00+08:00")
+    assert "bring" in read_booking(call, citizen, booking)
 
 
 def test_without_a_visit_an_uploaded_document_is_brought_only_if_staff_request_it_again(call, citizen):

@@ -11,6 +11,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from services.cases import account_erasure
 from services.cases.documents.evidence import queries
+from services.cases.documents.evidence_sources import agreement_commands
+from services.cases.documents.evidence_sources.agreements import Terms
 from services.cases.documents.registries.adapter import Answer, Result
 from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.filing import submission
@@ -20,7 +22,19 @@ from services.cases.filing.drafts import queries as draft_queries
 from services.cases.filing.drafts.domain import TTL
 from services.cases.filing.drafts.evidence import MAX_REQUESTS_PER_DAY
 from services.cases.filing.joint import commands as joint_commands
-from tests.support.cases.registries import DOCUMENT, EXAMPLE, ITEM, MOTHER, OFFICER, PROGRAM, hall, local_registers  # noqa: F401 - fixtures
+from tests.support.cases.registries import (  # noqa: F401 - fixtures
+    DOCUMENT,
+    EXAMPLE,
+    HOSPITAL,
+    ITEM,
+    KIND,
+    KNOWN,
+    MOTHER,
+    OFFICER,
+    PROGRAM,
+    hall,
+    local_registers,
+)
 from tests.support.cases.transactions import opened
 
 KEYS = {"birth_certificate_number": "Z510000001", "mother_id_number": MOTHER}
@@ -36,9 +50,9 @@ TYPED = {name: EXAMPLE[name] for name in ("register_with", "household_address", 
 class Family:
     """A parent who begins to report a birth, and lets a register fill in the form."""
 
-    def __init__(self, at, item=ITEM, **answers):
+    def __init__(self, at, item=ITEM, typed=TYPED, **answers):
         self.hall, self.key, self.number = at, str(uuid.uuid4()), None
-        self.do(drafts.save_draft, item, TYPED | answers, 0)
+        self.do(drafts.save_draft, item, typed | answers, 0)
 
     def within(self, actor=None):
         at = self.hall
@@ -301,3 +315,13 @@ def test_one_answer_serves_every_part_of_a_joint_form(hall, monkeypatch):  # noq
     seen = {part["item"]: hall.seen(part["number"]) for part in whole["parts"] if part["number"]}
     assert {item: each["status"] for item, each in seen.items()} == {ITEM: "used", "newborn-insurance": "used"}
     assert hall.work() == 0
+
+
+def test_a_drafts_page_and_its_list_agree_on_a_departments_fetched_document(hall):  # noqa: F811
+    terms = Terms({KIND: None}, ("newborn-insurance",), hall.now, hall.now + timedelta(days=400))
+    with hall.database.transaction() as session:
+        agreement_commands.add_agreement(session, KNOWN, HOSPITAL, "R 2", terms, hall.now)
+    family = Family(hall, "newborn-insurance", typed={})
+    family.fetched().decide("use")
+    listed = hall.call("list_documents", {"draft": family.key})
+    assert listed["fetched"] == family.do(draft_queries.get_draft)["documents"]["fetched"] == [DOCUMENT]
