@@ -8,7 +8,6 @@ again) sends its batches from its own thread, and shares the loop with new event
 
 from __future__ import annotations
 
-import logging
 import threading
 import time
 from collections.abc import Callable, Sequence
@@ -26,8 +25,6 @@ from chassis.relay.replay_channel import ReplayChannel
 from chassis.relay.store import OutboxListener, OutboxStore
 from chassis.util import failpoints
 from onehall.contracts import topology
-
-log = logging.getLogger(__name__)
 
 T = TypeVar("T")
 

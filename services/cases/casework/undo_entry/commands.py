@@ -66,9 +66,7 @@ def _undo_documents(tx: Transaction, case: Case, history: Sequence[Any], entry: 
     request = last_request(history, entry)
     # the applicant may have uploaded some of the documents, and those have arrived
     named = request.named if request else ()
-    handed_in = (
-        attachments.list_handed_in_since(tx.session, case.number, request.at, with_unsent=True) if request else ()
-    )
+    handed_in = attachments.list_handed_in_since(tx.session, case.number, request.at) if request else ()
     missing = [each for each in named if each.document not in handed_in]
     if request is None or not missing:
         raise ActionNotAllowed(UNDO, case.status)

@@ -5,11 +5,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime
-from typing import Final, TypedDict
+from typing import Final
 
 from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
-from chassis.domain.calendars import Calendars
 from chassis.domain.deadline_recalculation import is_outdated, with_revision
 from services.cases.core import store
 from services.cases.core.handling import staff_notifications
@@ -19,7 +18,6 @@ from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import automatic_changes, deadlines
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.deadline_replay import recount
-from services.cases.rules.workflow.deadlines import Rules
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 from services.cases.rules.workflow.states import OPEN
 
@@ -28,13 +26,6 @@ RECOUNT: Final = "case-recount"
 """The name of scheduled events for cases whose deadlines releases up to 0.3 have calculated. Migration 0056 schedules
 them."""
 _SINCE: Final = "since"
-
-
-class DeadlineConfig(TypedDict):
-    """The calendars and rules by which commands calculate deadlines."""
-
-    calendars: Calendars
-    rules: Rules
 
 
 def schedule_next(tx: Transaction, case: Case) -> None:

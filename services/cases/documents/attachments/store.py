@@ -100,10 +100,7 @@ _FILED = text(
 _DOCUMENTS = f"SELECT DISTINCT {document_in('attachments', ':number')} FROM attachments WHERE {_OF_CASE}"  # noqa: S608
 _DOCUMENTS_WITH_STATUS = text(f"{_DOCUMENTS} AND status = ANY(:statuses)")
 # once a file is clean, `expires_at` is the time of its check; nobody could read the file before that time
-_RECEIVED_SINCE = text(
-    f"{_DOCUMENTS} AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))"
-    f" AND (:with_unsent OR NOT {is_unsent('attachments')})"
-)
+_RECEIVED_SINCE = text(f"{_DOCUMENTS} AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))")
 _HAS_UNSENT = text(
     "SELECT EXISTS (SELECT FROM attachments WHERE number = :number AND status IN ('received', 'clean')"  # noqa: S608
     f" AND {is_unsent('attachments')})"
@@ -311,13 +308,12 @@ def list_checked(session: Session, number: str) -> set[str]:
     return set(session.execute(_DOCUMENTS_WITH_STATUS, {"number": number, "statuses": [domain.CLEAN]}).scalars())
 
 
-def list_handed_in_since(session: Session, number: str, since: datetime, *, with_unsent: bool) -> set[str]:
+def list_handed_in_since(session: Session, number: str, since: datetime) -> set[str]:
     """Return the codes of documents with a file that was received after `since`, or that was still unchecked then.
 
-    `with_unsent` includes files of an answer that the applicant has not submitted yet.
+    Files of an answer that the applicant has not submitted yet count, too.
     """
-    values = {"number": number, "since": since, "with_unsent": with_unsent}
-    return set(session.execute(_RECEIVED_SINCE, values).scalars())
+    return set(session.execute(_RECEIVED_SINCE, {"number": number, "since": since}).scalars())
 
 
 def has_unsent(session: Session, number: str) -> bool:

@@ -55,7 +55,7 @@ def load_at_decision(tx: Transaction, item: ServiceItem, case: Case) -> HoldingC
     return company
 
 
-def find_person(tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> str | None:
+def find_person(item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> str | None:
     """Return `Content.person`."""
     if is_company(case.applicant) or not any(answers.get(question) for question in list_marked(item, _OF_COMPANY)):
         return None

@@ -134,7 +134,7 @@ def issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: De
         annex=stated_details.select_annex(item, answers),
         collection=case.collection,
         is_automatic=case.is_automatic and case.reopened_at is None,
-        person=holder.find_person(tx, item, case, answers) if is_granted else None,
+        person=holder.find_person(item, case, answers) if is_granted else None,
         situation=stated_details.name_situation(item, answers) if result.form == domain.DECISION else {},
         ended_licence=declared["name"] if approval.effect == "ends" else {},
     )
