@@ -95,13 +95,9 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
     }
 
 
-def stated_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
-    return _fields(content, item)
-
-
 def granted_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     """Return what the office has granted, in the form of `_fields`."""
-    return [each for each in _fields(content, item) if each["name"] in granted_in(item.description)]
+    return [each for each in stated_fields(content, item) if each["name"] in granted_in(item.description)]
 
 
 def _named(result: Result, content: Content, item: ServiceItem) -> str | None:
@@ -113,7 +109,7 @@ def _named(result: Result, content: Content, item: ServiceItem) -> str | None:
 
 def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     """Return `_fields`. A company's result begins with its name and code, whether or not the form asks for them."""
-    fields = _fields(content, item)
+    fields = stated_fields(content, item)
     if result.company is None:
         return fields
     known = {**known_in(item.description), **content.schemas}
@@ -129,7 +125,7 @@ def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[di
     return first + [field for field in fields if field not in first and field["name"] not in personal]
 
 
-def _fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[dict[str, Any]]:
+def stated_fields(content: Content, item: ServiceItem, *, is_public: bool = False) -> list[dict[str, Any]]:
     """Return what a result says, each field with its title, its value, and the labels of its choices. `is_public`
     returns only what everybody may know."""
     known = {**known_in(item.description), **content.schemas}
@@ -219,7 +215,7 @@ def verified_view(
     certificate.
     """
     return _public(result, content, item, day, issuer) | {
-        "fields": _fields(_with_public_number(result, content, item), item, is_public=True),
+        "fields": stated_fields(_with_public_number(result, content, item), item, is_public=True),
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # the API has had this member since release 0.1
         "end_reason": None,

@@ -44,22 +44,6 @@ def _userinfo(provider: Provider, request: HttpRequest) -> HttpResponse:
     return provider.create_endpoint_response("userinfo", request)
 
 
-def _par(provider: Provider, request: HttpRequest) -> HttpResponse:
-    return pushed_requests.push(provider, request)
-
-
-def _authorize_device(provider: Provider, request: HttpRequest) -> HttpResponse:
-    return device_authorization.authorize_device(provider, request)
-
-
-def _register(provider: Provider, request: HttpRequest) -> HttpResponse:
-    return client_registration.register(provider, request)
-
-
-def _manage_registration(provider: Provider, request: HttpRequest) -> HttpResponse:
-    return client_registration.manage(provider, request)
-
-
 def _jwks(provider: Provider, request: HttpRequest) -> HttpResponse:
     return http_response(200, {"keys": list(provider.issuer.keys.public)}, [JSON, CACHED])
 
@@ -72,12 +56,12 @@ def _configuration(provider: Provider, request: HttpRequest) -> HttpResponse:
 ENDPOINTS = {
     "token": Endpoint(("POST",), _token, "/oauth/token", "token_endpoint"),
     "revoke": Endpoint(("POST",), _revoke, "/oauth/revoke", "revocation_endpoint"),
-    "par": Endpoint(("POST",), _par, "/oauth/par", "pushed_authorization_request_endpoint"),
+    "par": Endpoint(("POST",), pushed_requests.push, "/oauth/par", "pushed_authorization_request_endpoint"),
     "device_authorization": Endpoint(
-        ("POST",), _authorize_device, device_authorization.PATH, "device_authorization_endpoint"
+        ("POST",), device_authorization.authorize_device, device_authorization.PATH, "device_authorization_endpoint"
     ),
     "introspect": Endpoint(("POST",), _introspect, "/oauth/introspect", "introspection_endpoint"),
-    "register": Endpoint(("POST",), _register, client_registration.PATH, "registration_endpoint"),
+    "register": Endpoint(("POST",), client_registration.register, client_registration.PATH, "registration_endpoint"),
     "userinfo": Endpoint(("GET", "POST"), _userinfo, "/oauth/userinfo", "userinfo_endpoint"),
     "jwks": Endpoint(("GET", "HEAD"), _jwks, "/oauth/jwks", "jwks_uri"),
 }
@@ -85,7 +69,9 @@ ENDPOINTS = {
 
 UNLISTED = {
     "configuration": Endpoint(("GET", "HEAD"), _configuration, "/.well-known/openid-configuration", "-"),
-    "registration": Endpoint(("GET", "PUT", "DELETE"), _manage_registration, f"{client_registration.PATH}/-", "-"),
+    "registration": Endpoint(
+        ("GET", "PUT", "DELETE"), client_registration.manage, f"{client_registration.PATH}/-", "-"
+    ),
 }
 """Endpoints that are not in the discovery document. Clients know their URLs from the standard, or from their own
 registration."""
