@@ -7,6 +7,7 @@ from typing import Any, Final
 from sqlalchemy import select
 
 from chassis.util.pagination import decode, page, require_limit
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.responses.offers import OfferView
@@ -22,7 +23,7 @@ from services.cases.core.joint_parts import store as joint
 from services.cases.core.offers import store as offers
 from services.cases.core.offers.domain import can_see
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, entry_view, time_view
+from services.cases.core.views import case_view, entry_view
 from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.store import list_filers
 from services.cases.documents.attachments import store as attachments

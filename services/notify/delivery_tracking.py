@@ -5,7 +5,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
-from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
@@ -13,6 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database, Session
 from chassis.domain.responses.cases import CaseView
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from services.notify.deliveries import has_left_digest
@@ -175,7 +175,7 @@ def list_failed(session: Session, actor: Actor) -> dict[str, Any]:
                 "text": row.text,
                 "event": _EVENTS.get(row.about, row.about),
                 "reason": row.reason,
-                "at": _time(row.refused_at),
+                "at": time_view(row.refused_at),
             }
             for row in list_refused(session)
         ],
@@ -236,7 +236,7 @@ def reason_of(error: str | None) -> str | None:
 def _view(row: Any) -> dict[str, Any]:
     return {
         "id": row.id,
-        "at": _time(row.created_at),
+        "at": time_view(row.created_at),
         "event": row.event,
         "event_id": row.event_id,
         # shown as mail, because most people get this digest by mail
@@ -245,10 +245,8 @@ def _view(row: Any) -> dict[str, Any]:
         "reason": reason_of(row.last_error),
         "text_version": row.text_version,
         "attempts": row.attempts,
-        "sent_at": _time(row.sent_at),
-        "next_try": _time(row.next_attempt_at) if row.status == "pending" and row.last_error != "printing" else None,
+        "sent_at": time_view(row.sent_at),
+        "next_try": time_view(row.next_attempt_at)
+        if row.status == "pending" and row.last_error != "printing"
+        else None,
     }
-
-
-def _time(at: datetime | None) -> str | None:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z") if at else None

@@ -11,6 +11,7 @@ from typing import Any
 from uuid import UUID
 
 from chassis.db.database import Session
+from chassis.util.timestamps import time_view
 from onehall.contracts import security
 from onehall.contracts.errors import InvalidInput
 from services.notify import store, template_versions
@@ -93,7 +94,7 @@ def present_message(
     topic = Topic(row.event, row.number, row.item, on_behalf_of=row.on_behalf_of)
     return {
         "id": str(row.id),
-        "at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z"),
+        "at": time_view(row.at),
         "event": row.event,
         "number": row.number if topic.is_of_case else None,
         "page": topic.link(""),

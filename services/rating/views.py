@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any
+
+from chassis.util.timestamps import time_view
 
 
 def rating_view(number: str, score: int, comment: str | None, at: datetime) -> dict[str, Any]:
@@ -11,5 +13,5 @@ def rating_view(number: str, score: int, comment: str | None, at: datetime) -> d
         "number": number,
         "score": score,
         "comment": comment,
-        "at": at.astimezone(UTC).isoformat().replace("+00:00", "Z"),
+        "at": time_view(at),
     }

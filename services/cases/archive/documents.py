@@ -8,11 +8,11 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import Declaration, Document, Evidence, Field, FileOrigin, Origin
+from chassis.util.timestamps import time_view
 from onehall.contracts.questions import conditional_documents
 from services.cases.archive.inventory import Inventory
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import Attachment

@@ -13,6 +13,7 @@ from chassis.domain.case_record import EndedCase, EndedCases
 from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.working_days import end_of, start_of
 from chassis.util.pagination import decode, encode
+from chassis.util.timestamps import time_view
 from onehall.contracts import topology
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.errors import Fault, InvalidInput
@@ -21,7 +22,6 @@ from services.cases.archive.history import ENDINGS
 from services.cases.core.authorization_sql import conflict_values, is_unrelated
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.states import ENDED
 

@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import SCHEMA_VERSION, CaseRecord, Export, Licence, Offer, Office
+from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import held_licence
@@ -25,7 +26,6 @@ from services.cases.city.cross_region import issuing_authority
 from services.cases.core import access_log, store
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import HANDED_IN, Attachment

@@ -8,13 +8,13 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import Entry, Person
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM_SUBJECT
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.identity_verification import Filer
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.second_officer import store as second_officer
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.workflow import correction_history, roles, states
 from services.cases.rules.workflow.case import Case
 

@@ -9,11 +9,11 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.domain.case_record import SCHEMA_VERSION, InternalEntry, InternalRecord
+from chassis.util.timestamps import time_view
 from services.cases.archive.history import load_people
 from services.cases.archive.inventory import Inventory
 from services.cases.casework.step_records import store as step_records
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.rules.workflow.case import Case

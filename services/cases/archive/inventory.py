@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from chassis.domain.case_record import File, FileOrigin, Gap, GapKind, StoredFile
+from chassis.util.timestamps import time_view
 from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
-from services.cases.core.views import time_view
 from services.cases.documents.attachments.domain import CLEAN, Attachment
 
 _EXTENSIONS: Final = {MEDIA_TYPES[kind]: extensions[0] for kind, extensions in EXTENSIONS.items()}

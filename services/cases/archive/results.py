@@ -9,9 +9,9 @@ from sqlalchemy import text
 
 from chassis.domain import case_record
 from chassis.domain.working_days import day_of
+from chassis.util.timestamps import time_view
 from services.cases.archive.inventory import Inventory
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.attachments.domain import ISSUED_RESULT, Attachment
 from services.cases.documents.attachments.views import to_check_view
 from services.cases.documents.results import official_seal_store, store

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from chassis.util.pagination import decode, page, require_limit
+from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
@@ -15,7 +16,7 @@ from services.cases.core.authorization_sql import Scope
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part, Progress
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, entry_view, promise_view, readable, time_view, unused_view
+from services.cases.core.views import case_view, entry_view, promise_view, readable, unused_view
 from services.cases.documents.evidence import joint_sharing
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.rules.case_number import is_case_number

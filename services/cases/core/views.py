@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from datetime import UTC, date, datetime
+from datetime import date, datetime
 from types import MappingProxyType
 from typing import Any, TypedDict
 
 from chassis.domain.responses.cases import CaseView, DueView, HistoryEntry
 from chassis.domain.working_days import Calendar
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue
@@ -145,7 +146,3 @@ def entry_view(
 
 def _day(day: date | None) -> str | None:
     return day.isoformat() if day else None
-
-
-def time_view(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

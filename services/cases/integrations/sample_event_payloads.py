@@ -8,9 +8,9 @@ from dataclasses import fields
 from datetime import datetime, timedelta
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.events import Event, EvidenceEvent
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core.views import time_view
 from services.cases.rules.workflow.action_rules import ACTIONS
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import SYSTEM

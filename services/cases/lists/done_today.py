@@ -8,9 +8,9 @@ from typing import Any, Final
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from chassis.util.pagination import decode_timestamp, page, require_limit
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.lists.officers import IS_DONE, WHO_ACTED, require_officers
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.states import SUPERVISOR

@@ -10,11 +10,12 @@ from datetime import datetime
 from typing import Any, Final
 
 from chassis.util.pagination import decode, encode, page
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, time_view
+from services.cases.core.views import case_view
 from services.cases.lists import filters, queries, store
 from services.cases.lists.decision_times import times_of_decisions
 from services.cases.lists.filters import LIMIT, Filters

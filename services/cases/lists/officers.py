@@ -9,12 +9,12 @@ from typing import Any, Final
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.working_days import day_of, start_of
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
 from services.cases.core.handling.assignable_officers import ACTIVE_WITHIN
 from services.cases.core.handling.staff_names import in_order
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.deadlines import OVERDUE
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import UTC, datetime
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from services.notify.bulletins.domain import PUBLISHED, WITHDRAWN, BulletinState
 from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.bulletins.validation import CHANGE
@@ -33,7 +33,7 @@ def whole(row: Any, versions: Sequence[Any], names_of: NamesOf) -> dict[str, Any
     if row.withdrawn_at is not None:
         gone: dict[str, Any] = {"texts": {}, "items": [], "topics": [], "links": [], "files": [], "versions": []}
         return _facts(row) | gone
-    listed = [{"version": each.version, "published_at": format_time(each.published_at)} for each in versions]
+    listed = [{"version": each.version, "published_at": time_view(each.published_at)} for each in versions]
     return _facts(row) | contents(row.content, names_of) | {"versions": listed}
 
 
@@ -57,12 +57,8 @@ def of_department(row: Any, state: BulletinState, names_of: NamesOf) -> dict[str
         "kind": state.content["kind"],
         "title": titles,
         "publish_at": state.content["publish_at"],
-        "changed_at": format_time(row.changed_at),
+        "changed_at": time_view(row.changed_at),
     }
-
-
-def format_time(at: datetime | None) -> str | None:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z") if at else None
 
 
 def _facts(row: Any) -> dict[str, Any]:
@@ -75,10 +71,10 @@ def _facts(row: Any) -> dict[str, Any]:
         "region": row.content["region"],
         "topics": row.content["topics"],
         "version": row.version,
-        "published_at": format_time(row.published_at),
-        "corrected_at": None if is_first else format_time(row.version_published_at),
-        "updated_at": format_time(row.updated_at),
-        "withdrawn_at": format_time(row.withdrawn_at),
+        "published_at": time_view(row.published_at),
+        "corrected_at": None if is_first else time_view(row.version_published_at),
+        "updated_at": time_view(row.updated_at),
+        "withdrawn_at": time_view(row.withdrawn_at),
         "reason": row.reason,
     }
 

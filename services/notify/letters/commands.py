@@ -10,10 +10,10 @@ from __future__ import annotations
 import uuid
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from typing import Any, Protocol
 
 from chassis.db.database import Database
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.countries import MAINLAND
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
@@ -59,11 +59,11 @@ def list_letters(database: Database, actor: Actor, directory: Directory) -> dict
         batches = store.list_batches(session, office)
     return {
         "items": [
-            {"letter": number_of(row.id), "event": row.event, "number": row.number, "at": _time(row.created_at)}
+            {"letter": number_of(row.id), "event": row.event, "number": row.number, "at": time_view(row.created_at)}
             for row in printable[:MAX_BATCH_SIZE]
         ],
         "more": max(0, total - len(stale) - MAX_BATCH_SIZE),
-        "batches": [{"id": row.id, "printed_at": _time(row.printed_at), "letters": row.letters} for row in batches],
+        "batches": [{"id": row.id, "printed_at": time_view(row.printed_at), "letters": row.letters} for row in batches],
     }
 
 
@@ -219,7 +219,3 @@ def _hall_name(office: Office, case_state: CaseState) -> ItemNames | None:
     """Return the name of the hall where the officer works. If they work at no hall, return the name of the first hall
     in the region of the case."""
     return case_state.halls.get(office.hall or "") or next(iter(case_state.halls.values()), None)
-
-
-def _time(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

@@ -22,10 +22,10 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.rate_limits import Rule
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating.domain import SCORES, is_name
 from services.rating.encounters.domain import CHANGEABLE
-from services.rating.feedback_tickets.views import time_view
 from services.rating.pictures.store import take_back
 from services.rating.transaction import Transaction
 

@@ -6,13 +6,13 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from services.rating.domain import SCORES
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.coercion_flags import Mark
 from services.rating.encounters.domain import Encounter
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.encounters.score_reasons import reasons_for
-from services.rating.feedback_tickets.views import time_view
 
 
 def named_view(number: str, encounter: int, content: RatingContent, at: datetime) -> dict[str, Any]:

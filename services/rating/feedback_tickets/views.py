@@ -3,9 +3,9 @@ only if that was under a name."""
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets.domain import DUE_SOON, OVERDUE, Entry, Ticket
 
@@ -30,7 +30,7 @@ def ticket_view(ticket: Ticket, actor: Actor) -> dict[str, Any]:
         "outcome": ticket.outcome,
         "created_at": time_view(ticket.created_at),
         "changed_at": time_view(ticket.changed_at),
-        "closed_at": time_view(ticket.closed_at) if ticket.closed_at else None,
+        "closed_at": time_view(ticket.closed_at),
     }
 
 
@@ -46,10 +46,6 @@ def entry_view(entry: Entry) -> dict[str, Any]:
         "text": entry.text,
     }
     return view | {"typed_by": "clerk"} if entry.is_typed_by_clerk else view
-
-
-def time_view(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
 def _due_state(ticket: Ticket) -> str:

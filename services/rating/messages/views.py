@@ -6,9 +6,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets.domain import Ticket
-from services.rating.feedback_tickets.views import ticket_view, time_view
+from services.rating.feedback_tickets.views import ticket_view
 from services.rating.messages.domain import Message
 
 BEGINNING: Final = 120

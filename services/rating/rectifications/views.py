@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from services.rating.feedback_tickets.domain import ASKED, ASKER, Entry, Ticket, allowed
-from services.rating.feedback_tickets.views import entry_view, time_view
+from services.rating.feedback_tickets.views import entry_view
 from services.rating.rectifications.domain import DECISIONS, STEPS, TO_RATER, actions_of
 from services.rating.rectifications.store import Rated
 
@@ -55,7 +56,7 @@ def rater_view(ticket: Ticket, entries: Sequence[Entry], rated: Rated) -> dict[s
         "score": rated.score,
         "due_on": ticket.last_day.isoformat() if ticket.last_day else None,
         "outcome": ticket.outcome,
-        "closed_at": time_view(ticket.closed_at) if ticket.closed_at else None,
+        "closed_at": time_view(ticket.closed_at),
         "actions": allowed(STEPS, ticket, frozenset({ASKER})),
         "history": [_rater_entry_view(entry) for entry in entries if entry.action not in _HIDDEN],
     }

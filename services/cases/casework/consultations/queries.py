@@ -9,6 +9,7 @@ from typing import Any
 from chassis.domain.department_filter import department_values
 from chassis.domain.working_days import Calendar, add_days, day_of
 from chassis.util.pagination import decode, page, require_limit
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.casework.consultations import store as consultations
@@ -19,7 +20,7 @@ from services.cases.core.authorization_sql import conflict_values
 from services.cases.core.handling.advisers import list_advisers
 from services.cases.core.region_filter import area_of
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, time_view
+from services.cases.core.views import case_view
 from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import answer_changes, roles, states
@@ -92,7 +93,7 @@ def opinion_view(
         "is_for_me": opinion.officer == actor.hand,
         "outcome": opinion.outcome,
         "answer": opinion.answer,
-        "ended_at": time_view(opinion.ended_at) if opinion.ended_at else None,
+        "ended_at": time_view(opinion.ended_at),
         "ended_by": names.get(opinion.ended_by or ""),
         "answers_since": answer_changes.compare_since(history, given_at) if given_at else None,
         "may_give": is_open and is_for(actor, case, opinion),

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from chassis.db import rate_limits
 from chassis.domain.responses.cases import CaseView
+from chassis.util.timestamps import time_view
 from onehall.contracts import typed
 from onehall.contracts.actors import OWN_CLIENTS, Actor, is_company
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
@@ -17,7 +18,7 @@ from services.cases.core import contact_details
 from services.cases.core import store as case_store
 from services.cases.core.beneficiary_name import list_masked_names
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import promise_view, time_view
+from services.cases.core.views import promise_view
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import OVERDUE, answer_day

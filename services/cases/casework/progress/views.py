@@ -10,11 +10,11 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from chassis.domain.working_days import Calendar, count_days, day_of
+from chassis.util.timestamps import time_view
 from onehall.contracts.collection import list_ways
 from onehall.contracts.correction_reasons import with_reason
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core.views import time_view
 from services.cases.rules.workflow import step_conditions
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS

@@ -8,13 +8,14 @@ from datetime import datetime
 from typing import Any, Final, TypedDict
 
 from chassis.util.pagination import decode_timestamp, page, require_limit
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.handling import assignable_officers
 from services.cases.core.second_officer import store
 from services.cases.core.second_officer.domain import REOPEN, UNTRUE, Request
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, time_view
+from services.cases.core.views import case_view
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case

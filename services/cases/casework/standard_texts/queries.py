@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound
 from services.cases.casework.standard_texts import domain, language_choice, store
 from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.workflow.case import Case
 
 

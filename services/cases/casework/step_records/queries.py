@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from chassis.domain.responses.case_file import StepRecordView
+from chassis.util.timestamps import time_view
 from services.cases.casework.step_records import store
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import HANDED_IN, UPLOADING, Attachment
 from services.cases.documents.attachments.views import attachment_view

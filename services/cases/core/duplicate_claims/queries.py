@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import ServiceItem
@@ -17,7 +18,6 @@ from services.cases.core.duplicate_claims import domain, store
 from services.cases.core.duplicate_claims.domain import Counted
 from services.cases.core.duplicate_claims.store import Duplicate
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles, states

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.responses.form_versions import AnswerChange
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import handler_id_masking
 from services.cases.core.form_versions import store
 from services.cases.core.joint_parts.domain import CORRECTED
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.workflow import answer_changes, states
 from services.cases.rules.workflow.case import Case
 

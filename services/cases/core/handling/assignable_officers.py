@@ -18,13 +18,13 @@ from chassis.db.database import after_commit
 from chassis.db.pipelining import with_next
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM_SUBJECT, Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
 from services.cases.core.authorization_sql import is_unrelated
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME, in_order
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OFFICER, OPEN

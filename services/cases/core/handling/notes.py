@@ -8,6 +8,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.core import store
@@ -15,7 +16,6 @@ from services.cases.core.handling.idempotency import is_repeated
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
 from services.cases.core.handling.tokenizer import tokenize
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles, states

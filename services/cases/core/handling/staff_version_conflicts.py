@@ -7,11 +7,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.clock_entries import BY_CLOCK
 from onehall.contracts.errors import CaseChanged
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import readable, time_view
+from services.cases.core.views import readable
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from chassis.domain.responses.cases import CaseView
+from chassis.util.timestamps import time_view
 from services.cases.core.handling.staff_version_conflicts import last_readable
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.workflow import roles
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.domain.responses.documents import AttachmentView
+from chassis.util.timestamps import time_view
 from onehall.contracts.files import DEFAULT_TYPES, MAX_BYTES
-from services.cases.core.views import time_view
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment, Document
 

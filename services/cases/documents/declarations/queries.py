@@ -7,8 +7,9 @@ from typing import Any
 
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
+from chassis.util.timestamps import time_view
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, time_view
+from services.cases.core.views import case_view
 from services.cases.documents.declarations import store
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
@@ -26,7 +27,7 @@ def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
     return {
         "due_on": check.due_on.isoformat(),
         "outcome": check.outcome,
-        "checked_at": time_view(check.checked_at) if check.checked_at else None,
+        "checked_at": time_view(check.checked_at),
         "may_record": check.outcome is None and is_competent(tx.actor, case),
     }
 

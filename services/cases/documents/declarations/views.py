@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.core.views import time_view
+from chassis.util.timestamps import time_view
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS, Declaration
 
 

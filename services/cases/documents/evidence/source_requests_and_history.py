@@ -13,6 +13,7 @@ from chassis.db.database import Session
 from chassis.domain.deadline_recalculation import deadline_data, with_revision
 from chassis.domain.working_days import add_days, day_of, end_of
 from chassis.messaging import outbox
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import (
@@ -29,7 +30,6 @@ from services.cases.core import store as cases
 from services.cases.core.handling import deadline_timers
 from services.cases.core.locking_and_history import add_history_entry, lock
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.evidence import domain, store
 from services.cases.documents.evidence.domain import Evidence, Source
 from services.cases.documents.evidence.source_lookup import sources_of

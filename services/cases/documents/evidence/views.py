@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.registry_kinds import GENERAL_FIELDS
 from services.cases.catalogue.result_fields import stated_in
-from services.cases.core.views import time_view
 from services.cases.documents.evidence import domain
 from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.source_lookup import form_of
@@ -73,10 +73,10 @@ def evidence_view(
         "source_name": _name_issuer(evidence, catalogue),
         "status": evidence.status,
         "may": may,
-        "consented_at": _time(evidence.consented_at),
-        "asked_at": _time(evidence.asked_at),
-        "due_at": _time(evidence.due_at) if evidence.status in domain.WAITING else None,
-        "answered_at": _time(evidence.answered_at),
+        "consented_at": time_view(evidence.consented_at),
+        "asked_at": time_view(evidence.asked_at),
+        "due_at": time_view(evidence.due_at) if evidence.status in domain.WAITING else None,
+        "answered_at": time_view(evidence.answered_at),
         "valid_until": evidence.valid_until.isoformat() if evidence.valid_until else None,
         "origin": evidence.origin,
         "reason": content.reason if is_shown else None,
@@ -98,8 +98,8 @@ def request_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
         "paper": evidence.paper,
         "paper_name": document_kind_name(evidence.paper, catalogue),
         "status": evidence.status,
-        "asked_at": _time(evidence.asked_at),
-        "due_at": _time(evidence.due_at),
+        "asked_at": time_view(evidence.asked_at),
+        "due_at": time_view(evidence.due_at),
     }
 
 
@@ -121,7 +121,7 @@ def own_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
         "item": evidence.item,
         "item_name": catalogue.name_of(evidence.item),
         "paper_name": document_kind_name(evidence.paper, catalogue),
-        "consented_until": _time(evidence.consented_until),
+        "consented_until": time_view(evidence.consented_until),
     }
     # this list is shown outside the case; other actions are possible on the page of the case
     may = [domain.WITHDRAW] if evidence.may(domain.WITHDRAW) else []
@@ -171,7 +171,3 @@ def _labels(document_kind: str, catalogue: Catalogue) -> dict[str, Any]:
     issuer, kind = catalogue.issuer_of(document_kind), all_kinds().get(document_kind)
     fields = stated_in(issuer.description) if issuer else kind.fields if kind else {}
     return {name: {"title": each["x-title"], "values": each.get("x-labels", {})} for name, each in fields.items()}
-
-
-def _time(at: Any) -> str | None:
-    return time_view(at) if at else None

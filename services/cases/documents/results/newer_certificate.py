@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.documents.results import certificate_replacement_rules, domain, holder, store
 from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles, states

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, replace
-from datetime import date, datetime
+from datetime import date
 from typing import Any, Final
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.collection import PAYMENT
 from onehall.contracts.questions import Question, decimals
 from onehall.contracts.questions.question import questions_of
@@ -23,7 +24,6 @@ from services.cases.catalogue.result_fields import (
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import Issuer
-from services.cases.core.views import time_view
 from services.cases.documents.results import domain, holder, identity_document_labels, money_format, stated_details
 from services.cases.documents.results.domain import Content, Result
 from services.cases.rules.workflow.case import Case
@@ -268,7 +268,7 @@ def _public(result: Result, content: Content, item: ServiceItem, day: date, issu
         "has_validity": _has_validity(result, item),
         "status": result.status_on(day),
         "was_revoked": result.was_revoked,
-        "ended_at": _time(result.ended_at),
+        "ended_at": time_view(result.ended_at),
         "file_sha256": result.file_sha256,
     }
 
@@ -294,10 +294,6 @@ def _name_service(content: Content, item: ServiceItem) -> dict[str, str]:
         situation = content.situation[language]
         names[language] += f" ({situation})" if language == "en" else f"（{situation}）"
     return names
-
-
-def _time(at: datetime | None) -> str | None:
-    return time_view(at) if at else None
 
 
 def _company_view(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:

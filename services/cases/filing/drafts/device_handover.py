@@ -14,11 +14,11 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import NotFound
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.filing.drafts.queries import load_draft
 from services.cases.rules.workflow import roles
 

@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
+from chassis.util.timestamps import time_view
 from onehall.contracts.authorization import Target, is_applicant
 from services.cases.catalogue import district_selection
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.beneficiary_name import named
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.renewal import is_renewable
 from services.cases.rules.workflow.states import OPEN

@@ -7,10 +7,10 @@ from typing import Any
 
 from chassis.domain.question_kinds import as_meant
 from chassis.domain.responses.drafts import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
+from chassis.util.timestamps import time_view
 from services.cases.core import handler_id_masking
 from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.filing.drafts import domain, member_answers, store
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.domain import Draft, Merge

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from services.cases.catalogue import store as catalogue
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.integrations.case_systems import store
 from services.cases.integrations.case_systems.officer_scope import own_items, scope_of
 from services.cases.lists.worklist import require_officer

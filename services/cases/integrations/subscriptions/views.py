@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from services.cases.integrations.subscriptions.domain import (
     ACTIVE,
     AMQP,
@@ -35,14 +35,14 @@ def subscription_view(
         "url": url,
         "start": subscription.start,
         "status": _status(subscription, replay),
-        "created_at": _time(subscription.created_at),
-        "ends_at": _time(subscription.ends_at),
-        "ended_at": _time(subscription.ended_at),
+        "created_at": time_view(subscription.created_at),
+        "ends_at": time_view(subscription.ends_at),
+        "ended_at": time_view(subscription.ended_at),
         "end_reason": subscription.end_reason,
         "replay": replay and replay_view(replay, last_position),
         "waiting": waiting,
         "dead": subscription.dead,
-        "dead_since": _time(subscription.dead_since),
+        "dead_since": time_view(subscription.dead_since),
     }
 
 
@@ -55,8 +55,8 @@ def replay_view(replay: Replay, last_position: int) -> dict[str, Any]:
     return {
         "id": replay.id,
         "kind": "repeat" if replay.is_repeat else "start",
-        "requested_at": _time(replay.requested_at),
-        "finished_at": _time(replay.finished_at),
+        "requested_at": time_view(replay.requested_at),
+        "finished_at": time_view(replay.finished_at),
         "remaining": 0 if replay.finished_at else max(0, end - replay.position),
     }
 
@@ -70,8 +70,8 @@ def dead_letter_request_view(request: DeadLetterRequest) -> dict[str, Any]:
         "id": request.id,
         "action": request.action,
         "events": request.events,
-        "requested_at": _time(request.requested_at),
-        "finished_at": _time(request.finished_at),
+        "requested_at": time_view(request.requested_at),
+        "finished_at": time_view(request.finished_at),
         "done": request.done,
     }
 
@@ -81,8 +81,8 @@ def agreement_view(agreement: Agreement) -> dict[str, Any]:
         "grantee": agreement.grantee,
         "reference": agreement.reference,
         "filter": filter_to_dict(agreement.filter),
-        "ends_at": _time(agreement.ends_at),
-        "ended_at": _time(agreement.ended_at),
+        "ends_at": time_view(agreement.ends_at),
+        "ended_at": time_view(agreement.ended_at),
     }
 
 
@@ -90,7 +90,3 @@ def _status(subscription: Subscription, replay: Replay | None) -> str:
     if subscription.ended_at is not None:
         return ENDED
     return STARTING if replay is not None and not replay.is_repeat else ACTIVE
-
-
-def _time(at: datetime | None) -> str | None:
-    return None if at is None else at.astimezone(UTC).isoformat().replace("+00:00", "Z")

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 import uuid
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from chassis.crypto.encryption import DataCipher
+from chassis.util.timestamps import time_view
 from chassis.webhooks import signing_secrets
 from onehall.contracts import topology
 from onehall.contracts.errors import (
@@ -39,7 +40,7 @@ def rotate_secret(tx: Transaction, name: str, cipher: DataCipher) -> dict[str, s
     subscription = _require_active(tx, name)
     secret, previous_until = signing_secrets.new_secret(), tx.now + PREVIOUS_SECRET_TTL
     store.rotate(tx.session, subscription.id, cipher.encrypt(secret), previous_until)
-    return {"secret": signing_secrets.formatted(secret), "former_until": queries.format_time(previous_until)}
+    return {"secret": signing_secrets.formatted(secret), "former_until": time_view(previous_until)}
 
 
 def resume_webhook(tx: Transaction, name: str) -> None:
@@ -86,7 +87,7 @@ def _test_event(event_id: str, now: datetime) -> str:
             "source": topology.SUBSCRIBABLE,
             "type": TEST_TYPE,
             "subject": _TEST_SUBJECT,
-            "time": now.astimezone(UTC).isoformat().replace("+00:00", "Z"),
+            "time": time_view(now),
             "datacontenttype": "application/json",
             "sequence": 1,
             "data": {},

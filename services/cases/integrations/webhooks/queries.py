@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
-from typing import Any, overload
+from typing import Any
 
 from chassis.util.pagination import decode, page, require_limit
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.subscriptions import queries as subscriptions
@@ -32,9 +32,9 @@ def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
         "url": webhook.url,
         "status": _status(webhook),
         "failures": webhook.failures,
-        "rests_until": format_time(webhook.rests_until),
-        "disabled_at": format_time(webhook.disabled_at),
-        "former_secret_until": format_time(webhook.former_until),
+        "rests_until": time_view(webhook.rests_until),
+        "disabled_at": time_view(webhook.disabled_at),
+        "former_secret_until": time_view(webhook.former_until),
         "pending": webhook.pending,
         "failed": webhook.failed,
     }
@@ -98,9 +98,9 @@ def delivery_view(delivery: Delivery) -> dict[str, Any]:
         "sequence": delivery.sequence,
         "status": shown_status(delivery.status),
         "attempts": delivery.attempts,
-        "created_at": format_time(delivery.created_at),
-        "next_attempt_at": format_time(delivery.next_attempt_at),
-        "finished_at": format_time(delivery.finished_at),
+        "created_at": time_view(delivery.created_at),
+        "next_attempt_at": time_view(delivery.next_attempt_at),
+        "finished_at": time_view(delivery.finished_at),
     }
 
 
@@ -108,24 +108,16 @@ def shown_status(stored: str) -> str:
     return next(status for status, values in STATUSES.items() if stored in values)
 
 
-@overload
-def format_time(at: datetime) -> str: ...
-@overload
-def format_time(at: datetime | None) -> str | None: ...
-def format_time(at: datetime | None) -> str | None:
-    return None if at is None else at.astimezone(UTC).isoformat().replace("+00:00", "Z")
-
-
 def _attempt_view(attempt: Attempt) -> dict[str, Any]:
     return {
         "id": attempt.id,
-        "at": format_time(attempt.at),
+        "at": time_view(attempt.at),
         "status_code": attempt.status_code,
         "error": attempt.error,
         "milliseconds": attempt.milliseconds,
         "delivery": attempt.delivery,
         "delivery_status": shown_status(attempt.status),
-        "next_attempt_at": format_time(attempt.next_attempt_at),
+        "next_attempt_at": time_view(attempt.next_attempt_at),
         "event_id": attempt.event_id,
         "type": attempt.type,
         "subject": attempt.subject,

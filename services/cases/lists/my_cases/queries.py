@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from chassis.domain.responses.cases import CaseRow, CasesByState, FirstCases, Overview
 from chassis.domain.working_days import day_of
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import may_file
 from onehall.contracts.collection import NOTHING_TO_COLLECT, list_ways
@@ -20,7 +21,7 @@ from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.draft_access import quota_factor_of
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import case_view, promise_view, time_view
+from services.cases.core.views import case_view, promise_view
 from services.cases.documents.results.licences import family
 from services.cases.filing.drafts.domain import MAX_DRAFTS
 from services.cases.filing.drafts.views import named_in

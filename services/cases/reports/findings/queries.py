@@ -7,12 +7,12 @@ from typing import Any, Final
 
 from chassis.domain.working_days import day_of
 from chassis.messaging.event_history import after
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import significant
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.hall_queue.statistics import long_waits
 from services.cases.reports.failed_searches import queries as searches
 from services.cases.reports.findings import totals

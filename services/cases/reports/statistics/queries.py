@@ -7,12 +7,12 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.working_days import day_of
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.regions import significant
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.transaction import Transaction
-from services.cases.core.views import time_view
 from services.cases.reports.fairness import store as fairness
 from services.cases.reports.fairness.comparison import compare
 from services.cases.reports.statistics import evidence, store

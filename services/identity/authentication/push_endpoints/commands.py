@@ -6,9 +6,9 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Mapping
-from datetime import UTC
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.authentication.push_endpoints import store
 from services.identity.authentication.push_endpoints.domain import PURPOSE, WECHAT
@@ -40,7 +40,7 @@ def list_endpoints(tx: Transaction) -> list[dict[str, Any]]:
             "id": row.id,
             "channel": row.channel,
             "browser": row.browser,
-            "added_at": row.added_at.astimezone(UTC).isoformat().replace("+00:00", "Z"),
+            "added_at": time_view(row.added_at),
         }
         for row in store.list_of(tx.session, [actor.subject])
     ]

@@ -3,10 +3,11 @@ data, and lets them end this."""
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any
 
 from chassis.db.database import Session
+from chassis.util.timestamps import time_view
 from onehall.contracts.actors import has_registered_itself
 from services.identity.authentication.sessions import commands, overview
 from services.identity.authentication.sessions.domain import Reason
@@ -39,8 +40,8 @@ def list_sessions(tx: Transaction, secret: str) -> dict[str, Any]:
                 "id": row.sid,
                 "is_this": row.secret_hash == here,
                 "browser": row.browser,
-                "signed_in_at": _time(row.signed_in_at),
-                "seen_at": _time(row.seen_at),
+                "signed_in_at": time_view(row.signed_in_at),
+                "seen_at": time_view(row.seen_at),
             }
             for row in sorted(browsers, key=lambda row: row.secret_hash != here)
         ],
@@ -62,7 +63,7 @@ def _apps(session: Session, account: Account, now: datetime) -> list[dict[str, A
             {
                 "client": client.id,
                 "name": client.name,
-                "since": _time(min(row.since for row in rows if row.client_id == client.id)),
+                "since": time_view(min(row.since for row in rows if row.client_id == client.id)),
                 "scopes": [scope for scope in SCOPES if scope in scopes],
                 "roles": list(account.usable_roles) if is_staff_client(client.id, client.channel) else [],
                 "may_let_act": not has_registered_itself(client.id),
@@ -89,7 +90,3 @@ def end_app(tx: Transaction, secret: str, client_id: str) -> None:
     """End everything that the caller has allowed an app. It must ask them again."""
     subject = require_owner(tx, secret).account.subject
     commands.end_app(tx, subject, client_id)
-
-
-def _time(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import select, tuple_
 
 from chassis.db.database import Session
+from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound
 from services.identity.core import tables
@@ -107,4 +108,4 @@ def _load(session: Session, filters: Filters, after: tuple[datetime, str] | None
 
 def _view(row: Any) -> dict[str, Any]:
     values = {name: value for name, value in row._mapping.items() if value is not None}
-    return values | {"at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z")}
+    return values | {"at": time_view(row.at)}

@@ -7,13 +7,14 @@ hash that is stored outside the database can show it.
 from __future__ import annotations
 
 import logging
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import insert, select
 
 from chassis.db import cooldown_keys
 from chassis.db.database import Database, Session
+from chassis.util.timestamps import time_view
 from services.identity.core import metrics
 from services.identity.core.audit_log import store
 from services.identity.core.audit_log.hash_chain import ChainHeadInvalid, Report, load_end, verify
@@ -72,7 +73,7 @@ def get_chain(session: Session, cipher: Cipher) -> dict[str, Any]:
         "kept": end.position - (cut.last.position if cut else 0) if end else None,
         "unsealed": store.count_unchained(session),
         "fault": chain_error,
-        "cut": {"before": _moment(cut.before), "count": cut.last.position} if cut else None,
+        "cut": {"before": time_view(cut.before), "count": cut.last.position} if cut else None,
         "checked": _checked(last) if last else None,
     }
 
@@ -82,8 +83,4 @@ def _last(session: Session) -> Any | None:
 
 
 def _checked(row: Any) -> dict[str, Any]:
-    return {"at": _moment(row.checked_at), "position": row.position, "fault": row.fault}
-
-
-def _moment(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
+    return {"at": time_view(row.checked_at), "position": row.position, "fault": row.fault}

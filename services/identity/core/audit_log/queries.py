@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import UTC
 from typing import Any, Final, Literal
 
 from chassis.util import pagination
+from chassis.util.timestamps import time_view
 from onehall.contracts import access, typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
@@ -98,7 +98,7 @@ def _entry_view(row: Any, is_audit: bool) -> dict[str, Any]:
     person who viewed their data. Only auditors see who it was."""
     shown = {
         "id": row.id,
-        "at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z"),
+        "at": time_view(row.at),
         "role": row.role,
         "name": row.agent_name,
         "department": row.department,
@@ -150,7 +150,7 @@ def _list_changes(
 
 def _change_view(row: Any) -> dict[str, Any]:
     return {
-        "at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z"),
+        "at": time_view(row.at),
         "account": row.username or row.account,
         "by": row.by or row.viewer,
         "channel": row.channel,

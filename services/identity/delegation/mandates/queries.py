@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any
 
+from chassis.util.timestamps import time_view
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandates import domain, store
 from services.identity.delegation.mandates.store import NamedMandate
@@ -44,11 +45,7 @@ def view(named: NamedMandate, subject: str, now: datetime) -> dict[str, Any]:
         "item": mandate.item,
         "number": mandate.number,
         "status": mandate.status(now),
-        "created_at": _time(mandate.created_at),
-        "ends_at": _time(mandate.ended_at or mandate.ends_at),
+        "created_at": time_view(mandate.created_at),
+        "ends_at": time_view(mandate.ended_at or mandate.ends_at),
         "ended_by": mandate.ended_by,
     }
-
-
-def _time(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")

@@ -4,10 +4,11 @@ see all."""
 from __future__ import annotations
 
 import uuid
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import Any
 
 from chassis.util import pagination
+from chassis.util.timestamps import time_view
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.core.accounts.roles import require_auditor
 from services.identity.core.encryption import Cipher, DecryptionError
@@ -90,16 +91,16 @@ def get_report(tx: Transaction, report: str) -> dict[str, Any]:
 
 def _listed(row: Any, now: datetime) -> dict[str, Any]:
     is_late = row.answered_at is None and now > row.due_at
-    entry = {"at": _moment(row.at), "what": row.what, "role": row.role, "department": row.department}
+    entry = {"at": time_view(row.at), "what": row.what, "role": row.role, "department": row.department}
     return _state(row) | entry | {"id": row.id, "is_late": is_late}
 
 
 def _state(row: Any) -> dict[str, Any]:
     return {
         "state": OPEN if row.answered_at is None else ANSWERED,
-        "reported_at": _moment(row.reported_at),
-        "due_at": _moment(row.due_at),
-        "answered_at": _moment(row.answered_at) if row.answered_at else None,
+        "reported_at": time_view(row.reported_at),
+        "due_at": time_view(row.due_at),
+        "answered_at": time_view(row.answered_at),
     }
 
 
@@ -110,7 +111,3 @@ def _decrypt(cipher: Cipher, report: str, encrypted: bytes | None) -> str | None
         return None if encrypted is None else cipher.decrypt(bytes(encrypted), report.encode()).decode()
     except DecryptionError:
         return None
-
-
-def _moment(at: datetime) -> str:
-    return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
