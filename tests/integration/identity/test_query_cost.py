@@ -7,7 +7,6 @@ import secrets
 import pytest
 
 from onehall.contracts.actors import Actor
-from services.identity.authentication.sessions.queries import get_session
 from services.identity.authentication.upstreams import login_buttons
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import PHONE, Particulars
@@ -95,11 +94,11 @@ def test_a_web_session_lookup_takes_two_statements_and_a_browser_session_one(sig
     with signed_in.database.transaction() as session:
         secret = save_web_session(signed_in.provider(session), "web", signed_in.tokens("web"))
     for expected_count, ask in (
-        (2, lambda session: use_web_session(signed_in.provider(session), secret)),
-        (1, lambda session: get_session(signed_in.tx(session), signed_in.session)),
+        (2, lambda session: use_web_session(signed_in.provider(session), secret)["name"]),
+        (1, lambda session: signed_in.use_session(session, signed_in.session).account.name),
     ):
         with counting(signed_in.database) as statements, signed_in.database.transaction() as session:
-            assert ask(session)["name"] == signed_in.account.name
+            assert ask(session) == signed_in.account.name
         assert len(statements) == expected_count
 
 

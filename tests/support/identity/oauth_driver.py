@@ -21,6 +21,8 @@ from onehall.contracts.actors import Actor
 from services.identity import commands, demo
 from services.identity.authentication.counter_presence import commands as presence
 from services.identity.authentication.counter_presence.domain import TOKEN_TYPE
+from services.identity.authentication.sessions.domain import BrowserSession
+from services.identity.authentication.sessions.store import use_browser_session
 from services.identity.core import account_creation
 from services.identity.core.accounts.domain import Account
 from services.identity.core.clients.domain import (
@@ -121,6 +123,10 @@ class Driver:
     def tx(self, transaction: Any, actor: Actor | None = None, **how: Any) -> Transaction:
         """Return a `Transaction`: the object that the functions of `identity` need within a database transaction."""
         return self.as_call(actor, **how).within(transaction)
+
+    def use_session(self, transaction: Any, secret: str) -> BrowserSession | None:
+        """Return the browser session with this secret, or None if it has ended."""
+        return use_browser_session(transaction, hash_secret(secret), self.now)
 
     def provider(self, transaction: Any) -> Provider:
         tx = self.tx(transaction)

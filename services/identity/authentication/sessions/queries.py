@@ -2,27 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from onehall.contracts.errors import NotPermitted, SessionEnded
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.sessions.domain import BrowserSession
 from services.identity.core.encryption import hash_secret
 from services.identity.core.transaction import Transaction
-
-
-def get_session(tx: Transaction, secret: str) -> dict[str, Any]:
-    """Return the account that is signed in with the session of this secret. Raise `SessionEnded`."""
-    signed_in = sessions.use_browser_session(tx.session, hash_secret(secret), tx.now)
-    if signed_in is None:
-        raise SessionEnded
-    account = signed_in.account
-    return {
-        "subject": account.subject,
-        "username": account.username,
-        "name": account.name,
-        "auth_time": signed_in.auth_time.isoformat(),
-    }
 
 
 def require_owner(tx: Transaction, secret: str) -> BrowserSession:

@@ -5,12 +5,11 @@ from __future__ import annotations
 
 from chassis.runtime.timer import timer
 from services.identity.authentication.sessions import commands as sessions
-from services.identity.authentication.sessions import own_sessions, push_subscriptions, queries
+from services.identity.authentication.sessions import own_sessions, push_subscriptions
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 
 
 class SessionEntrypoints(IdentityBase):
-    get_session = rpc_in_transaction(queries.get_session)
     sign_out = rpc_in_transaction(sessions.sign_out)
     list_sessions = rpc_in_transaction(own_sessions.list_sessions)
     end_session = rpc_in_transaction(own_sessions.end_session)

@@ -18,7 +18,6 @@ from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
     NotPermitted,
-    SessionEnded,
     SignInRefused,
     SignInTooOld,
     TooManyAttempts,
@@ -30,7 +29,6 @@ from services.identity.authentication.security_notices import disputes
 from services.identity.authentication.security_notices.queries import get_security_notices
 from services.identity.authentication.security_notices.tables import security_notices
 from services.identity.authentication.sessions import push_subscriptions
-from services.identity.authentication.sessions.queries import get_session
 from services.identity.core import store
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.tables import identifiers
@@ -163,8 +161,7 @@ def test_the_level_stays_and_every_session_and_token_ends(owner):
     assert driver.refresh("web", tokens["refresh_token"]).status == 400
     with driver.database.transaction() as session:
         assert store.get_account(session, owner.subject).assurance == 3
-        with pytest.raises(SessionEnded):
-            get_session(driver.tx(session), driver.session)
+        assert driver.use_session(session, driver.session) is None
 
 
 def test_a_password_that_is_refused_uses_nothing_up(owner):

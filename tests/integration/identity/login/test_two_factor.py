@@ -15,7 +15,6 @@ from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded, SignI
 from services.identity.authentication.auth_factors import enrolment, store
 from services.identity.authentication.auth_factors.domain import KEY_PURPOSE, STEP_ATTEMPTS
 from services.identity.authentication.auth_factors.tables import totp_factors
-from services.identity.authentication.sessions.queries import get_session
 from services.identity.core.encryption import Cipher
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
@@ -58,14 +57,7 @@ def test_without_the_code_there_is_no_session_and_the_old_one_stays(owner):
     refused(owner.answer, pending, "totp", "000000")
     with owner.driver.database.transaction() as transaction:
         for secret in (before, pending):
-            assert (secret == before) == is_session(owner.driver.tx(transaction), secret)
-
-
-def is_session(tx, secret):
-    try:
-        return bool(get_session(tx, secret))
-    except SessionEnded:
-        return False
+            assert (secret == before) == bool(owner.driver.use_session(transaction, secret))
 
 
 @pytest.mark.attack("a code of an authenticator app is used again, in its time step or the next, or twice at once")
@@ -363,8 +355,8 @@ def test_a_new_password_signs_in_and_ends_every_other_session_and_token(signed_i
     d.sign_in(d.account)
     change(d, PASSWORD, "a better battery")
     with d.database.transaction() as transaction:
-        assert is_session(d.tx(transaction), d.session)
-        assert not is_session(d.tx(transaction), elsewhere)
+        assert d.use_session(transaction, d.session)
+        assert not d.use_session(transaction, elsewhere)
     assert d.refresh("web", tokens["refresh_token"]).status == 400
     refused(d.sign_in, d.account)
     assert by_password.sign_in(d.as_call(), d.account.username, "a better battery", Browser("web"))["session"]

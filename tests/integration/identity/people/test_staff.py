@@ -10,7 +10,6 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
-from services.identity.authentication.sessions.queries import get_session
 from services.identity.core.accounts.roles import Post, require_operator
 from services.identity.core.audit_log import cli_listing
 from services.identity.core.identifiers import store as persons
@@ -177,8 +176,7 @@ def test_disabling_ends_everything_at_once(driver, officer, manage, log):
     assert driver.poll(device["device_code"]).json["error"] == "invalid_grant"
     with driver.database.transaction() as transaction:
         assert use_web_session(driver.provider(transaction), secret) is None
-        with pytest.raises(SessionEnded):
-            get_session(driver.tx(transaction), browser)
+        assert driver.use_session(transaction, browser) is None
     assert log(officer) == [("os:root", "operator", "command-line", "disabled")]
 
 
@@ -189,8 +187,8 @@ def test_tokens_and_sessions_issued_during_disabling_are_invalid_too(driver, off
         disabled = text("UPDATE accounts SET disabled_at = now() WHERE subject = :s")
         transaction.execute(disabled, {"s": officer.subject})
     assert not is_active(driver, "web", tokens["access_token"])
-    with driver.database.transaction() as transaction, pytest.raises(SessionEnded):
-        get_session(driver.tx(transaction), session)
+    with driver.database.transaction() as transaction:
+        assert driver.use_session(transaction, session) is None
 
 
 def test_an_enabled_account_has_its_roles_again_after_a_new_sign_in(driver, officer, manage, log):

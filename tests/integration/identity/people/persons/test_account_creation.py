@@ -14,7 +14,6 @@ from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
     NotPermitted,
-    SessionEnded,
     SignInRefused,
     TooManyAttempts,
     UsernameTaken,
@@ -23,7 +22,6 @@ from services.identity.authentication.counter_presence.commands import make_proo
 from services.identity.authentication.counter_presence.domain import CODE
 from services.identity.authentication.otp.domain import RESEND_AFTER
 from services.identity.authentication.otp.queries import get_codes
-from services.identity.authentication.sessions.queries import get_session
 from services.identity.core import store as identity_store
 from services.identity.core.audit_log.domain import DataAccess, Entry
 from services.identity.core.audit_log.queries import list_entries
@@ -694,8 +692,7 @@ def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, registrant)
     assert driver.refresh("web", tokens["refresh_token"]).status == 400
     assert driver.userinfo(tokens["access_token"]).status == 401
     with driver.database.transaction() as session:
-        with pytest.raises(SessionEnded):
-            get_session(driver.tx(session), driver.session)
+        assert driver.use_session(session, driver.session) is None
         assert store.decrypt_particulars(session, driver.vault, account.subject) == Particulars()
         notify = Actor("notify", "notify", scopes=("contacts",))
         assert contacts.get_contacts(driver.tx(session, notify), [account.subject]) == {}

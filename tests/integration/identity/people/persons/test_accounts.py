@@ -16,7 +16,6 @@ from onehall.contracts.errors import InvalidInput, NotPermitted, SessionEnded, S
 from services.identity import commands, demo
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions import store as sessions_store
-from services.identity.authentication.sessions.queries import get_session
 from services.identity.core import account_creation, password_hashing, store, tables
 from services.identity.core.accounts.domain import Account, DemoDataInProduction
 from services.identity.core.clients.domain import Client
@@ -142,21 +141,16 @@ def test_a_session_has_its_subject_and_auth_time(driver):
     signed_in = sign_in(driver, account.username, PASSWORD)
     assert (signed_in["subject"], signed_in["max_age"]) == (account.subject, 12 * 3600)
     with driver.database.transaction() as transaction:
-        found = get_session(driver.tx(transaction), signed_in["session"])
-    assert found == {
-        "subject": account.subject,
-        "username": account.username,
-        "name": account.name,
-        "auth_time": driver.now.isoformat(),
-    }
+        found = driver.use_session(transaction, signed_in["session"])
+    assert (found.account.subject, found.account.username) == (account.subject, account.username)
+    assert (found.account.name, found.auth_time) == (account.name, driver.now)
 
 
 def test_signing_out_ends_the_session(driver):
     driver.sign_in(driver.register())
     with driver.database.transaction() as transaction:
         sessions.sign_out(driver.tx(transaction), driver.session)
-        with pytest.raises(SessionEnded):
-            get_session(driver.tx(transaction), driver.session)
+        assert driver.use_session(transaction, driver.session) is None
     assert driver.authorize("web") == login_page("web")
 
 
@@ -169,9 +163,8 @@ def test_signing_in_ends_the_browsers_previous_session(driver):
     assert "code" in oauth_driver.returned(driver.authorize("web"))
     driver.sign_in(second)
     with driver.database.transaction() as transaction:
-        assert get_session(driver.tx(transaction), driver.session)["subject"] == second.subject
-        with pytest.raises(SessionEnded):
-            get_session(driver.tx(transaction), ended)
+        assert driver.use_session(transaction, driver.session).account.subject == second.subject
+        assert driver.use_session(transaction, ended) is None
 
 
 def test_only_hashes_of_secrets_are_stored(driver):
