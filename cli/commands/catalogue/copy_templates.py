@@ -13,6 +13,7 @@ import yaml
 
 from chassis.db.database import Database
 from chassis.domain import department_codes
+from chassis.domain.responses.guide_import import name_department
 from cli.common import city_context
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
@@ -138,7 +139,7 @@ def _report(city: _City, copier: Copier, output: Path | None) -> None:
         is_new = item["code"] in copier.copies
         state = f"written to {paths[item['code']]}" if item["code"] in paths else None
         state = state or ("published" if is_new else "published before, and unchanged")
-        click.echo(f"{item['code']}: {item['name']['zh-Hans']}, {_name_of(item)}, {item['region']}: {state}")
+        click.echo(f"{item['code']}: {item['name']['zh-Hans']}, {name_department(item)}, {item['region']}: {state}")
         for line in _to_check(city, item, copier.templates[item["code"]]) if is_new else ():
             click.echo(f"  check {line}")
     if paths:
@@ -209,17 +210,13 @@ def _departments_of_parts(
         chosen[code] = _department(city, departments, spelling, "--part")
         found = copier.find(yaml_loader.shipped().get(code))
         if found is not None and found["department"] != chosen[code].code:
-            reason = f"the region has {found['code']} of {_name_of(found)}; change or withdraw that item first"
+            reason = f"the region has {found['code']} of {name_department(found)}; change or withdraw that item first"
             raise click.BadParameter(reason, param_hint="--part")
     return chosen
 
 
 def _next_version(item: ServiceItem) -> Description:
     return item.description | {"version": item.version + 1}
-
-
-def _name_of(item: Description) -> str:
-    return str(item.get("department_name", {}).get("zh-Hans", item["department"]))
 
 
 def _to_check(city: _City, item: Description, template: ServiceItem) -> Iterator[str]:
@@ -231,7 +228,7 @@ def _to_check(city: _City, item: Description, template: ServiceItem) -> Iterator
         yield f"what applicants bring: {'; '.join(brought) or 'nothing'}"
         office = office_code(item["department"], item["region"][:6])
         if not any(each["code"] == office and each.get("name") for each in city.directory["offices"]):
-            yield f"the issuer: results bear a name made from {_name_of(item)} until its office has a full name"
+            yield f"the issuer: results bear a name made from {name_department(item)} until its office has a full name"
     if more := templates.things_to_check(template.code):
         yield more
 

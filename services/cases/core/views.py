@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from datetime import date, datetime
+from datetime import datetime
 from types import MappingProxyType
 from typing import Any, TypedDict
 
@@ -15,6 +15,7 @@ from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day, due_state
+from services.cases.rules.workflow.event_details import iso
 from services.cases.rules.workflow.roles import is_partner, system_of
 from services.cases.rules.workflow.states import OPEN, STAFF
 from services.cases.rules.workflow.tasks import list_tasks
@@ -39,13 +40,13 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
         "sequence": case.sequence,
         "step": case.step,
         "handled_by": case.handled_by,
-        "answer_by": _day(case.answer_by),
+        "answer_by": iso(case.answer_by),
         "delivered_by": case.delivered_by,
         "due": due_view(case),
         "joint": case.joint,
         "filed_hall": case.filed_hall,
         "papers": case.papers,
-        "appointment_on": _day(case.appointment_on),
+        "appointment_on": iso(case.appointment_on),
         "tasks": list_tasks(case),
     }
     if case.awaits_applicant:
@@ -87,8 +88,8 @@ def due_view(case: Case) -> DueView:
     """
     return {
         "state": due_state(case),
-        "on": _day(case.due_on) if case.clock_from else None,
-        "statutory_on": _day(case.statutory_due_on) if case.clock_from else None,
+        "on": iso(case.due_on) if case.clock_from else None,
+        "statutory_on": iso(case.statutory_due_on) if case.clock_from else None,
         "days_left": None if case.clock_from else case.promised_left,
         "is_tentative": case.is_due_tentative,
     }
@@ -97,7 +98,7 @@ def due_view(case: Case) -> DueView:
 def promise_view(case: Case, calendar: Calendar, now: datetime) -> DueView:
     """Return the deadline of a case for the applicant. `answer_on` is the day by which they can expect an answer
     (`deadlines.answer_day`)."""
-    return due_view(case) | {"answer_on": _day(answer_day(case, calendar, now))}
+    return due_view(case) | {"answer_on": iso(answer_day(case, calendar, now))}
 
 
 def readable(history: Iterable[Any], actor: Actor) -> list[Any]:
@@ -142,7 +143,3 @@ def entry_view(
     if system_name:
         view["program_name"] = system_name
     return view
-
-
-def _day(day: date | None) -> str | None:
-    return day.isoformat() if day else None

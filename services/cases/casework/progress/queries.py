@@ -10,7 +10,7 @@ from chassis.domain.responses.cases import CaseView
 from chassis.util.timestamps import time_view
 from onehall.contracts import typed
 from onehall.contracts.actors import OWN_CLIENTS, Actor, is_company
-from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError
 from services.cases.casework.progress import store
 from services.cases.casework.progress.codes import PROGRESS_IP, Access, Decoded, ProgressKeys
 from services.cases.casework.progress.views import lateness_view, progress_view, status_view
@@ -19,6 +19,7 @@ from services.cases.core import store as case_store
 from services.cases.core.beneficiary_name import list_masked_names
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import promise_view
+from services.cases.documents.results.rate_limits import too_many
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import OVERDUE, answer_day
@@ -74,12 +75,12 @@ def _find(
     """
     exceeded = rate_limits.take(tx.session, buckets, tx.now)
     if PROGRESS_IP in exceeded:
-        return _too_many(exceeded)
+        return too_many(exceeded)
     for case, access in store.find(tx.session, numbers):
         if is_right(case.number, access.renewals) and access.is_open and not is_company(case.applicant):
             rate_limits.refund(tx.session, [bucket for bucket in buckets if bucket.rule not in exceeded])
             return case
-    return _too_many(exceeded) if exceeded else NotFound("progress")
+    return too_many(exceeded) if exceeded else NotFound("progress")
 
 
 def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
@@ -149,12 +150,6 @@ def _progress_or_error(tx: Transaction, case: Case | ServiceError) -> dict[str, 
     item = tx.item(case.item, case.item_version)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
     return progress_view(tx.catalogue, case, item, case_store.load_history(tx.session, case.number), promised)
-
-
-def _too_many(exceeded: frozenset[rate_limits.Rule]) -> TooManyAttempts:
-    for rule in exceeded:
-        rate_limits.reached.labels(rule.name).inc()
-    return TooManyAttempts(max(rule.seconds for rule in exceeded))
 
 
 def code_for(tx: Transaction, keys: ProgressKeys, case: CaseView) -> str | None:

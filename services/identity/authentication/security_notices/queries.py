@@ -7,8 +7,7 @@ from typing import Any
 from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.otp.commands import require_sender
 from services.identity.authentication.security_notices import store
-from services.identity.core.encryption import DecryptionError
-from services.identity.core.identifiers.vault import Vault
+from services.identity.core.identifiers.store import try_to_decrypt
 from services.identity.core.transaction import Transaction
 
 MAX_NOTICES = 100
@@ -27,7 +26,7 @@ def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str,
         raise InvalidInput([Fault(pointer="/notices", rule="maxItems", value=MAX_NOTICES)])
     addresses: dict[str, dict[str, str]] = {}
     for row in store.list_addresses(session, ids):
-        address = _decrypt(tx.keys.vault, row)
+        address = try_to_decrypt(tx.keys.vault, row)
         if address is not None:
             addresses.setdefault(row.notice, {})[store.channel_of(row)] = address
     return {
@@ -42,13 +41,6 @@ def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str,
         | ({"invited_as": row.invited_as} if row.invited_as and row.recovery else {})
         for row in store.list_live(session, ids, tx.now)
     }
-
-
-def _decrypt(vault: Vault, row: Any) -> str | None:
-    try:
-        return vault.decrypt(row.subject, row.kind, row.sealed, row.key_id)
-    except DecryptionError:
-        return None
 
 
 def _code(tx: Transaction, row: Any) -> str | None:

@@ -250,7 +250,7 @@ def reencrypt(
     old = old if after is None else old.where(tuple_(*key) > after)
     rows = session.execute(old.order_by(*key).limit(limit).with_for_update()).all()
     # do not log each value that cannot be decrypted, but only count them, because there may be millions
-    decrypted, indexes = [(found, _try_to_decrypt(vault, found)) for found in rows], dict[bytes, bytes]()
+    decrypted, indexes = [(found, try_to_decrypt(vault, found)) for found in rows], dict[bytes, bytes]()
     for found, value in decrypted:
         if value is not None:
             encrypted = vault.encrypt(found.subject, found.kind, value)
@@ -310,7 +310,7 @@ def list_levels(session: Session, subject: str) -> list[Any]:
 def decrypt_row(vault: Vault, row: Any) -> str | None:
     """Return the decrypted identifier of a row, or None if it cannot be decrypted. The row must have `subject`, `kind`,
     `sealed` and `key_id`."""
-    value = _try_to_decrypt(vault, row)
+    value = try_to_decrypt(vault, row)
     if value is None:
         # log this but raise no error, because the platform can work without the value
         log.error(
@@ -321,7 +321,7 @@ def decrypt_row(vault: Vault, row: Any) -> str | None:
     return value
 
 
-def _try_to_decrypt(vault: Vault, row: Any) -> str | None:
+def try_to_decrypt(vault: Vault, row: Any) -> str | None:
     try:
         return vault.decrypt(row.subject, row.kind, row.sealed, row.key_id)
     except DecryptionError:
