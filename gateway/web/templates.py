@@ -38,7 +38,6 @@ from onehall.contracts.telephones import telephone
 
 _FOLDER = Path(__file__).parents[1]
 STATIC = _FOLDER / "static"
-STYLE_SHEET = STATIC / "build" / "onehall.css"
 
 
 @cache

@@ -34,7 +34,7 @@ async def show_access_log(
         entry["change"] = describe_change(page.translate, entry["detail"])
         entry["client"] = client_name(page.translate, entry["client_id"], entry["client"])
     reported = "reported" in page.request.query_params
-    return page.render("account/access_log.html", entries=entries, number=case, cursor=cursor, reported=reported)
+    return page.render("account/access_log.html", entries=entries, number=case, reported=reported)
 
 
 def merge_entries(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:

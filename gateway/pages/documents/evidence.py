@@ -393,7 +393,7 @@ async def show_own_evidence(
         for each in found["items"]
     ]
     shown = told if told in FLASH_CODES else ""
-    return page.render("documents/evidence_own.html", rows=rows, next=found["next"], cursor=cursor, flash=shown)
+    return page.render("documents/evidence_own.html", rows=rows, next=found["next"], flash=shown)
 
 
 def _until(evidence: dict[str, Any], page: Page) -> str | None:

@@ -42,7 +42,7 @@ async def list_requests(
     found = await page.call(cases.list_evidence_requests, cursor, PAGE_SIZE)
     rows = [each | {"due_on": due_on(each, page)} for each in found["items"]]
     return page.render(
-        "documents/evidence_requests.html", rows=rows, next=found["next"], cursor=cursor, is_answered=told == "answered"
+        "documents/evidence_requests.html", rows=rows, next=found["next"], is_answered=told == "answered"
     )
 
 

@@ -72,7 +72,7 @@ async def _hindrances(page: Page, draft: str, item: dict[str, Any], changes: dic
     if field is None:
         return {}
     found = (await page.call(cases.get_draft, draft)).get("hindrances", ())
-    shown = page.render("filing/eligibility.html", item=item, start={"hindrances": found})
+    shown = page.render("filing/eligibility.html", start={"hindrances": found})
     return {"hindrances": bytes(shown.body).decode(), "hindered_by": html_name(field)}
 
 

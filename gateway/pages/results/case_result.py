@@ -53,7 +53,6 @@ async def _show(
         case=number,
         qr=inline_svg(base_url + path),
         verify_page=f"{base_url}/verify",
-        is_staff=bool(page.actor.roles),
         unprinted=_with_numbers(await unprinted_in(result)) if page.actor.roles else "",
         fault=error,
         reason=reason,

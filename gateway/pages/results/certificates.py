@@ -52,7 +52,6 @@ async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(
         "results/certificates.html",
         headers=_NO_STORE,
         found=found,
-        cursor=cursor,
         tone_of=tone_of,
         describe_granted=describe_granted,
     )

@@ -22,7 +22,6 @@ async def show_sent(page: ThisPage, number: str) -> Response:
     return page.render(
         "kiosk/submitted.html",
         case=file["case"],
-        item=file["item"],
         is_approved=is_approved_automatically(file),
         stands=status_text.for_applicant(file, page.translate),
         lacking=[each for each in context["documents"] if each["is_missing"] or each["may_follow"]],
