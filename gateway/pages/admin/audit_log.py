@@ -50,7 +50,8 @@ async def _count_bursts(page: Page) -> int | None:
 async def show_changes(page: ThisPage, cursor: Cursor = None) -> Response:
     changes = await page.call_as_oneself(identity.list_staff_changes, cursor, PAGE_SIZE)
     _describe_changes(page, changes)
-    return page.render("admin/auditor_staff.html", changes=changes)
+    title = page.translate("auditor.changes")
+    return page.render("admin/auditor_changes.html", changes=changes, title=title, url="/auditor/staff")
 
 
 @router.get("/accounts")
@@ -58,7 +59,8 @@ async def show_counter_accounts(page: ThisPage, cursor: Cursor = None) -> Respon
     """Show the accounts that clerks have opened at the counter for people who had none."""
     changes = await page.call_as_oneself(identity.list_counter_accounts, cursor, PAGE_SIZE)
     _describe_changes(page, changes)
-    return page.render("admin/auditor_accounts.html", changes=changes)
+    title = page.translate("auditor.counter-accounts")
+    return page.render("admin/auditor_changes.html", changes=changes, title=title, url="/auditor/accounts")
 
 
 def _describe_changes(page: Page, changes: dict[str, Any]) -> None:
