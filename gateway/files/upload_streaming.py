@@ -48,34 +48,22 @@ async def receive(
     upload, raise an error. After an error, the object does not exist.
     """
     with translate_store_errors():
-        return await _receive(pieces, store, file_id, part, max_bytes, digest, is_resumable)
-
-
-async def _receive(
-    pieces: AsyncIterator[bytes],
-    store: FileStore,
-    file_id: str,
-    part: str,
-    max_bytes: int,
-    digest: Any,
-    is_resumable: bool,
-) -> int:
-    target = await in_thread(store.create, file_id, part)
-    length = 0
-    try:
-        async for piece in _until_idle(pieces, is_resumable):
-            length = _within_limit(length + len(piece), max_bytes)
-            if digest is not None:
-                digest.update(piece)
-            await in_thread(target.write, piece)
-        await in_thread(target.close)
-    except BaseException as error:
-        discard = partial(store.discard, target, file_id, part, is_unavailable=isinstance(error, STORE_ERRORS))
-        await asyncio.shield(in_thread(discard))
-        raise
-    if not length:
-        await in_thread(store.remove_part, file_id, part)
-    return length
+        target = await in_thread(store.create, file_id, part)
+        length = 0
+        try:
+            async for piece in _until_idle(pieces, is_resumable):
+                length = _within_limit(length + len(piece), max_bytes)
+                if digest is not None:
+                    digest.update(piece)
+                await in_thread(target.write, piece)
+            await in_thread(target.close)
+        except BaseException as error:
+            discard = partial(store.discard, target, file_id, part, is_unavailable=isinstance(error, STORE_ERRORS))
+            await asyncio.shield(in_thread(discard))
+            raise
+        if not length:
+            await in_thread(store.remove_part, file_id, part)
+        return length
 
 
 def _within_limit(length: int, max_bytes: int) -> int:

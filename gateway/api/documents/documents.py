@@ -96,9 +96,7 @@ async def add_to_draft(
     draft: Id,
     document: DocumentCode = None,
 ) -> Response:
-    form = FileForm(request)
-    await form.begin()
-    return await _upload(request, form, actor, files, {"draft": draft}, document)
+    return await _upload(request, actor, files, {"draft": draft}, document)
 
 
 @router.post("/cases/{number:code}/documents", status_code=201, response_model=File, openapi_extra=FORM_OF_CASE)
@@ -116,9 +114,7 @@ async def add_to_case(
     A department's own system can hand in those that the item gets from a department (`source: department`), for the
     cases that are assigned to it. It names its official by `official_id` and `official_name`.
     """
-    form = FileForm(request)
-    await form.begin()
-    return await _upload(request, form, actor, files, {"number": number}, document, idempotency_key)
+    return await _upload(request, actor, files, {"number": number}, document, idempotency_key)
 
 
 @router.get("/joint-cases/{number:code}/documents", response_model=Documents)
@@ -139,20 +135,19 @@ async def add_to_joint_case(
 ) -> Response:
     """Upload a file for a document of a joint case. All parts that ask for this document get it, so it is uploaded only
     once."""
-    form = FileForm(request)
-    await form.begin()
-    return await _upload(request, form, actor, files, {"joint": number}, document)
+    return await _upload(request, actor, files, {"joint": number}, document)
 
 
 async def _upload(
     request: Request,
-    form: FileForm,
     actor: CasesActor,
     files: FileService,
     target: dict[str, str],
     document: str | None,
     key: str | None = None,
 ) -> Response:
+    form = FileForm(request)
+    await form.begin()
     code = document or str(form.fields.get("document", ""))
     file = await files.take_form(request, form, actor, target, code, key=key)
     return JSONResponse(file, 201, headers={"Location": f"/api/v1/documents/{file['id']}"})
