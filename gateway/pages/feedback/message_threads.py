@@ -53,12 +53,8 @@ async def list_work(
 
 
 @own.get("/{message:code}")
-async def show_own(page: ThisPage, message: str) -> Response:
-    return await _show(page, message)
-
-
 @work.get("/{message:code}")
-async def show_work(page: ThisPage, message: str) -> Response:
+async def show_message(page: ThisPage, message: str) -> Response:
     return await _show(page, message)
 
 

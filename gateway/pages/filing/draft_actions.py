@@ -72,14 +72,10 @@ async def ask_before_deleting(page: ThisPage, draft: str) -> Response:
 
 
 @router.get("/{draft:code}/renew")
+@router.get("/{draft:code}/qr")
 async def return_to_draft(page: ThisPage, draft: str) -> Response:
     """Redirect to the draft. This URL is only meant for POST requests. Browsers also open it with GET if somebody
     reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse(f"{page.channel.base}/drafts/{draft}", 303)
-
-
-@router.get("/{draft:code}/qr")
-async def show_qr_button(page: ThisPage, draft: str) -> Response:
     return RedirectResponse(f"{page.channel.base}/drafts/{draft}", 303)
 
 
