@@ -51,11 +51,13 @@ async def begin_sign_in(page: ThisPage, next: str | None = None) -> Response:  #
 
 @router.post("/login/second/passkey/options")
 async def begin_second_step(page: ThisPage, next: str | None = None) -> Response:  # noqa: A002
-    begun = await page.rpc.call(identity.begin_passkey_sign_in, _pending(page, next))
+    begun = await page.rpc.call(identity.begin_passkey_sign_in, read_pending(page, next))
     return ceremony_response(page, begun, for_target(CEREMONY, local_path(next)))
 
 
-def _pending(page: Page, next_url: str | None) -> str:
+def read_pending(page: Page, next_url: str | None) -> str:
+    """Return the id of the sign-in that waits for its second step. Each page to which a sign-in leads has a cookie of
+    its own, so that several browser tabs can sign in at once."""
     return page.cookies.read(page.request, for_target(PENDING, local_path(next_url))) or ""
 
 
@@ -66,7 +68,7 @@ async def sign_in(page: ThisPage, next: str | None = None) -> Response:  # noqa:
 
 @router.post("/login/second/passkey")
 async def finish_second_step(page: ThisPage, next: str | None = None) -> Response:  # noqa: A002
-    return await _finish(page, next, _pending(page, next))
+    return await _finish(page, next, read_pending(page, next))
 
 
 async def _finish(page: Page, next_url: str | None, pending: str | None) -> Response:

@@ -13,7 +13,7 @@ from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
 from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
-from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name
+from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name, read_pending
 from gateway.pages.auth.session_cookies import set_session
 from gateway.pages.auth.sign_in import Next, client_request, url_after_sign_in
 from gateway.problems import describe_error
@@ -39,7 +39,9 @@ async def submit_second_factor(page: ThisPage, next: Next = None) -> Response:  
     posted = await page.form()
     kind, code = str(posted.get("kind", ""))[:20], str(posted.get("code", ""))[:MAX_CODE]
     try:
-        session = await page.rpc.call(identity.answer_second_factor, _pending(page, next), kind, code, *_browser(page))
+        session = await page.rpc.call(
+            identity.answer_second_factor, read_pending(page, next), kind, code, *_browser(page)
+        )
     except SignInRefused:
         wrong = "second.wrong-known" if kind == KNOWN else "second.wrong"
         return await _page(page, next, kind, error=page.translate(wrong))
@@ -56,7 +58,7 @@ async def send_code(page: ThisPage, next: Next = None) -> Response:  # noqa: A00
     kind = str((await page.form()).get("kind", ""))[:20]
     try:
         _, browser = await request_otp(
-            page, identity.send_sign_in_code, _pending(page, next), kind, page.translate.language
+            page, identity.send_sign_in_code, read_pending(page, next), kind, page.translate.language
         )
     except SessionEnded:
         return _restart(next)
@@ -77,7 +79,7 @@ async def set_up(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     encrypted, code = str(posted.get("sealed", ""))[:1_000], str(posted.get("code", ""))[:MAX_CODE]
     try:
         session = await page.rpc.call(
-            identity.finish_required_factor, _pending(page, next), encrypted, code, *_browser(page)
+            identity.finish_required_factor, read_pending(page, next), encrypted, code, *_browser(page)
         )
     except InvalidInput as invalid:
         return await _set_up_page(page, next, error=describe_error(invalid.faults[0], page.translate))
@@ -91,7 +93,7 @@ async def set_up(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
 
 @router.post("/set-up/passkey/options")
 async def begin_passkey(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
-    begun = await page.rpc.call(identity.begin_required_passkey, _pending(page, next))
+    begun = await page.rpc.call(identity.begin_required_passkey, read_pending(page, next))
     return ceremony_response(page, begun, for_target(CEREMONY, local_path(next)))
 
 
@@ -102,7 +104,7 @@ async def set_up_passkey(page: ThisPage, next: Next = None) -> Response:  # noqa
     ceremony = page.cookies.read(page.request, ceremony_cookie) or ""
     credential, name = str(posted.get("credential", ""))[: MAX_CREDENTIAL + 1], text_in(posted, "name")[:MAX_CODE]
     try:
-        made = (_pending(page, next), ceremony, credential, name)
+        made = (read_pending(page, next), ceremony, credential, name)
         session = await page.rpc.call(identity.finish_required_passkey, *made, *_browser(page))
     except InvalidInput as invalid:
         return await _set_up_page(
@@ -120,7 +122,7 @@ async def set_up_passkey(page: ThisPage, next: Next = None) -> Response:  # noqa
 async def _page(page: Page, next_url: str | None, by: str | None, *, error: str | None = None) -> Response:
     target = local_path(next_url)
     try:
-        pending = await page.rpc.call(identity.get_pending_sign_in, _pending(page, next_url))
+        pending = await page.rpc.call(identity.get_pending_sign_in, read_pending(page, next_url))
     except SessionEnded:
         return _restart(next_url)
     if pending["must_enrol"]:
@@ -144,7 +146,7 @@ async def _page(page: Page, next_url: str | None, by: str | None, *, error: str 
 
 async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = None, at: str = "code") -> Response:
     try:
-        offer = await page.rpc.call(identity.begin_required_factor, _pending(page, next_url))
+        offer = await page.rpc.call(identity.begin_required_factor, read_pending(page, next_url))
     except SessionEnded:
         return _restart(next_url)
     target = quote(local_path(next_url), safe="")
@@ -160,12 +162,6 @@ async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = 
         at=at,
         is_required=True,
     )
-
-
-def _pending(page: Page, next_url: str | None) -> str:
-    """Return the id of the sign-in that waits for its second step. Each page to which a sign-in leads has a cookie of
-    its own, so that several browser tabs can sign in at once."""
-    return page.cookies.read(page.request, for_target(PENDING, local_path(next_url))) or ""
 
 
 def _browser(page: Page) -> tuple[str | None, str | None, str | None]:

@@ -14,13 +14,13 @@ from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict
 from gateway.pages.cases.held_licence import describe_restored
-from gateway.pages.documents.attachments import HANDED_IN
+from gateway.pages.documents.attachments import HANDED_IN, document_names
 from gateway.pages.documents.evidence import fetched
 from gateway.pages.documents.missing_certificate_photo import WITH_PHOTO
 from gateway.pages.forms.repeating_groups import group_of
 from gateway.web.page import text_in
 from onehall.contracts.correction_reasons import OTHER, with_reason
-from onehall.contracts.questions import Form, conditional_documents
+from onehall.contracts.questions import Form
 
 REASON: Final = "reason."
 """The prefix of the names of fields that say why a document is asked for again. Its code follows."""
@@ -198,7 +198,7 @@ class PapersForm(ActionForm):
         return {"papers": [{"document": code, "form": form} for code in _ticked(posted, self.name, "missing")]}
 
     def list_things(self, file: CaseFile, translate: Catalogue, posted: FormData) -> list[Choice]:
-        names, ticked = _document_names(file, translate), _ticked(posted, self.name, "missing")
+        names, ticked = document_names(file["item"], translate), _ticked(posted, self.name, "missing")
         codes = file["choices"].get(self.name, [])
         return [Choice(f"{self.name}.missing", code, names.get(code, code), code in ticked) for code in codes]
 
@@ -457,13 +457,9 @@ def _last_request(file: CaseFile) -> HistoryEntry | None:
     return next((entry for entry in reversed(file["history"]) if entry["event"] in _REQUEST_EVENTS), None)
 
 
-def _document_names(file: CaseFile, translate: Catalogue) -> dict[str, str]:
-    return {each["code"]: translate.pick(each["name"]) for each in conditional_documents.all_documents(file["item"])}
-
-
 def _list_requestable(action: str, file: CaseFile, translate: Catalogue) -> list[tuple[str, str, str]]:
     """Return the checkboxes for documents. Each is a tuple: the name of its field, its value, and its label."""
-    given, names = file["choices"].get(action, []), _document_names(file, translate)
+    given, names = file["choices"].get(action, []), document_names(file["item"], translate)
     names |= {code: translate("declaration.named", document=names[code]) for code in _declared(file)}
     # leave out documents that the platform is getting or has got from their issuers
     chosen = {
