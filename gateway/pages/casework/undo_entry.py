@@ -10,14 +10,14 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.pages.cases.detail import show_page
 from gateway.rpc_methods import cases
-from gateway.web.page import ThisPage, text_in
+from gateway.web.edit_conflicts import revision_in
+from gateway.web.page import ThisPage
 from onehall.contracts.errors import ActionNotAllowed
 
 router = APIRouter(prefix="/cases")
 
 ENTRY: Final = "_entry"
 """The name of a field with the sequence of an entry in the history of a case."""
-_MAX_DIGITS: Final = 9
 
 
 @router.post("/{number:code}/undo")
@@ -37,5 +37,4 @@ async def return_from_undoing(number: str) -> Response:
 def entry_in(posted: FormData) -> int:
     """Return the sequence number of the history entry that the posted form names. If it has no valid number, return 0,
     which matches no entry that can be undone."""
-    typed = text_in(posted, ENTRY)
-    return int(typed) if typed.isdecimal() and typed.isascii() and len(typed) <= _MAX_DIGITS else 0
+    return revision_in(posted, ENTRY) or 0

@@ -23,6 +23,7 @@ from gateway.pages.forms.fields import as_posted
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of, why_unused
 from gateway.web.dates import is_day, last_day
+from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 
@@ -357,8 +358,8 @@ async def _decide(page: Page, number: str, document: str, posted: FormData) -> N
 def version_in(posted: FormData) -> list[int] | None:
     """Return the version of the case that the person had on the page when they posted this form (for optimistic
     locking), as a list with one number. Return `None` if the form does not name it."""
-    version = text_in(posted, "_version")
-    return [int(version)] if version.isascii() and version.isdecimal() and len(version) < 10 else None
+    version = revision_in(posted, "_version")
+    return None if version is None else [version]
 
 
 def _error_code_of(error: ActionNotAllowed | CaseChanged | InvalidInput) -> str:

@@ -18,6 +18,7 @@ from gateway.pages.forms.repeating_groups import changes_in, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import begin_prefilled
+from gateway.web import edit_conflicts
 from gateway.web.form_recovery import OPENER
 from gateway.web.page import FormReplaced, Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyDrafts
@@ -95,7 +96,7 @@ async def save_draft(
     Raise `FormReplaced` if the draft has other questions now. The answers to those that are the same are saved."""
     known = revision_in(posted) if base is None else base
     saved = await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
-    answered = _version_in(posted)
+    answered = edit_conflicts.revision_in(posted, "item_version") or 0
     if 0 < answered < saved["item_version"]:
         before = await page.items.get(item, answered)
         now = await page.items.get(item, saved["item_version"])
@@ -157,7 +158,7 @@ async def item_of(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
 async def earlier_version_in(page: Page, code: str, posted: FormData) -> dict[str, int]:
     """Return the version of a posted form as an argument for `cases`, if other questions were published since. A draft
     begins in the version whose words were answered."""
-    version = _version_in(posted)
+    version = edit_conflicts.revision_in(posted, "item_version") or 0
     if not version:
         return {}
     published = await page.items.get(code)
@@ -167,14 +168,8 @@ async def earlier_version_in(page: Page, code: str, posted: FormData) -> dict[st
     return {"item_version": version} if answered["online"] and answered["form"] != published.get("form") else {}
 
 
-def _version_in(posted: FormData) -> int:
-    text = text_in(posted, "item_version")
-    return int(text) if text.isascii() and text.isdecimal() and len(text) < 10 else 0
-
-
 def revision_in(posted: FormData) -> int:
-    text = text_in(posted, "base")
-    return int(text) if text.isascii() and text.isdecimal() and len(text) < 10 else 0
+    return edit_conflicts.revision_in(posted, "base") or 0
 
 
 def _autosave_payload(page: Page, form: FilledForm, saved: SavedDraft, changes: dict[str, Any]) -> dict[str, Any]:
