@@ -218,6 +218,11 @@ def printed_in(item: Mapping[str, Any]) -> str | None:
     return result.get("photo") if result.get("electronic") else None
 
 
+def is_owed(described: Mapping[str, Any]) -> bool:
+    """The documents of departments and of the platform are never demanded, because they are fetched."""
+    return bool(described["required"]) and described["source"] == "applicant"
+
+
 def declarable(item: Mapping[str, Any]) -> list[str]:
     """Return the codes of the documents that may be declared instead of handed in."""
     if not item.get("commitment", {}).get("open"):

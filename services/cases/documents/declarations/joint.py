@@ -59,8 +59,7 @@ def _declarable(item: Mapping[str, Any]) -> set[str]:
 
 
 def _needed(item: Mapping[str, Any]) -> set[str]:
-    documents = attachment_rules.documents_of(item).values()
-    return {document.code for document in documents if document.is_required and document.source == "applicant"}
+    return {document["code"] for document in item.get("documents", ()) if attachment_rules.is_owed(document)}
 
 
 def list_active(tx: Transaction, joint: str, parts: Sequence[Part]) -> list[Declaration]:

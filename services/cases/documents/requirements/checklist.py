@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from onehall.contracts.questions import ApplicableDocument, Document, Form, conditional_documents, held_licence
 from onehall.contracts.questions.conditions import Condition
-from services.cases.documents.attachments.domain import ACCEPTANCE, DEPARTMENT, declarable, printed_in
+from services.cases.documents.attachments.domain import ACCEPTANCE, DEPARTMENT, declarable, is_owed, printed_in
 from services.cases.documents.requirements.ways import ASKED, HELD_LICENCE, UNSENT, WAYS, Category, Facts, Records, Way
 from services.cases.rules.workflow import step_conditions
 from services.cases.rules.workflow.procedure import Procedure
@@ -114,8 +114,8 @@ class Checklist:
     @property
     def lacking(self) -> list[str]:
         """What staff do not have of the documents that the applicant owes."""
-        asked = [line.code for line in self.lines if line.state is State.ASKED_OF_SOURCE and is_owed(line.document)]
-        return self.due + asked
+        asked = [line for line in self.lines if line.state is State.ASKED_OF_SOURCE]
+        return self.due + [line.code for line in asked if is_owed(line.document.described)]
 
 
 def build(item: dict[str, Any], answers: Mapping[str, Any] | None, facts: Facts) -> Checklist:
@@ -136,11 +136,6 @@ def list_documents(item: Mapping[str, Any]) -> list[Document]:
         Document.of(described | {"is_printed": True} if described["code"] == photo else described)
         for described in item.get("documents", ())
     ]
-
-
-def is_owed(document: Document) -> bool:
-    """The documents of departments and of the platform are never demanded, because they are fetched."""
-    return bool(document.described["required"]) and document.source == "applicant"
 
 
 def _needs_visit(item: Mapping[str, Any], answers: Mapping[str, Any]) -> bool:
@@ -216,7 +211,7 @@ class _Builder:
     def _find_state(self, document: Document, ways: tuple[Way, ...]) -> State:
         if not ways and document.asked_if:
             return State.DEPENDS_ON_ANSWERS
-        if not ways and is_owed(document):
+        if not ways and is_owed(document.described):
             return self._find_due_state(document)
         if ways == (ASKED,):
             return State.ASKED_OF_SOURCE

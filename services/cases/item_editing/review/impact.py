@@ -10,14 +10,13 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
-from onehall.contracts.questions import Document
 from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.item_review import Impact
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments.domain import is_owed
 from services.cases.documents.attachments.store import document_in
-from services.cases.documents.requirements.checklist import is_owed
 from services.cases.filing.eligibility.domain import condition_fields, unmet_conditions
 from services.cases.item_editing.automatic.rehearsal import rehearse
 from services.cases.rules import validation
@@ -88,8 +87,7 @@ def _errors(item: ServiceItem, form: Mapping[str, Any]) -> set[tuple[str, str]]:
 
 
 def _documents(item: ServiceItem, form: Mapping[str, Any]) -> set[str]:
-    documents = (Document.of(applicable.described) for applicable in item.form.documents_for(form))
-    return {document.code for document in documents if is_owed(document)}
+    return {document.code for document in item.form.documents_for(form) if is_owed(document.described)}
 
 
 def _is_eligible(item: ServiceItem, form: Mapping[str, Any], day: date) -> bool:
