@@ -48,6 +48,7 @@ from services.cases.documents.evidence.queries import evidence_of
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Bring, Checklist
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule, waivers_view
+from services.cases.documents.requirements.ways import Visit
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as result_queries
 from services.cases.documents.results.licences.case_view import add_licence
@@ -235,7 +236,7 @@ def file_of(
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:
         file["unseen"] = checklist.due
-    if checklist.is_visit:
+    if checklist.visit is Visit.DUE:
         file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
     if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
         file["granted_before"] = result_queries.granted_before(tx, number, item)

@@ -10,7 +10,17 @@ from typing import Any, Final
 from onehall.contracts.questions import ApplicableDocument, Document, Form, conditional_documents, held_licence
 from onehall.contracts.questions.conditions import Condition
 from services.cases.documents.attachments.domain import ACCEPTANCE, DEPARTMENT, declarable, is_owed, printed_in
-from services.cases.documents.requirements.ways import ASKED, HELD_LICENCE, UNSENT, WAYS, Category, Facts, Records, Way
+from services.cases.documents.requirements.ways import (
+    ASKED,
+    HELD_LICENCE,
+    UNSENT,
+    WAYS,
+    Category,
+    Facts,
+    Records,
+    Visit,
+    Way,
+)
 from services.cases.rules.workflow import step_conditions
 from services.cases.rules.workflow.procedure import Procedure
 
@@ -91,8 +101,7 @@ class Checklist:
     """The documents of staff's last request that were not provided since. Staff had seen what was there before."""
     replaced: tuple[Line, ...]
     """The documents that the form has dropped, because the applicant has chosen the licence that they hold."""
-    is_visit: bool
-    """Whether the applicant has yet to come in person, and so brings originals."""
+    visit: Visit
 
     def list_in(self, *states: State) -> list[str]:
         return [line.code for line in self.lines if line.state in states]
@@ -122,11 +131,11 @@ def build(item: dict[str, Any], answers: Mapping[str, Any] | None, facts: Facts)
     """Return the checklist for an item's description. Without `answers`, the situation is unknown."""
     if answers is not None:
         item = _resolve(item, answers, facts)
-    is_visit = answers is not None and not facts.is_visit_over and _needs_visit(item, answers)
-    builder = _Builder(item, facts, is_visit=is_visit)
+    visit = facts.visit or _find_visit(item, answers)
+    builder = _Builder(item, facts, visit)
     lines = tuple(builder.build_line(document) for document in list_documents(item))
     replaced = tuple(builder.build_line(document, HELD_LICENCE) for document in _list_replaced(item, answers))
-    return Checklist(item, facts, lines, builder.requested, replaced, is_visit)
+    return Checklist(item, facts, lines, builder.requested, replaced, visit)
 
 
 def list_documents(item: Mapping[str, Any]) -> list[Document]:
@@ -138,12 +147,15 @@ def list_documents(item: Mapping[str, Any]) -> list[Document]:
     ]
 
 
-def _needs_visit(item: Mapping[str, Any], answers: Mapping[str, Any]) -> bool:
+def _find_visit(item: Mapping[str, Any], answers: Mapping[str, Any] | None) -> Visit:
     visits = [step for step in item.get("steps", ()) if step.get("in_person")]
-    if not any(map(Condition.of_entry, visits)):
-        return bool(visits)
-    skipped = step_conditions.resolve(Procedure.of(item), Form.of(item), answers).skipped
-    return any(step["code"] not in skipped for step in visits)
+    if not visits or answers is None:
+        return Visit.NONE
+    if any(map(Condition.of_entry, visits)):
+        skipped = step_conditions.resolve(Procedure.of(item), Form.of(item), answers).skipped
+        if all(step["code"] in skipped for step in visits):
+            return Visit.NONE
+    return Visit.DUE
 
 
 def _resolve(item: dict[str, Any], answers: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
@@ -172,12 +184,12 @@ def _list_replaced(item: dict[str, Any], answers: Mapping[str, Any] | None) -> l
 
 
 class _Builder:
-    def __init__(self, item: Mapping[str, Any], facts: Facts, *, is_visit: bool) -> None:
+    def __init__(self, item: Mapping[str, Any], facts: Facts, visit: Visit) -> None:
         self._facts = facts
         self._records: dict[Way, Records | None] = {way: way.list_records(facts) for way in WAYS}
         self._declarable = declarable(item)
         self._is_provisional = bool(item.get("provisional_acceptance", {}).get("open"))
-        self._is_visit = is_visit
+        self._visit = visit
         self.requested = self._list_requested(item)
 
     def build_line(self, document: Document, *known: Way) -> Line:
@@ -234,12 +246,12 @@ class _Builder:
             return Bring.SPARED
         bring = next((bring for category, bring in _BRING.items() if category in categories), None)
         is_on_paper = not categories.isdisjoint((Category.UPLOADED, Category.SEEN))
-        if self._is_visit and is_on_paper and bring is Bring.PROVIDED:
+        if self._visit is not Visit.NONE and is_on_paper and bring is Bring.PROVIDED:
             # A picture does not replace the original at the counter.
-            return Bring.BRING
+            return Bring.BRING if self._visit is Visit.DUE else Bring.IF_NEEDED
         if bring is not None:
             return bring
         # Without a consent nobody fetches it, and the visit ends with the decision.
         is_unfetched = document.source == DEPARTMENT and bool(document.keys) and document.described["required"]
-        is_needed_at_visit = self._is_visit and is_unfetched and state is State.NOT_DUE
+        is_needed_at_visit = self._visit is Visit.DUE and is_unfetched and state is State.NOT_DUE
         return Bring.BRING if state in _DUE or is_needed_at_visit else Bring.IF_NEEDED

@@ -21,7 +21,7 @@ from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.source_lookup import list_linked_types
 from services.cases.documents.requirements import store, ways
 from services.cases.documents.requirements.checklist import Checklist, build, list_documents
-from services.cases.documents.requirements.ways import Category, Facts
+from services.cases.documents.requirements.ways import Category, Facts, Visit
 from services.cases.rules.workflow import correction_history
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import AWAITING, ENDED
@@ -122,7 +122,7 @@ def load_for_page(
         demanded=correction_history.documents_demanded(history),
         request=requests[-1] if requests else None,
         is_answer_awaited=case.status in AWAITING,
-        is_visit_over=_is_visit_over(tx, case),
+        visit=_find_visit(tx, case, has_answers=True),
     )
     return complete(tx, store.CASES, Application(case.number, case.applicant, item, found.form, _keep_lines(facts)))
 
@@ -152,17 +152,17 @@ def build_for_cases(
     for case in listed:
         item = items[case.number]
         own = by_case[case.number]
-        is_visit_over = _is_visit_over(tx, case)
+        visit = _find_visit(tx, case, has_answers=False)
         key: object = case.number
         if case.number not in forms and all(row["way"] != store.DEMANDED for row in own):
             provided = frozenset((row["way"], row["document"]) for row in own)
-            key = id(item), is_company(case.applicant), case.is_identified, is_visit_over, provided
+            key = id(item), is_company(case.applicant), case.is_identified, visit, provided
         if key not in built:
             facts = Facts(
                 is_identified=case.is_identified,
                 is_for_applicant=is_for_applicant,
                 is_answer_awaited=case.status in AWAITING,
-                is_visit_over=is_visit_over,
+                visit=visit,
             )
             application = Application(case.number, case.applicant, item, forms.get(case.number, {}), facts)
             built[key] = build_from_rows(tx, application, own)
@@ -175,16 +175,17 @@ def build_from_rows(tx: Transaction, case: Application, rows: Sequence[store.Row
     return build(case.item, case.answers, _keep_lines(facts))
 
 
-def _is_visit_over(tx: Transaction, case: Case) -> bool:
-    """In a procedure with branches, a visit may be ahead until the case has ended."""
+def _find_visit(tx: Transaction, case: Case, *, has_answers: bool) -> Visit | None:
+    """A batch loads no forms for this. In a procedure with branches, a visit may be ahead until the case has ended."""
     item = tx.item(case.item, case.item_version)
-    if item.handling != "visit":
-        return False
-    if case.status in ENDED:
-        return True
+    if item.handling != "visit" or case.status in ENDED:
+        return Visit.NONE
+    if not has_answers and any(step.in_person and step.needed_if for step in item.procedure.steps.values()):
+        return Visit.DEPENDS_ON_ANSWERS
     line = item.procedure.line
     current = item.procedure.step(case.step, case.status)
-    return current in line and not any(step.in_person for step in line[line.index(current) :])
+    is_over = current in line and not any(step.in_person for step in line[line.index(current) :])
+    return Visit.NONE if is_over else None
 
 
 def _list_fetchable(item: Mapping[str, Any]) -> set[str]:

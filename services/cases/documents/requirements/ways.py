@@ -38,6 +38,14 @@ class Category(Enum):
     ABSENT = auto()
 
 
+class Visit(Enum):
+    """Whether the applicant has yet to come in person, and so brings originals."""
+
+    DUE = auto()
+    DEPENDS_ON_ANSWERS = auto()
+    NONE = auto()
+
+
 @dataclass(frozen=True, slots=True)
 class Facts:
     """What is known about the documents of an application. Whatever is left out provides nothing."""
@@ -62,7 +70,8 @@ class Facts:
     request: Request | None = None
     """The last request of staff."""
     is_answer_awaited: bool = False
-    is_visit_over: bool = False
+    visit: Visit | None = None
+    """What the progress of a case says about its visit. Without it, the answers decide."""
     kept: Collection[str] = ()
     """Documents that keep their line although the answers no longer ask for them."""
     records: Mapping[Way, Records] = field(default_factory=dict)

@@ -167,8 +167,11 @@ def test_after_the_visit_no_originals_are_brought(call, citizen):
 
 @pytest.mark.parametrize(("is_ill", "status"), [(True, "bring"), (False, "provided")])
 def test_originals_are_brought_only_if_the_answers_call_for_the_visit(call, citizen, is_ill, status):
-    _, booking = book_for_case(call, citizen, VISIT_IF_ILL, ill=is_ill)
+    number, booking = book_for_case(call, citizen, VISIT_IF_ILL, ill=is_ill)
+    call(OFFICER, act_on_case, number, "accept")
     assert list_statuses(call(citizen, get_booking, booking)) == ["spared", status, "if-needed"]
+    notice = call(NOTIFY, get_booking_notices, [booking])[booking]["notice"]
+    assert list_statuses(notice) == ["spared", "if-needed", "if-needed"], "the mail does not reveal the answer"
 
 
 def test_a_mail_reveals_neither_answers_nor_optional_uploads(call, citizen):
