@@ -35,7 +35,8 @@ def get_booking_notices(tx: Transaction, ids: list[str]) -> dict[str, NoticeSour
 
     spared = cache(lambda item: list_spared(tx, tx.catalogue.get(item)))
     found = store.find(tx.session, store.tickets.c.id.in_([key for key in map(parse_id, ids) if key]))
-    filed = cases.load_cases(tx.session, {ticket.case_number for ticket in found if ticket.case_number})
+    numbers = booking_parties.find_cases(tx, found)
+    filed = cases.load_cases(tx.session, set(numbers.values()))
     checklists = load_for_cases(tx, list(filed.values()), is_for_applicant=True)
     sources = {}
     for ticket, target in booking_parties.load_targets(tx, found).items():
@@ -51,8 +52,8 @@ def get_booking_notices(tx: Transaction, ids: list[str]) -> dict[str, NoticeSour
         )
         if target.item in tx.catalogue and ticket.conflict:
             notice["other_times"] = _list_nearest(list_free(ticket.hall, target.item), ticket.starts_at or tx.now)
-        elif ticket.case_number in checklists:
-            notice["documents"] = _list_for_mail(tx, filed[ticket.case_number], checklists[ticket.case_number])
+        elif (number := numbers.get(ticket.id, "")) in checklists:
+            notice["documents"] = _list_for_mail(tx, filed[number], checklists[number])
         elif target.item in tx.catalogue:
             notice["documents"] = booking_queries.list_usual_documents(tx, ticket, spared(target.item))
         sources[ticket.id] = NoticeSource(notice=notice, target=asdict(target))

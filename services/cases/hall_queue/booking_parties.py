@@ -15,12 +15,23 @@ from onehall.contracts.responses.bookings import MAX_CALLER_NAME, Caller, Princi
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.hall_queue.store import Ticket
+from services.cases.rules.workflow.states import ENDED
 
 _PHONE_DIGITS: Final = range(7, 16)
 _DRAFT: Final = text(
     """
     SELECT CAST(id AS text) FROM drafts WHERE applicant = :applicant AND item = :item AND expires_at > :now
     ORDER BY CAST(id AS text) = :chosen DESC, updated_at DESC, id LIMIT 1
+    """
+)
+_OPEN_CASES: Final = text(
+    """
+    SELECT DISTINCT ON (booking.id) booking.id, cases.number
+    FROM unnest(CAST(:ids AS text[]), CAST(:accounts AS text[]), CAST(:items AS text[]), CAST(:drafts AS text[]))
+        AS booking (id, account, item, draft)
+    JOIN cases ON cases.applicant = booking.account AND cases.item = booking.item
+    WHERE cases.status <> ALL (:ended) AND (cases.idempotency_key = booking.draft OR booking.item = ANY (:visits))
+    ORDER BY booking.id, (cases.idempotency_key = booking.draft) IS TRUE DESC, cases.number DESC
     """
 )
 
@@ -64,6 +75,26 @@ def find_draft(tx: Transaction, ticket: Ticket) -> str | None:
         return None
     values = {"applicant": ticket.account, "item": ticket.item, "now": tx.now, "chosen": ticket.draft or ""}
     return tx.session.execute(_DRAFT, values).scalar()
+
+
+def find_cases(tx: Transaction, found: Collection[Ticket]) -> dict[str, str]:
+    """Map bookings to the cases whose documents they list: the one that a booking was made for, the open one that its
+    draft has become, or the holder's newest open one of a service that is finished in person."""
+    items = {ticket.item for ticket in found if ticket.item and ticket.item in tx.catalogue}
+    visits = [item for item in items if tx.catalogue.get(item).handling == "visit"]
+    numbers = {ticket.id: ticket.case_number for ticket in found if ticket.case_number}
+    others = [ticket for ticket in found if ticket.id not in numbers and (ticket.draft or ticket.item in visits)]
+    if others:
+        values = {
+            "ids": [ticket.id for ticket in others],
+            "accounts": [ticket.account for ticket in others],
+            "items": [ticket.item for ticket in others],
+            "drafts": [ticket.draft for ticket in others],
+            "visits": visits,
+            "ended": list(ENDED),
+        }
+        numbers.update((row.id, row.number) for row in tx.session.execute(_OPEN_CASES, values))
+    return numbers
 
 
 def encrypt_caller(tx: Transaction, booking: str, caller: Caller) -> bytes:

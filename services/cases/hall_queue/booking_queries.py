@@ -79,12 +79,12 @@ def get_booking(tx: Transaction, booking: str) -> BookingDetail:
     }
     # the draft may have been filed or deleted since
     with suppress(NotFound):
-        if detail["is_own"] and ticket.case_number:
-            detail["documents"] = list_documents(get_checklist(tx, ticket.case_number))
-            detail["case"] = ticket.case_number
-        elif detail["is_own"] and (draft := booking_parties.find_draft(tx, ticket)):
+        if detail["is_own"] and (draft := booking_parties.find_draft(tx, ticket)):
             detail["documents"] = list_documents(get_documents(tx, draft).checklist)
             detail["draft"] = draft
+        elif detail["is_own"] and (number := booking_parties.find_cases(tx, [ticket]).get(ticket.id)):
+            detail["documents"] = list_documents(get_checklist(tx, number))
+            detail["case"] = number
     if not (detail["case"] or detail["draft"]) and item in tx.catalogue:
         detail["documents"] = list_usual_documents(tx, ticket, list_spared(tx, tx.catalogue.get(item)))
     return detail

@@ -1264,7 +1264,7 @@ booking:
     {% endif %}
     Booking code: {{ code }}
 
-    Bring your ID card, and the originals of any documents listed here.
+    Bring your ID card, anything that staff have asked you for, and the originals of any documents listed here.
 
     {% for name, status in documents if status == "bring" %}
     - {{ name }}

@@ -1141,7 +1141,7 @@ booking:
     {% endif %}
     预约码：{{ code }}
 
-    请带上身份证。下面如列有材料，请一并带上原件。
+    请带上身份证，以及工作人员要求补交的材料。下面如列有材料，请一并带上原件。
 
     {% for name, status in documents if status == "bring" %}
     - {{ name }}

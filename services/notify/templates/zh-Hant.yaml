@@ -1141,7 +1141,7 @@ booking:
     {% endif %}
     預約碼：{{ code }}
 
-    請帶上身份證。下面如列有材料，請一併帶上原件。
+    請帶上身份證，以及工作人員要求補交的材料。下面如列有材料，請一併帶上原件。
 
     {% for name, status in documents if status == "bring" %}
     - {{ name }}

@@ -71,7 +71,7 @@ class Facts:
     """The last request of staff."""
     is_answer_awaited: bool = False
     visit: Visit | None = None
-    """What the progress of a case says about its visit. Without it, the answers decide."""
+    """What a case's progress or a bundle's parts say about the visit. Without it, the answers decide."""
     kept: Collection[str] = ()
     """Documents that keep their line although the answers no longer ask for them."""
     records: Mapping[Way, Records] = field(default_factory=dict)

@@ -13,7 +13,7 @@ from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Checklist, State, build
 from services.cases.documents.requirements.views import documents_view
-from services.cases.documents.requirements.ways import Facts
+from services.cases.documents.requirements.ways import Facts, Visit
 from services.cases.filing.drafts import offers
 from services.cases.filing.drafts.domain import Draft
 from services.cases.filing.drafts.evidence import sources_for
@@ -72,5 +72,8 @@ def _describe(tx: Transaction, draft: Draft, evidence: Mapping[str, str]) -> loa
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
     facts = Facts(is_identified=is_identified(tx, item, answers, draft.sources), evidence=evidence)
+    parts = [tx.catalogue.get(part.item) for part in item.parts if part.item in tx.catalogue]
+    if any(part.handling == "visit" for part in parts):
+        facts = replace(facts, visit=Visit.DUE)
     description = joint_documents.described(tx.catalogue, item, answers)
     return loaders.Application(draft.id, draft.applicant, description, answers, facts)
