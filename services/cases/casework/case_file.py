@@ -235,7 +235,7 @@ def file_of(
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:
-        file["unseen"] = checklist.due
+        file["unseen"] = checklist.unseen
     if checklist.visit is Visit.DUE:
         file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
     if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):

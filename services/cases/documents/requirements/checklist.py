@@ -13,6 +13,7 @@ from services.cases.documents.attachments.domain import ACCEPTANCE, DEPARTMENT, 
 from services.cases.documents.requirements.ways import (
     ASKED,
     HELD_LICENCE,
+    SEEN,
     UNSENT,
     WAYS,
     Category,
@@ -119,6 +120,13 @@ class Checklist:
     def due(self) -> list[str]:
         """What the applicant must hand in, now or later."""
         return self.missing + self.list_in(State.MAY_FOLLOW)
+
+    @property
+    def unseen(self) -> list[str]:
+        """What is due, and nobody has looked at. A certificate's photo that was seen is due, but need not be shown
+        again for the acceptance."""
+        seen = {line.code for line in self.lines if SEEN in line.recorded}
+        return [code for code in self.due if code not in seen]
 
     @property
     def lacking(self) -> list[str]:

@@ -94,7 +94,7 @@ def require_seen(tx: Transaction, case: Case, details: Details) -> None:
     if details.seen is None:
         return
     known = {*details.seen, *(each.document for each in details.missing if each.document)}
-    lacking = [code for code in load_for_case(tx, case).due if code not in known]
+    lacking = [code for code in load_for_case(tx, case).unseen if code not in known]
     if lacking:
         raise InvalidInput([Fault(pointer=f"/seen/{code}", rule="original", value=code) for code in lacking])
 

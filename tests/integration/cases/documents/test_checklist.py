@@ -75,8 +75,8 @@ ACCOUNT = {"name": FORM["full_name"], "is_name_confirmed": True, "documents": [[
 
 @pytest.fixture
 def call(cases_database):
-    def in_transaction(actor, function, *args, account=None, **named):
-        fields = {"actor": actor, "now": NOW, "catalogue": CATALOGUE, "places": PLACES, "account": account}
+    def in_transaction(actor, function, *args, account=None, catalogue=CATALOGUE, **named):
+        fields = {"actor": actor, "now": NOW, "catalogue": catalogue, "places": PLACES, "account": account}
         with opened(cases_database, **fields) as tx:
             return function(tx, *args, **named)
 
@@ -113,10 +113,19 @@ def test_a_drafts_page_and_its_list_of_documents_both_waive_the_id_card(call, ci
     assert listed == call(citizen, get_draft, draft)["documents"]
 
 
-def test_a_certificates_photo_that_was_only_seen_is_lacking_for_the_acceptance_too(call, citizen):
+def test_a_certificates_photo_that_was_only_seen_stays_missing_but_need_not_be_seen_again(call, citizen):
     at_counter = replace(citizen, client="hall", channel="hall", act="carol")
     number = call(at_counter, submit_draft, call(citizen, begin, PERMIT), seen=["photo"])["number"]
     assert call(OFFICER, count_lacking, number) == 1
+    file = call(OFFICER, get_case_file, number)
+    assert (file["documents"]["missing"], file["unseen"]) == (["photo"], [])
+    assert call(OFFICER, act_on_case, number, "accept", details={"seen": []})["status"] == "accepted"
+    assert call(OFFICER, count_lacking, number) == 1
+
+
+def test_page_and_acceptance_both_ask_for_a_photo_that_nobody_has_seen(call, citizen):
+    at_counter = replace(citizen, client="hall", channel="hall", act="carol")
+    number = call(at_counter, submit_draft, call(citizen, begin, PERMIT))["number"]
     assert call(OFFICER, get_case_file, number)["unseen"] == ["photo"]
     with pytest.raises(InvalidInput, match="/seen/photo"):
         call(OFFICER, act_on_case, number, "accept", details={"seen": []})
@@ -183,6 +192,39 @@ def test_a_mail_reveals_neither_answers_nor_optional_uploads(call, citizen):
     assert list_statuses(call(citizen, get_booking, booking)) == ["spared", "bring", "bring"]
     notice = call(NOTIFY, get_booking_notices, [booking])[booking]["notice"]
     assert list_statuses(notice) == ["spared", "if-needed", "if-needed"]
+
+
+@pytest.mark.parametrize(("item", "status"), [(ONLINE, "provided"), (DISCREET, "bring")], ids=["online", "visit"])
+def test_a_booking_follows_its_draft_into_the_case(call, citizen, item, status):
+    draft = call(citizen, begin, item, **({"ill": True} if item is DISCREET else {}))
+    call(citizen, upload, draft, "deed")
+    booking = call(citizen, bookings.book, item.code, "a", "2026-03-04T09:00:00+08:00", draft=draft)
+    number = call(citizen, submit_draft, draft, account=ACCOUNT)["number"]
+    found = call(citizen, get_booking, booking)
+    assert (found["case"], list_statuses(found)) == (number, ["spared", status, "if-needed"])
+
+
+def test_a_booking_from_the_services_page_is_for_the_case_that_waits_for_a_visit(call, citizen):
+    number, first = book_for_case(call, citizen, VISIT)
+    call(citizen, bookings.cancel, first)
+    booking = call(citizen, bookings.book, VISIT.code, "a", "2026-03-04T09:00:00+08:00")
+    assert call(citizen, get_booking, booking)["case"] == number
+    assert read_booking(call, citizen, booking) == ["spared", "bring", "if-needed"]
+    call(citizen, act_on_case, number, "withdraw")
+    assert call(citizen, get_booking, booking)["case"] is None
+
+
+def test_a_bundle_with_a_visit_in_one_part_asks_for_originals(call, citizen):
+    birth = CATALOGUE.get("birth")
+    part = CATALOGUE.get(birth.parts[0].item)
+    others = [item for item in CATALOGUE.all() if item is not part]
+    catalogue = Catalogue([ServiceItem(part.description | {"handling": "visit"}), *others])
+    draft = call(citizen, begin, birth)
+    for document in call(citizen, get_draft, draft)["documents"]["missing"]:
+        call(citizen, upload, draft, document)
+    booking = call(citizen, bookings.book, "birth", "a", "2026-03-04T09:00:00+08:00", draft=draft)
+    assert "provided" in list_statuses(call(citizen, get_booking, booking))
+    assert "provided" not in list_statuses(call(citizen, get_booking, booking, catalogue=catalogue))
 
 
 def test_a_bundles_booking_lists_documents_without_a_draft(call, citizen):
