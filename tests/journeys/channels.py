@@ -187,7 +187,7 @@ class Pages(Channel):
         """Book a later day, so that neither the time of the test nor a reminder matters. Return the booking's id."""
         browser = self.browser(journey, agent)
         day = day_of(datetime.now(UTC)) + timedelta(days=3)
-        query = f"hall={HALL}&day={day}&case={journey.number}"
+        query = f"hall={HALL}&day={day}" + ("" if journey.joint else f"&case={journey.number}")
         form = browser.open(f"{self.base}/items/{journey.item.code}/book?{query}").form("/book")
         booked = browser.submit(form, {"starts_at": form.fields["starts_at"][0]}).require_ok()
         return booked.path.rpartition("/")[2]

@@ -55,8 +55,10 @@ class Readers:
         own = self.journey.city.api(self.journey.responder).read(f"{self.path}/documents")
         self.compare("own-api", [*own["missing"], *own["may_follow"]], own)
         page = browser.open(self.path)
-        if not self.journey.joint:
-            self.compare("own-page", self.find(page.text, "{name} " + translate("document.needed")), page)
+        if self.journey.joint:
+            # a bundle's documents are on its own page, and its booking is for no single case
+            return
+        self.compare("own-page", self.find(page.text, "{name} " + translate("document.needed")), page)
         if self.journey.booking and self.journey.responder == self.journey.filer:
             self._check_booking(browser.open(f"/bookings/{self.journey.booking}"), page)
 
