@@ -10,7 +10,6 @@ import zlib
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
-from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +18,7 @@ from sqlalchemy import Row
 from chassis.config import settings
 from chassis.db.database import Database
 from chassis.domain.responses.guide_import import Findings, UploadReport
+from chassis.util import clock
 from chassis.util.spreadsheets.table_reader import Table
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.guide_import import ImportOptions, Status
@@ -72,7 +72,7 @@ class UploadProcess:
         with self._database.transaction() as session:
             if status == "saved":
                 stored["withdrawn"] = checked.save(
-                    session, options["files"][0], job.created_by, datetime.now(UTC), withdraws=options["withdraws"]
+                    session, options["files"][0], job.created_by, clock.now(), withdraws=options["withdraws"]
                 )
             store.finish(session, self._upload, status, stored, services)
 
