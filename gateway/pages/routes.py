@@ -134,6 +134,7 @@ from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
 from gateway.pages.offers import lists as offer_lists
 from gateway.pages.offers import own as own_offers
 from gateway.pages.offers import upload as offer_upload
+from gateway.pages.platform.routes import ROUTERS as PLATFORM
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
 from gateway.pages.results import case_result, certificates, licence_changes, verify
 from gateway.web import download_fallback
@@ -308,7 +309,7 @@ _add(bulk_blank_forms.router)
 _add(guide_import.router)
 for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uploads, letters, public_statistics):
     _add(part.router)
-for page_router in CITY:
+for page_router in (*CITY, *PLATFORM):
     _add(page_router)
 _add(item_preview.router)
 _add(item_opening.router)

@@ -30,6 +30,7 @@ SHEETS = (
     "item-preview",
     "statistics",
     "operator",
+    "platform",
     "item-review",
     "item-editor",
 )
