@@ -17,11 +17,13 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database
+from chassis.diagnostics import parallel_checks, process_status
+from chassis.diagnostics.findings import Line, State
+from chassis.diagnostics.process_status import parse_time
 from chassis.messaging import dead_letters, subscriptions
 from chassis.messaging.dead_letters import DeadLetters, Filter
 from cli.commands.legacy_import import take_over
-from cli.common import parallel_checks, process_status
-from cli.common.output import Line, State, parse_time, print_and_exit, with_json
+from cli.common.output import print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database
 from onehall.contracts import topology, typed
 from onehall.contracts.errors import NotFound

@@ -14,8 +14,9 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db import change_log as change_log_store
-from cli.common import parallel_checks
-from cli.common.output import Line, State, print_and_exit, with_json
+from chassis.diagnostics import parallel_checks
+from chassis.diagnostics.findings import Line, State
+from cli.common.output import print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database, database_of, identity_database
 from onehall.contracts import topology
 from onehall.contracts.errors import ServiceUnavailable

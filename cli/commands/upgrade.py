@@ -7,9 +7,9 @@ import sys
 import click
 
 from chassis.db import feature_gates, job_scheduler
+from chassis.diagnostics import process_status
 from chassis.util import clock
 from cli.commands.catalogue import document_links
-from cli.common import process_status
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import database_of
 from cli.common.unfinished_upgrade import list_unfinished_services

@@ -6,14 +6,14 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
-from enum import StrEnum
 from typing import Any
 
 import click
 
-from cli.common import next_steps
+from chassis.diagnostics import next_steps
+from chassis.diagnostics.findings import Line, State, format_duration
 from cli.common.i18n import ENGLISH, display_width, translate
 
 EXIT_WRONG, EXIT_UNSEEN = 1, 2
@@ -21,46 +21,7 @@ _MAX_COLUMN = 60
 """A longer subject, such as all offices of an import, does not push the other lines off the screen."""
 
 
-class State(StrEnum):
-    """The result of one check by `onehall doctor` or a similar command. `wrong` makes the exit code 1, and `unseen` (it
-    could not be checked) makes it 2. With `note` and `well` it stays 0."""
-
-    WRONG = "wrong"
-    UNSEEN = "unseen"
-    NOTE = "note"
-    WELL = "well"
-
-
 _LABELS = {State.WRONG: "WRONG", State.UNSEEN: "?", State.NOTE: "note", State.WELL: "ok"}
-
-
-@dataclass(frozen=True, slots=True)
-class Line:
-    """One line of the output of a command such as `onehall doctor`.
-
-    `what` names the thing, and `says` is the message. The other fields are optional: since when this is so, the impact
-    on people (`hurt`), and which command the operator should run next. The names of the fields are keys of the JSON
-    output.
-    """
-
-    state: State
-    what: str
-    says: str
-    since: datetime | None = None
-    hurt: str | None = None
-    next: str | None = None
-    more: dict[str, Any] = field(default_factory=dict)
-    """More details, which are printed only with `--json`."""
-
-    at: datetime | None = None
-    """When a single event happened that the line is about. If the line is about a state that lasts, `since` is set
-    instead."""
-
-    code: str | None = None
-    """What `onehall doctor` has found (`cli.common.findings`). Unlike the text, it stays the same in all languages."""
-
-    values: dict[str, Any] = field(default_factory=dict)
-    """The details of `code`, from which the texts are made."""
 
 
 def print_and_exit(
@@ -112,19 +73,6 @@ def format_time(at: datetime, now: datetime | None = None, language: str = ENGLI
     return f"{day}{at:%H:%M} UTC" + translate(" ({span} ago)", language).format(
         span=format_duration(now - at, language)
     )
-
-
-def format_duration(time: timedelta, language: str = ENGLISH) -> str:
-    seconds = max(0, round(time.total_seconds()))
-    for text, length in (("{number} d", 86_400), ("{number} h", 3_600), ("{number} min", 60)):
-        if seconds >= 2 * length:
-            return translate(text, language).format(number=seconds // length)
-    return translate("{number} s", language).format(number=seconds)
-
-
-def parse_time(text: str | None) -> datetime | None:
-    """Parse a time that a process of the platform has reported as text. None stays None."""
-    return datetime.fromisoformat(text) if text else None
 
 
 def _to_json(line: Line) -> dict[str, Any]:

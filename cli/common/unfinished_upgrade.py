@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from chassis.db import feature_gates
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import database_of
 from onehall.contracts.release import GATED_SERVICES, VERSION
 

@@ -9,7 +9,7 @@ import click
 import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
-from cli.common.next_steps import pasteable, start
+from chassis.diagnostics.next_steps import pasteable, start
 from cli.demo.oidc_client import Client, SignInFailed, sign_in
 from services.identity.demo import ACCOUNTS, CLIENT_SECRET, PASSWORD
 

@@ -13,9 +13,8 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database, Session
-from cli.common import next_steps, parallel_checks
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics import next_steps, parallel_checks
+from chassis.diagnostics.findings import Finding, State
 from onehall.contracts import topology
 
 LASTS_SECONDS = 1.0

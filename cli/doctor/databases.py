@@ -11,16 +11,12 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.db.postgres import ERROR_CODES, FULL, NO_CONNECTION, READ_ONLY, error_code_of
+from chassis.db.postgres import NO_CONNECTION, error_code_of
+from chassis.diagnostics import parallel_checks, status_checks
+from chassis.diagnostics.dependency_reports import DependencyReport, current_failure
+from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
-from cli.common import next_steps, parallel_checks
-from cli.common.findings import Finding
-from cli.common.output import State
-from cli.doctor import impact
-from cli.doctor.dependency_reports import DependencyReport, current_failure
 from onehall.contracts import topology
-
-READABLE_ERRORS = (ERROR_CODES[READ_ONLY], ERROR_CODES[FULL])
 
 _READ_ONLY = text(
     "SELECT current_setting('transaction_read_only')::boolean, pg_is_in_recovery(), source FROM pg_settings"
@@ -37,20 +33,20 @@ def check() -> dict[str, Finding | None]:
         {name: partial(_check_database, name) for name in named}, parallel_checks.TIMEOUT_SECONDS - 1
     )
     return {
-        name: _failing(name, error_code_of(found)) if isinstance(found, Exception) else found
+        name: status_checks.failing_database(name, error_code_of(found)) if isinstance(found, Exception) else found
         for name, found in results.items()
     }
 
 
 def findings_of(
-    from_here: Mapping[str, Finding | None], dependency_reports: dict[str, list[DependencyReport]]
+    from_here: Mapping[str, Finding | None], dependency_reports: Mapping[str, list[DependencyReport]]
 ) -> Iterator[Finding]:
     """Yield a finding for each database. `from_here` is the result of `check`. `dependency_reports` are the reports of
-    the processes, and this function removes the reports about databases from them."""
+    the processes."""
     for service in topology.SERVICES:
-        reports = dependency_reports.pop(f"{dependency_health.DATABASE} {service}", [])
+        reports = dependency_reports.get(f"{dependency_health.DATABASE} {service}", [])
         seen = current_failure(reports)
-        finding = from_here.get(service) or (_failing(service, str(seen.error)) if seen else None)
+        finding = from_here.get(service) or (status_checks.failing_database(service, str(seen.error)) if seen else None)
         if finding and reports and not seen and finding.values.get("fault") == NO_CONNECTION:
             # the processes keep the connections that they have
             finding = replace(finding, hurt="full.connections")
@@ -71,22 +67,8 @@ def _check_database(service: str) -> Finding | None:
 def read_only(service: str, *, is_standby: bool, source: str) -> Finding:
     """Return the finding for a read-only database. `source` says where PostgreSQL's read-only setting comes from."""
     if is_standby:
-        return _failure(service, "database-standby", can_read=True)
-    return _failure(service, "database-read-only", can_read=True, source=source)
-
-
-def _failing(service: str, error: str) -> Finding:
-    return _failure(service, "database-fails", can_read=error in READABLE_ERRORS, fault=error)
-
-
-def _failure(service: str, code: str, *, can_read: bool, **values: str) -> Finding:
-    return Finding(
-        State.WRONG,
-        code,
-        {"service": service, **values},
-        next=next_steps.inspect_server("database"),
-        hurt=impact.of_database(service, can_read=can_read),
-    )
+        return status_checks.database_failure(service, "database-standby", can_read=True)
+    return status_checks.database_failure(service, "database-read-only", can_read=True, source=source)
 
 
 def _setting(service: str) -> str:

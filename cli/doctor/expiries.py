@@ -10,15 +10,14 @@ from datetime import UTC, datetime, timedelta
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.diagnostics import parallel_checks
+from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.status_checks import SOON
 from chassis.net import tls_expiry
-from cli.common import parallel_checks
-from cli.common.findings import Finding
-from cli.common.output import State
 from cli.common.settings_and_databases import cases_database, identity_database
 from services.identity.oauth import signing_keys
 from services.identity.settings import IdentitySettings
 
-SOON = timedelta(days=30)
 RECENTLY = timedelta(days=7)
 """How long something is still listed after it has expired, because that may be the cause of a problem."""
 

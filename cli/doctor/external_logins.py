@@ -6,11 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
+from chassis.diagnostics.dependency_reports import DependencyReport
+from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
-from cli.common.findings import Finding
-from cli.common.output import State
 from cli.common.settings_and_databases import identity_database
-from cli.doctor.dependency_reports import DependencyReport
 from services.identity.authentication.upstreams import store
 from services.identity.people.staff import role_mapping_store
 

@@ -13,12 +13,11 @@ from sqlalchemy import text
 
 from chassis.config import hardening_checks, settings
 from chassis.db.database import Database
+from chassis.diagnostics import parallel_checks, process_status
+from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus
 from chassis.net.ca_bundle import authorities_for
 from chassis.observability import statusz
-from cli.common import parallel_checks, process_status
-from cli.common.findings import Finding
-from cli.common.output import State
-from cli.common.process_status import ProcessesNotFound, ProcessStatus
 from cli.doctor import network_policies
 from onehall.contracts import topology
 

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from chassis.config.demo_mode import is_demo
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import cases_database, identity_database
 from services.cases.catalogue import store as catalogue
 from services.identity.people.initial_setup import store as accounts

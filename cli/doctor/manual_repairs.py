@@ -8,8 +8,7 @@ from typing import Any
 
 from sqlalchemy import text
 
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import cases_database
 
 MAX_NAMED = 10

@@ -12,8 +12,7 @@ from typing import Any
 import click
 import yaml
 
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 
 COMMAND = (
     "kubectl -n onehall get networkpolicy -o yaml"

@@ -9,8 +9,7 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database, Session
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import cases_database
 from onehall.contracts.errors import ServiceUnavailable
 

@@ -9,8 +9,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import cases_database
 
 # an import and the long form always name an audience

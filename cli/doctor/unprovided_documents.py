@@ -6,8 +6,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.validation.unprovided_documents import list_unprovided

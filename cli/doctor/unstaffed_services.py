@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
+from chassis.diagnostics.findings import Finding, State
 from chassis.domain.places import Places
 from cli.common import city_context
-from cli.common.findings import Finding
-from cli.common.output import State
 from cli.common.settings_and_databases import cases_database
 from services.cases.catalogue import cache, handovers, store
 from services.cases.city import workload

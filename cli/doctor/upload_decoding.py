@@ -8,9 +8,8 @@ import sys
 
 from landlock import landlock_abi_version
 
+from chassis.diagnostics.findings import Finding, State
 from chassis.util import libheif
-from cli.common.findings import Finding
-from cli.common.output import State
 
 _HEVC = 1
 """libheif's `heif_compression_HEVC`, the codec of HEIC photos. Ubuntu packages its decoder as an optional plugin."""

@@ -5,9 +5,8 @@ from __future__ import annotations
 import os
 
 from chassis.config.demo_mode import is_demo
-from cli.common.findings import Finding
+from chassis.diagnostics.findings import Finding, State
 from cli.common.identity_context import identity_call, keys_of
-from cli.common.output import State
 from cli.common.settings_and_databases import cases_database
 from services.cases.city import store as city
 from services.identity.authentication.upstreams import verifying_logins

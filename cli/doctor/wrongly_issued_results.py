@@ -7,8 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from cli.common.findings import Finding
-from cli.common.output import State
+from chassis.diagnostics.findings import Finding, State
 from cli.common.settings_and_databases import cases_database
 from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.documents.results import backfill

@@ -7,8 +7,8 @@ import shlex
 import sys
 from urllib.parse import urlsplit
 
+from chassis.diagnostics.next_steps import command_here
 from cli.common.i18n import display_width, translate
-from cli.common.next_steps import command_here
 from cli.local import restarts
 from cli.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
@@ -114,8 +114,8 @@ def for_case_systems() -> str:
 def notes(platform: Platform) -> list[str]:
     """Return a line for each process that has ended by itself, and one for each queue or table in which events or
     messages wait."""
+    from chassis.diagnostics import process_status  # they load slowly, and a start does not need them
     from cli.commands import queues  # they load slowly, and a start does not need them
-    from cli.common import process_status  # they load slowly, and a start does not need them
 
     ended = restarts.find(platform.state.log / "supervisord.log")
     found = [

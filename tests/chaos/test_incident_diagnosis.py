@@ -19,7 +19,7 @@ import httpx2
 import psycopg2
 import pytest
 
-from cli.doctor import command
+from chassis.diagnostics import status_checks
 from cli.local.platform import Platform
 from cli.local.state import ROOT
 from tests.chaos.support.faults import memory_alarm, pids, stopped
@@ -186,7 +186,7 @@ def fill(path: Path) -> None:
 
 @pytest.mark.skipif(os.getuid() != 0, reason="only root may mount a small disk")
 def test_doctor_reports_a_full_disk_until_it_has_room_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(command, "MIN_FREE_BYTES", 100_000_000)
+    monkeypatch.setattr(status_checks, "MIN_FREE_BYTES", 100_000_000)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", tmp_path], check=True)
     try:
         with fresh(tmp_path / "state", OWN_PORT) as small:

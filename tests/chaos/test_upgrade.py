@@ -49,7 +49,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing
         stack.enter_context(processes.open())
         for _ in range(REPLICAS):
             processes.start(old, old.programs)
-        monkeypatch.setattr("cli.common.process_status._local_ports", processes.status_ports)
+        monkeypatch.setattr("chassis.diagnostics.process_status._local_ports", processes.status_ports)
         hook = stack.enter_context(webhook_subscribed(platform, *WEBHOOK, stack.enter_context(endpoint_of(webhook_ca))))
         people = People(platform)
         stack.callback(people.leave)

@@ -153,7 +153,7 @@ def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[
     with pytest.MonkeyPatch.context() as patch:
         # some tests do not start the other processes
         ports = {name: platform.ports[name] for name in (*SERVICES, "gateway")}
-        patch.setattr("cli.common.process_status._local_ports", lambda: ports)
+        patch.setattr("chassis.diagnostics.process_status._local_ports", lambda: ports)
         run_command(platform.environment, "upgrade", "finish")
     require_open(gates)
 

@@ -10,8 +10,8 @@ from contextlib import closing
 import psycopg2
 import pytest
 
-from cli.common import process_status
-from cli.common.output import State
+from chassis.diagnostics import process_status
+from chassis.diagnostics.findings import State
 from cli.doctor import command, database_locks
 from cli.local import database
 from cli.local.platform import Platform

@@ -7,8 +7,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from cli.common import process_status, unfinished_upgrade
-from cli.common.process_status import ProcessStatus
+from chassis.diagnostics import process_status
+from chassis.diagnostics.process_status import ProcessStatus
+from cli.common import unfinished_upgrade
 from cli.doctor import doubtful_formulas, unchosen_audiences
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import backward_compatibility, publishing, yaml_loader

@@ -16,24 +16,29 @@ import pytest
 from psycopg2 import OperationalError
 
 from chassis.db.postgres import error_code_of
+from chassis.diagnostics import (
+    clock_skew,
+    next_steps,
+    parallel_checks,
+    process_status,
+    queue_checks,
+    root_causes,
+    status_checks,
+)
+from chassis.diagnostics.dependency_reports import DependencyReport, current_failure
+from chassis.diagnostics.findings import Finding, Line, State
+from chassis.diagnostics.process_status import ProcessStatus
+from chassis.diagnostics.status_checks import _about_calendar, _about_proxies, _about_stand_ins
 from chassis.observability import dependency_health, statusz
 from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.queue_depths import Depths
-from cli.commands import queues
-from cli.common import next_steps, parallel_checks, process_status
-from cli.common.findings import Finding
-from cli.common.output import Line, State, print_and_exit
-from cli.common.process_status import ProcessStatus
-from cli.doctor import clock_skew, command, databases, root_causes, upload_decoding
+from cli.common.output import print_and_exit
+from cli.doctor import command, databases, upload_decoding
 from cli.doctor.command import (
     _about_alerts,
-    _about_calendar,
     _about_disk,
     _about_processes,
-    _about_proxies,
-    _about_stand_ins,
 )
-from cli.doctor.dependency_reports import DependencyReport, current_failure
 from onehall.contracts import topology
 
 NOW = datetime.now(UTC)
@@ -86,7 +91,7 @@ def test_exit_code_reflects_the_worst_state(capsys, states, code, as_json):
 def test_a_database_without_a_free_connection_still_serves_the_processes_that_have_one(message):
     refused = OperationalError(f'connection to server at "db" (10.0.0.7), port 5432 failed: {message}')
     assert error_code_of(refused) == "no-connection-free"
-    here = {"identity": databases._failing("identity", error_code_of(refused))}
+    here = {"identity": status_checks.failing_database("identity", error_code_of(refused))}
     for seen, effect in (([observation("identity", None, 0)], "processes that run"), ([], "nobody can sign in")):
         (found,) = (
             each for each in databases.findings_of(here, {"database identity": seen}) if each.state == State.WRONG
@@ -263,7 +268,7 @@ def test_late_queue_is_reported_with_its_consumer():
     waiting = {"waiting": 7, "in_hand": 0, "dead": 0, "since": late, "grown": 0}
     relays = [status_of(f"relay-{source}", queues=[]) for source in topology.publishers() if source != "cases"]
     of_cases = [{"queue": name, **waiting} for name in ("notify.cases", "dept.civil-affairs.cases")]
-    found = queues.findings_of([*relays, status_of("relay-cases", queues=of_cases), status_of("notify")])
+    found = queue_checks.find([*relays, status_of("relay-cases", queues=of_cases), status_of("notify")])
     service, department = by_name(found).values()
     assert "the service notify" in service.says
     assert "a program of civil-affairs" in department.says
@@ -398,14 +403,14 @@ def test_effects_of_a_lock_or_a_down_process_are_not_reported_separately():
     causes = [
         Finding(State.WRONG, "database-locked", {"service": "cases"}),
         Finding(State.WRONG, "process-down", {"process": "notify"}),
-        databases._failing("cases", "disk-full"),
+        status_checks.failing_database("cases", "disk-full"),
         late("rating"),
         late("notify", dead=1),
     ]
     effects = [
         late("cases"),
         late("notify"),
-        databases._failing("cases", "away"),
+        status_checks.failing_database("cases", "away"),
         Finding(State.UNSEEN, "stored-unseen"),
     ]
     assert root_causes.without_effects([*effects, *causes]) == causes
@@ -428,7 +433,7 @@ def test_every_dependency_has_a_chinese_name(language):
         )
     ]
     parts = {*fixed, *named} - {dependency_health.DATABASE, dependency_health.BLOCKED}
-    assert [part for part in parts if command._about_dependency(part, []).to_line(language).what.isascii()] == []
+    assert [part for part in parts if status_checks._about_dependency(part, []).to_line(language).what.isascii()] == []
 
 
 def test_a_missing_decoder_or_sandbox_is_named_with_what_to_install(monkeypatch):

@@ -14,7 +14,7 @@ from click.testing import CliRunner
 
 from chassis.broker_definitions import definitions
 from chassis.config.hardening_checks import BROKER_RIGHTS
-from cli.common.output import State
+from chassis.diagnostics.findings import State
 from cli.doctor import command, hardening, network_policies
 from onehall.contracts.broker_accounts import NAMES, accounts
 from services.identity.broker import permissions

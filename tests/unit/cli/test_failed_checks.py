@@ -2,10 +2,10 @@
 
 from types import SimpleNamespace
 
+from chassis.diagnostics import parallel_checks
+from chassis.diagnostics.findings import State
 from cli.commands import cases
 from cli.commands.catalogue import open_and_close
-from cli.common import parallel_checks
-from cli.common.output import State
 from cli.doctor import command, database_locks
 from onehall.contracts.errors import ServiceUnavailable
 

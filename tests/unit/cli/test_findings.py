@@ -6,43 +6,24 @@ import ast
 import json
 import re
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 
 import pytest
 
+from chassis.diagnostics import findings, impact
+from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
-from cli.common import findings
-from cli.common.findings import Finding
-from cli.common.output import State, print_and_exit
-from cli.doctor import impact
+from cli.common.output import print_and_exit
 from onehall.contracts import topology
+from tests.support.repository import ROOT, find_files
 
-FOUND_BY = (
-    "doctor/command",
-    "doctor/clock_skew",
-    "doctor/databases",
-    "doctor/database_locks",
-    "doctor/external_logins",
-    "commands/queues",
-    "doctor/expiries",
-    "doctor/places_file",
-    "doctor/doubtful_formulas",
-    "doctor/unprovided_documents",
-    "doctor/unchosen_audiences",
-    "doctor/manual_repairs",
-    "doctor/unstaffed_services",
-    "doctor/upload_decoding",
-    "doctor/initial_setup",
-    "doctor/verified_identity",
-    "common/unfinished_upgrade",
-    "doctor/wrongly_issued_results",
-    "common/process_status",
-    "doctor/impact",
-    "doctor/hardening",
-    "doctor/network_policies",
-)
-SOURCES = [Path(f"cli/{name}.py").read_text() for name in FOUND_BY]
-TEXTS = findings._texts(findings.ENGLISH)
+FOUND_BY = [
+    *find_files("chassis/diagnostics", "*.py"),
+    *find_files("cli/doctor", "*.py"),
+    ROOT / "cli/commands/queues.py",
+    ROOT / "cli/common/unfinished_upgrade.py",
+]
+SOURCES = [path.read_text() for path in FOUND_BY]
+TEXTS = findings.catalogue(findings.ENGLISH)
 
 
 def written(source):

@@ -11,9 +11,10 @@ from pathlib import Path
 
 import pytest
 
+from chassis.diagnostics import findings
+from chassis.diagnostics.findings import Finding, Line, State
 from cli.common import i18n
-from cli.common.findings import Finding
-from cli.common.output import Line, State, print_and_exit
+from cli.common.output import print_and_exit
 from cli.doctor import command, hardening
 from cli.local import monitoring, status, supervision
 from cli.local.console import Failure
@@ -56,7 +57,7 @@ def placeholders(text: str) -> list[str]:
 
 @pytest.mark.parametrize("translated", CHINESE)
 def test_every_finding_is_translated_with_the_same_placeholders(translated: str) -> None:
-    english, chinese = (i18n.catalogue(each, "findings") for each in ("en", translated))
+    english, chinese = (findings.catalogue(each) for each in ("en", translated))
     assert english.keys() == chinese.keys()
     assert [key for key, text in english.items() if placeholders(text) != placeholders(chinese[key])] == []
 
@@ -126,7 +127,7 @@ def test_the_next_step_for_a_weak_setting_is_in_the_language_of_the_rest(
 ) -> None:
     monkeypatch.setenv("ONEHALL_RPC_SECRET", "short")
     lines = {found.code: found.to_line(locale_tag) for found in hardening._about_settings([])}
-    assert lines["weak-short"].next == i18n.catalogue(locale_tag, "findings")["weak.short.next"]
+    assert lines["weak-short"].next == findings.catalogue(locale_tag)["weak.short.next"]
     assert [line.code for line in lines.values() if line.state == State.WELL and line.next] == []
 
 

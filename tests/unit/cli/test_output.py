@@ -2,7 +2,8 @@
 
 import pytest
 
-from cli.common.output import Line, State, print_and_exit
+from chassis.diagnostics.findings import Line, State
+from cli.common.output import print_and_exit
 
 
 def test_one_long_subject_does_not_widen_the_other_lines(capsys):

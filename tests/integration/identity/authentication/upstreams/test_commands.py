@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
+from chassis.diagnostics.dependency_reports import DependencyReport
 from chassis.observability import dependency_health
 from cli.doctor import external_logins
-from cli.doctor.dependency_reports import DependencyReport
 from services.identity.authentication.upstreams import commands, store, verifying_logins
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core.accounts.roles import Post

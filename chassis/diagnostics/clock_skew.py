@@ -6,11 +6,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 
+from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.process_status import ProcessStatus
 from chassis.observability import statusz
 from chassis.util import clock
-from cli.common.findings import Finding
-from cli.common.output import State
-from cli.common.process_status import ProcessStatus
 
 TOLERANCE_SECONDS = 5
 

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
+from chassis.diagnostics.process_status import ProcessStatus
 from chassis.observability import dependency_health
-from cli.common.process_status import ProcessStatus
 from onehall.contracts import topology
 
 RECOVERY_MARGIN = timedelta(minutes=1)

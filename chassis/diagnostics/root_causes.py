@@ -5,9 +5,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
-from cli.common.findings import Finding
-from cli.common.output import State
 
 _OF_DATABASE = ("database-locked", "database-fails", "database-read-only", "database-standby")
 _NEEDS_DATABASE = {"clients-unseen": "identity", "agreements-unseen": "cases", "stored-unseen": "cases"}

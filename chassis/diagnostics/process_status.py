@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import socket
+import time
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -14,20 +15,23 @@ from typing import Any
 import httpx2
 
 from chassis.config import settings
+from chassis.diagnostics import parallel_checks
 from chassis.net.ca_bundle import authorities_for
 from chassis.observability import statusz
 from chassis.util.state_folder import state_folder
-from cli.common import parallel_checks
 from onehall.contracts import topology
 
 _TIMEOUT_SECONDS = 4.0
+_REFUSAL_SECONDS = 0.2
+"""A closed port of this machine refuses at once, so waiting longer would tell nothing more."""
+
 _PORT = 8001
 _NOWHERE = ""
 
 
 class ProcessesNotFound(Exception):
     """The command does not know at which hosts and ports the platform's processes listen. The argument is the code of
-    the finding that says why (`cli.common.findings`)."""
+    the finding that says why (`chassis.diagnostics.findings`)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,41 +53,47 @@ class ProcessStatus:
         return str(self.status["process"]) if self.status else self.name
 
 
+def parse_time(text: str | None) -> datetime | None:
+    """Parse a time that a process of the platform has reported as text. None stays None."""
+    return datetime.fromisoformat(text) if text else None
+
+
 def expected() -> list[topology.Process]:
     """Return the processes that this installation needs."""
     has_seals = bool(os.environ.get("ONEHALL_SEAL_URL"))
     return [process for process in topology.processes() if has_seals or not process.is_optional]
 
 
-def poll_all() -> list[ProcessStatus]:
+def poll_all(timeout_seconds: float = _TIMEOUT_SECONDS) -> list[ProcessStatus]:
     """Poll the status of every process of the platform. Raise `ProcessesNotFound` if their hosts and ports are not
-    known."""
+    known. The timeout covers everything, also the DNS lookups."""
     settings.load_local_environment()
     if os.environ["ONEHALL_ENVIRONMENT"] == "local":
-        return poll_local(_local_ports())
-    return _poll_at(_discover())
+        return poll_local(_local_ports(), timeout_seconds)
+    deadline = time.monotonic() + timeout_seconds
+    # two rounds of lookups may hang, and must leave time for the requests
+    endpoints = _discover(timeout_seconds / 4)
+    return _poll_at(endpoints, max(deadline - time.monotonic(), timeout_seconds / 2))
 
 
-def poll_local(ports: Mapping[str, int]) -> list[ProcessStatus]:
+def poll_local(ports: Mapping[str, int], timeout_seconds: float = _TIMEOUT_SECONDS) -> list[ProcessStatus]:
     """Poll the processes of a local platform. `ports` maps their names to their ports."""
     ours = {process.name for process in expected()}
-    return _poll_at({name: f"127.0.0.1:{port}" for name, port in ports.items() if topology.process_of(name) in ours})
+    endpoints = {name: f"127.0.0.1:{port}" for name, port in ports.items() if topology.process_of(name) in ours}
+    return _poll_at(endpoints, timeout_seconds)
 
 
-def _poll_at(endpoints: Mapping[str, str]) -> list[ProcessStatus]:
-    results = parallel_checks.run_all(
-        {name: partial(_poll, name, endpoint) for name, endpoint in endpoints.items()}, _TIMEOUT_SECONDS + 1
-    )
+def _poll_at(endpoints: Mapping[str, str], timeout_seconds: float) -> list[ProcessStatus]:
+    polls = {name: partial(_poll, name, endpoint, timeout_seconds) for name, endpoint in endpoints.items()}
+    results = parallel_checks.run_all(polls, timeout_seconds)
     return [ProcessStatus(name, None) if isinstance(result, Exception) else result for name, result in results.items()]
 
 
-def _poll(name: str, endpoint: str) -> ProcessStatus:
+def _poll(name: str, endpoint: str, timeout_seconds: float) -> ProcessStatus:
     if endpoint == _NOWHERE:
         return ProcessStatus(name, None)
     url, sent = f"http://{endpoint}{statusz.PATH}", datetime.now(UTC)
-    response = httpx2.get(
-        url, timeout=_TIMEOUT_SECONDS, trust_env=False, verify=authorities_for(url)
-    ).raise_for_status()
+    response = httpx2.get(url, timeout=timeout_seconds, trust_env=False, verify=authorities_for(url)).raise_for_status()
     return ProcessStatus(name, dict(response.json()), (sent, datetime.now(UTC)))
 
 
@@ -104,22 +114,22 @@ def are_fakes_down() -> bool:
     if (os.environ.get("ONEHALL_SMTP_HOST"), os.environ.get("ONEHALL_SMTP_PORT")) != (endpoint[0], str(endpoint[1])):
         return False
     try:
-        socket.create_connection(endpoint, _TIMEOUT_SECONDS).close()
+        socket.create_connection(endpoint, _REFUSAL_SECONDS).close()
     except OSError as error:
         # one that is only busy does not refuse
         return isinstance(error, ConnectionRefusedError)
     return False
 
 
-def _discover() -> dict[str, str]:
+def _discover(lookup_seconds: float) -> dict[str, str]:
     """Return the IP address and port of all processes, by DNS.
 
     On Kubernetes one name resolves to the IP addresses of all pods, so each address is also its own key. With Compose
     the key is the name of the process, which resolves only while the process runs.
     """
-    if everyone := _resolve(topology.EVERY_PROCESS):
+    if everyone := _resolve_all([topology.EVERY_PROCESS], lookup_seconds)[topology.EVERY_PROCESS]:
         return {endpoint: endpoint for endpoint in everyone}
-    found = {process.name: _resolve(process.name) for process in expected()}
+    found = _resolve_all([process.name for process in expected()], lookup_seconds)
     if not any(found.values()):
         raise ProcessesNotFound("unreachable")
     return {
@@ -127,6 +137,13 @@ def _discover() -> dict[str, str]:
         for name, endpoints in found.items()
         for replica, endpoint in enumerate(endpoints or [_NOWHERE])
     }
+
+
+def _resolve_all(names: list[str], timeout_seconds: float) -> dict[str, list[str]]:
+    """A name whose lookup hangs has no addresses. Docker passes the name of a stopped container on to the host's DNS
+    server, which may never answer."""
+    results = parallel_checks.run_all({name: partial(_resolve, name) for name in names}, timeout_seconds)
+    return {name: [] if isinstance(result, Exception) else result for name, result in results.items()}
 
 
 def _resolve(name: str) -> list[str]:

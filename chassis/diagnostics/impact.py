@@ -1,13 +1,13 @@
 """The impact of a failure: what people notice when a process of the platform fails, or a dependency such as the mail
 server. Also says whether a third party runs the failed dependency, and not the platform's operator.
 
-The functions return keys of texts in the catalogue of `cli.common.findings`.
+The functions return keys of texts in the catalogue of `chassis.diagnostics.findings`.
 """
 
 from __future__ import annotations
 
+from chassis.diagnostics import findings
 from chassis.observability import dependency_health
-from cli.common import findings
 
 THIRD_PARTY_PREFIXES = (
     dependency_health.REGISTER_OF_PERSONS,

@@ -1,0 +1,123 @@
+"""The findings of `onehall doctor` and of the Platform page. Each finding is a code with values, and its texts are in
+one message catalogue: `locales/<language>/findings.po`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from enum import StrEnum
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+ENGLISH = "en"
+_FOLDER = Path(__file__).parent / "locales"
+
+
+class State(StrEnum):
+    """The result of one check by `onehall doctor` or a similar command. `wrong` makes the exit code 1, and `unseen` (it
+    could not be checked) makes it 2. With `note` and `well` it stays 0."""
+
+    WRONG = "wrong"
+    UNSEEN = "unseen"
+    NOTE = "note"
+    WELL = "well"
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """One line of the output of a command such as `onehall doctor`.
+
+    `what` names the thing, and `says` is the message. The other fields are optional: since when this is so, the impact
+    on people (`hurt`), and which command the operator should run next. The names of the fields are keys of the JSON
+    output.
+    """
+
+    state: State
+    what: str
+    says: str
+    since: datetime | None = None
+    hurt: str | None = None
+    next: str | None = None
+    more: dict[str, Any] = field(default_factory=dict)
+    """More details, which are printed only with `--json`."""
+
+    at: datetime | None = None
+    """When a single event happened that the line is about. If the line is about a state that lasts, `since` is set
+    instead."""
+
+    code: str | None = None
+    """What `onehall doctor` has found. Unlike the text, it stays the same in all languages."""
+
+    values: dict[str, Any] = field(default_factory=dict)
+    """The details of `code`, from which the texts are made."""
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """One thing that a command has found out about the platform.
+
+    `code` names what it is, and `values` has the details, without personal data. The catalogue has up to four texts for
+    a code, which may contain the values: `<code>.what` names the thing, `<code>.says` is the message, `<code>.hurt` the
+    impact on people, and `<code>.next` what to do if there is no command for it. The fields `what`, `says` and `hurt`
+    can name other texts to use instead. If `hurt` is set, the text `<hurt>.next` says what to do. The texts in `says`
+    are joined.
+    """
+
+    state: State
+    code: str
+    values: Mapping[str, Any] = field(default_factory=dict)
+    since: datetime | None = None
+    next: str | None = None
+    what: str | None = None
+    says: tuple[str, ...] = ()
+    hurt: str | None = None
+    more: Mapping[str, Any] = field(default_factory=dict)
+    """Details that `--json` also has outside of `values`, where scripts written for earlier versions expect them."""
+
+    def to_line(self, language: str = ENGLISH) -> Line:
+        texts = catalogue(language)
+        impact_key = self.hurt or f"{self.code}.hurt"
+        step = next((key for key in (f"{self.hurt}.next", f"{self.code}.next") if key in texts), None)
+        return Line(
+            self.state,
+            format_text(self.what or f"{self.code}.what", self.values, language),
+            "".join(format_text(key, self.values, language) for key in self.says or (f"{self.code}.says",)),
+            self.since,
+            format_text(impact_key, self.values, language) if self.hurt or impact_key in texts else None,
+            format_text(step, self.values, language) if self.next is None and step else self.next,
+            dict(self.more),
+            code=self.code,
+            values=dict(self.values),
+        )
+
+
+def format_text(key: str, values: Mapping[str, Any], language: str = ENGLISH) -> str:
+    shown = {
+        name: format_duration(value, language) if isinstance(value, timedelta) else value
+        for name, value in values.items()
+    }
+    return catalogue(language)[key].format(**shown)
+
+
+def has_text(key: str) -> bool:
+    return key in catalogue(ENGLISH)
+
+
+def format_duration(time: timedelta, language: str = ENGLISH) -> str:
+    seconds = max(0, round(time.total_seconds()))
+    for key, length in (("duration.days", 86_400), ("duration.hours", 3_600), ("duration.minutes", 60)):
+        if seconds >= 2 * length:
+            return catalogue(language)[key].format(number=seconds // length)
+    return catalogue(language)["duration.seconds"].format(number=seconds)
+
+
+@cache
+def catalogue(language: str) -> Mapping[str, str]:
+    """Return the texts of all findings by their keys."""
+    # imported here, because most commands need no texts, and would wait for it
+    from babel.messages.pofile import read_po
+
+    with (_FOLDER / language / "findings.po").open("rb") as file:
+        return {str(message.id): str(message.string) for message in read_po(file) if message.id}
