@@ -5,6 +5,11 @@ from __future__ import annotations
 
 from prometheus_client import Counter, Histogram
 
+from chassis.observability import counters
+
+NO_ROUTE = "-"
+"""The route of a request for a static file, or for a path that does not exist."""
+
 _SECONDS = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10)
 
 requests = Counter("onehall_http_requests", "HTTP requests to the gateway", ["method", "route", "status"])
@@ -36,3 +41,11 @@ rpc_seconds = Histogram(
     buckets=_SECONDS,
 )
 files_checked = Counter("onehall_files_checked", "Checks of uploaded files, by outcome", ["outcome"])
+
+
+def _choose_rpc_key(labels: counters.Labels) -> str:
+    prefix = "rpc_http" if labels["transport"] == "http" else "rpc"
+    return f"{prefix}.{labels['service']}"
+
+
+counters.show(rpc_calls, _choose_rpc_key)

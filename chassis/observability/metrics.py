@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from prometheus_client import Counter, Gauge, Histogram
 
-from chassis.observability import disk_space
+from chassis.observability import counters, disk_space
 
 _SECONDS = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30)
 _LAG_SECONDS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5, 30, 120, 600, 3600)
@@ -56,6 +56,7 @@ relay_leader = Gauge(
 relay_published = Counter(
     "onehall_relay_published", "Events that the relay published and the broker confirmed", ["source"]
 )
+counters.show_as(counters.PUBLISHED, relay_published)
 relay_unroutable = Counter("onehall_relay_unroutable", "Published events that no subscriber asked for", ["source"])
 # "looked": the relay's last check of the queues and bindings
 relay_looked = Gauge(
@@ -99,6 +100,7 @@ consumer_lag_seconds = Histogram(
 consumer_events = Counter(
     "onehall_consumer_events", "Events that a service took from a queue, by outcome", ["service", "source", "outcome"]
 )
+counters.show_as(counters.EVENTS, consumer_events, outcome="done")
 inbox_parked = Gauge(
     "onehall_inbox_parked",
     "Events that a service cannot handle yet, because an earlier event of the same subject is missing",
@@ -111,6 +113,7 @@ webhook_leader = Gauge(
     ["source"],
 )
 webhook_attempts = Counter("onehall_webhook_attempts", "Requests to webhooks that have ended, by outcome", ["outcome"])
+counters.show_as(counters.DELIVERED, webhook_attempts, outcome="delivered")
 webhook_pending = Gauge("onehall_webhook_pending", "Events that a webhook has not accepted yet", ["queue"])
 webhook_oldest_seconds = Gauge(
     "onehall_webhook_oldest_seconds", "Age of the oldest event that a webhook has not accepted yet", ["queue"]

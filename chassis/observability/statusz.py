@@ -1,5 +1,5 @@
-"""The status endpoint: shows the state of a process at `/statusz`, for `onehall doctor`. Like `/metrics`, this path is
-not public."""
+"""The status endpoint: shows the state of a process at `/statusz`, for `onehall doctor` and the Platform page. Like
+`/metrics`, this path is not public."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 from prometheus_client import Gauge
 
 from chassis.config import hardening_checks
-from chassis.observability import dependency_health, disk_space
+from chassis.observability import counters, dependency_health, disk_space
 from chassis.util import clock
 from onehall.contracts.release import VERSION, commit
 
@@ -23,6 +23,9 @@ CALENDAR_KNOWN_UNTIL = "calendar_known_until"
 CLOCK_AHEAD = "clock_ahead"
 """The entry that says how many seconds this machine's clock is ahead of the database's (`chassis.util.clock`). It is
 null if the process has not read that clock."""
+
+COUNTERS = "counters"
+"""The entry that says how much work the process has done since it started (`chassis.observability.counters`)."""
 
 DISK_FREE = "disk_free"
 """The entry that says what is free on the disk of the process (`chassis.observability.disk_space.FreeSpace`)."""
@@ -67,6 +70,7 @@ def snapshot() -> dict[str, Any]:
         "running_since": _time(_started_at),
         DISK_FREE: disk_space.free_space()._asdict(),
         hardening_checks.ENTRY: hardening_checks.find_violations(os.environ, _process),
+        COUNTERS: counters.totals(),
         "parts": {
             dependency: status and _plain(asdict(status)) for dependency, status in dependency_health.statuses().items()
         },

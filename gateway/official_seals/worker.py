@@ -13,10 +13,10 @@ import logging
 import time
 from typing import Any, Final
 
-from chassis.observability import dependency_health
+from chassis.observability import counters, dependency_health
 from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
-from gateway import city
+from gateway import city, metrics
 from gateway.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread
 from gateway.files.upload_streaming import part_with
@@ -37,6 +37,8 @@ TIMEOUT_SECONDS: Final = 30.0
 """How long the seal service may take to respond."""
 
 UNEXPECTED: Final = "unexpected"
+
+counters.show_as(counters.DELIVERED, metrics.rpc_calls, method="save_sealed", outcome="ok")
 
 
 class Sealer:

@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from functools import cache
 
+from chassis.observability import counters
 from gateway import metrics
 from gateway.auth.channels import channel_for_path
 from onehall.contracts.actors import CHANNELS, Actor
@@ -29,6 +30,8 @@ never for this long."""
 
 DONE, SLOW, FAILED = OUTCOMES = ("done", "slow", "failed")
 
+_API_PREFIXES = ("/api/", "/oauth/", "/.well-known/", "/callbacks/")
+_PLATFORM_PAGES = "/operator/platform/"
 _SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 _CHANNEL_PREFIX = re.compile(r"/(app|kiosk|hall/visit|hall|api/v1)(?=/)")
 _FOR_ANY_METHOD = (
@@ -77,3 +80,14 @@ def count(method: str, route: str, channel: str, status: int, seconds: float) ->
     outcome = FAILED if status >= 500 else SLOW if seconds > SLOW_SECONDS else DONE
     metrics.acts.labels(action, channel, outcome).inc()
     metrics.act_seconds.labels(action, channel).observe(seconds)
+
+
+def _choose_request_key(labels: counters.Labels) -> str | None:
+    path = labels["route"] + "/"
+    # the Platform page must not show its own requests as traffic
+    if labels["route"] == metrics.NO_ROUTE or path.startswith(_PLATFORM_PAGES):
+        return None
+    return "requests.api" if path.startswith(_API_PREFIXES) else f"requests.{channel_of_page(path)}"
+
+
+counters.show(metrics.requests, _choose_request_key)

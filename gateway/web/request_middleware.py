@@ -98,7 +98,7 @@ def _count_action(scope: Scope, channel: str | None, status: int, seconds: float
 def _record_request(scope: Scope, status: int, seconds: float) -> None:
     # count by the route's template: paths would make one time series for each case. Queries are not in the log either,
     # since they carry authorization codes
-    route = getattr(scope.get("route"), "path", "-")
+    route = getattr(scope.get("route"), "path", metrics.NO_ROUTE)
     metrics.requests.labels(scope["method"], route, str(status)).inc()
     metrics.request_seconds.labels(route).observe(seconds)
     log.info("%s %s %s %.1f ms", scope["method"], loggable_path(scope), status, seconds * 1000)

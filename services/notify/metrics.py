@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from prometheus_client import Counter, Gauge
 
+from chassis.observability import counters
+
 deliveries = Counter(
     "onehall_deliveries",
     "Attempts to send messages to people, and receipts for sent messages, by outcome",
     ["channel", "outcome"],
 )
+counters.show_as(counters.DELIVERED, deliveries, outcome="sent")
 escalations_untold = Counter(
     "onehall_escalations_untold", "Attempts to escalate overdue work that found nobody to tell, not even an operator"
 )

@@ -14,6 +14,7 @@ from datetime import datetime, timedelta
 from urllib.parse import urlencode
 
 from chassis.db.database import Session
+from chassis.observability import counters
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.ssrf_guard import Endpoint
@@ -40,6 +41,7 @@ _USER_AGENT = "OneHall-Logout/1"
 
 for _label in retry_policy.FINAL:
     metrics.logout_notices.labels(_label)
+counters.show_as(counters.DELIVERED, metrics.logout_notices, outcome=retry_policy.DELIVERED)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,7 @@ from typing import Final
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from chassis.observability import counters
 from chassis.webhooks import retry_policy
 from chassis.webhooks.retry_policy import Result as Attempted
 from services.cases.catalogue.evidence_kinds import Kind, holders_in
@@ -39,6 +40,8 @@ NOT_ALLOWED: Final = "not-allowed"
 UNEXPECTED: Final = "unexpected"
 
 _ANSWERS: Final = frozenset(map(str, Result))
+
+counters.show(metrics.registry_answers, lambda labels: counters.DELIVERED if labels["outcome"] in _ANSWERS else None)
 
 Attempt = tuple[ClaimedQuestion, Answer | NoAnswer]
 Deliver = Callable[[Session, ClaimedQuestion, Answer], bool]
