@@ -130,6 +130,7 @@ CREATE TABLE deliveries (
     correlation_id text,
     ticket jsonb,
     on_behalf_of text,
+    traceparent text,
     CONSTRAINT deliveries_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'printed'::text, 'sent'::text, 'delivered'::text, 'failed'::text])))
 );
 
@@ -269,7 +270,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0036');
+INSERT INTO alembic_version VALUES ('0037');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
