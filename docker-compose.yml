@@ -492,6 +492,7 @@ services:
       ONEHALL_NOTIFY_URL: http://notify:8001
       ONEHALL_RATING_URL: http://rating:8001
       ONEHALL_UPSTREAMS_URL: http://logout-identity:8001
+      ONEHALL_PROMETHEUS_URL: http://prometheus:9090
       # deploy/compose/departments.yml sets it
       ONEHALL_DEPARTMENTS_BROKER_URL: ""
     volumes: ["files:/files", "./deploy/compose/own:/etc/onehall:ro"]

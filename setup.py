@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import runpy
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +14,7 @@ from setuptools.command.sdist import sdist
 
 HERE = Path(__file__).resolve().parent
 MADE = ("gateway.styles.build", "gateway.fonts.build")
+RUNBOOKS = ("docs/operate/run/runbook.md", "docs/zh-Hans/operate/run/runbook.md")
 RUN_ALONE = """
 import runpy, sys, types
 # the package itself needs libraries that are not here while a wheel is built
@@ -36,7 +38,7 @@ def locked(file: str) -> list[str]:
 
 
 class BuildWithGeneratedFiles(build_py):
-    """Adds styles, fonts, the commit and type stubs. An editable install needs none of them from here."""
+    """Adds styles, fonts, the runbook, the commit and type stubs. An editable install needs none of them from here."""
 
     def run(self) -> None:
         if not self.editable_mode:
@@ -46,6 +48,10 @@ class BuildWithGeneratedFiles(build_py):
         if not self.editable_mode:
             record_commit(Path(self.build_lib))
             write_alias_stubs(Path(self.build_lib))
+            for runbook in RUNBOOKS:
+                packaged = Path(self.build_lib, "gateway/monitoring", runbook)
+                packaged.parent.mkdir(parents=True, exist_ok=True)
+                shutil.copyfile(HERE / runbook, packaged)
 
 
 class SourcesWithCommit(sdist):

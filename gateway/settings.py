@@ -51,6 +51,16 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
             "logins](docs/operate/connect/external-logins.md). The default fits Compose and Kubernetes"
         ),
     )
+    prometheus_url: str = Field(
+        default="",
+        pattern=r"^$|^https?://[^\s?#]+$",
+        repr=False,
+        description=(
+            "the Prometheus from which the Platform page shows alerts and charts, "
+            "`http[s]://[user:password@]host[:port][/prefix]`. It is called without a proxy. Compose sets it; on "
+            "Kubernetes, set it in your overlay and allow the connection there"
+        ),
+    )
     cookie_key: EncryptionKey
     other_cookie_key: EncryptionKey | None = None
     web_client_secret: SecretStr = Field(

@@ -32,7 +32,7 @@ _PLAIN = {"amqp", "http"}
 _ENCRYPTED_SSL_MODES = ("require", "verify-ca", "verify-full")
 """The values of PostgreSQL's `sslmode` with which nothing is sent without encryption."""
 
-_COMPOSE_HOSTS = ("postgres", "rabbitmq", "mail-sink")
+_COMPOSE_HOSTS = ("postgres", "rabbitmq", "mail-sink", "prometheus")
 """The servers that Compose runs on a closed network of its one machine."""
 
 _FILES = "ONEHALL_FILES_SECRET"

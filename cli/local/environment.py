@@ -10,7 +10,7 @@ import secrets
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 
-from cli.local import demo_switch
+from cli.local import demo_switch, monitoring
 from cli.local.fakes import company_registry, evidence_registries, population_registry, seal_service, sms_provider
 from cli.local.state import State
 from onehall.contracts import broker_accounts
@@ -62,6 +62,7 @@ SET_BY_YOU = (
     "ONEHALL_DEMO",
     "ONEHALL_PLACE_NAME",
     "ONEHALL_OBSERVE",
+    "ONEHALL_PROMETHEUS_URL",
     "ONEHALL_POLL_SCALE",
     "ONEHALL_ALERTS_TO",
     "ONEHALL_ALERTS_URL",
@@ -173,6 +174,8 @@ def make_environment(
         environment["ONEHALL_COMPANY_REGISTRY_URL"] = environment["ONEHALL_REGISTRY_URL"] + company_registry.PATH
     if uses_private_sms(given):
         environment |= sms_provider.SETTINGS | {"ONEHALL_SMS_URL": f"http://{HOST}:{ports['sms']}"}
+    if monitoring.is_enabled(given) and not monitoring.find_obstacle():
+        environment["ONEHALL_PROMETHEUS_URL"] = f"http://{HOST}:{ports['prometheus']}"
     environment |= _broker_urls(ports, secret, given) | _service_urls(ports, secret)
     environment |= _of_demo(ports) if demo_switch.is_demo(secret, given) else _without_demo(secret)
     return environment | dict(given)

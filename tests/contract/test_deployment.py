@@ -525,7 +525,8 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     files = [name for name in listed.stdout.splitlines() if (ROOT / name).is_file()]
     locks = ("requirements.lock", "requirements-dev.lock", "requirements-local.in")
     recipe = ("pyproject.toml", "setup.py", "MANIFEST.in", "deploy/departments/alias_stubs.py")
-    for name in (*files, *locks, *recipe, "README.md", "LICENSE"):
+    runbooks = re.findall(r"^!(docs/.+)", (ROOT / ".dockerignore").read_text(), re.MULTILINE)
+    for name in (*files, *locks, *recipe, *runbooks, "README.md", "LICENSE"):
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
     for made in ("gateway/static/build", "gateway/fonts/build"):
@@ -549,6 +550,8 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     printed = subprocess.run(command, cwd=tmp_path / "installed", capture_output=True, text=True, check=True).stdout
     assert wheel.name.startswith(f"onehall-{VERSION}-")
     assert printed == f"onehall {VERSION} (commit 1a2b3c1a2b3c)\n"
+    code = "from gateway.monitoring.runbook_html import render; render('zh-Hans')"
+    subprocess.run([sys.executable, "-c", code], cwd=tmp_path / "installed", check=True)
 
 
 def test_the_image_is_built_from_every_package_and_locked_tools() -> None:

@@ -2,4 +2,6 @@
 
 from fastapi import APIRouter
 
-ROUTERS: tuple[APIRouter, ...] = ()
+from gateway.pages.platform import runbook
+
+ROUTERS: tuple[APIRouter, ...] = (runbook.router,)

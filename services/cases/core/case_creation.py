@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import json
 
+from prometheus_client import Counter
+
+from chassis.db.database import after_commit
 from onehall.contracts.region_code import RegionCode
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
@@ -16,6 +19,8 @@ from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import actions
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import AT_HALL
+
+_cases_filed = Counter("onehall_cases_filed", "Cases that were filed, through any channel")
 
 
 def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> Filed | None:
@@ -34,6 +39,7 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
         store.add_events(tx.session, actions.submitted(filed.case, filing.by, filed_with))
         deadline_timers.schedule_next(tx, filed.case)
         applicant_step_reminders.announce(tx, None, filed.case, filing.item.procedure)
+        after_commit(tx.session, _cases_filed.inc)
     return filed
 
 

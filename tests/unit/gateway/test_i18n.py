@@ -125,7 +125,7 @@ KEY_PREFIXES = (
     "editor.if-", "editor.or-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
-    "key-figure.", "trend.", "sheet-name.",
+    "key-figure.", "trend.", "sheet-name.", "alert.",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",

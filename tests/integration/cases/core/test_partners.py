@@ -17,6 +17,7 @@ from typing import Any
 import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
+from prometheus_client import REGISTRY
 from sqlalchemy import NullPool, create_engine, text
 
 from chassis.db.database import Database
@@ -179,6 +180,14 @@ def test_filing_is_idempotent_by_reference(town: Town) -> None:
     assert town.refused(422, **filing | {"applicant": who}) == ["/reference"], "the ID number was corrected"
     again = town.filing(corrected, reference=f"{filing['reference']}-2")
     assert town.bank.post("/cases", **again)["number"] not in filed
+
+
+def test_the_metric_of_filings_counts_a_repeated_filing_once(town: Town) -> None:
+    filing = town.filing(new_id_number())
+    before = REGISTRY.get_sample_value("onehall_cases_filed_total")
+    town.bank.post("/cases", **filing)
+    town.bank.post("/cases", **filing)
+    assert REGISTRY.get_sample_value("onehall_cases_filed_total") == before + 1
 
 
 def test_a_partner_reads_only_the_status_of_its_case(town: Town) -> None:
