@@ -493,6 +493,8 @@ services:
       ONEHALL_RATING_URL: http://rating:8001
       ONEHALL_UPSTREAMS_URL: http://logout-identity:8001
       ONEHALL_PROMETHEUS_URL: http://prometheus:9090
+      # the Platform page expects `seals-cases` then. The URL itself may contain a password
+      ONEHALL_HAS_SEALS: ${ONEHALL_SEAL_URL:+true}
       # deploy/compose/departments.yml sets it
       ONEHALL_DEPARTMENTS_BROKER_URL: ""
     volumes: ["files:/files", "./deploy/compose/own:/etc/onehall:ro"]

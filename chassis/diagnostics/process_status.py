@@ -60,7 +60,7 @@ def parse_time(text: str | None) -> datetime | None:
 
 def expected() -> list[topology.Process]:
     """Return the processes that this installation needs."""
-    has_seals = bool(os.environ.get("ONEHALL_SEAL_URL"))
+    has_seals = bool(os.environ.get("ONEHALL_SEAL_URL") or os.environ.get(topology.HAS_SEALS))
     return [process for process in topology.processes() if has_seals or not process.is_optional]
 
 

@@ -69,10 +69,13 @@ class Program:
 
 
 def all_programs(state: State, ports: Mapping[str, int], replicas: int, given: Mapping[str, str]) -> list[Program]:
+    has_seals = given.get("ONEHALL_SEAL_URL") != ""
+    # the Platform page must know which processes to expect, and their ports
+    of_gateway = {"ONEHALL_STATE": str(state.folder), topology.HAS_SEALS: "true" if has_seals else ""}
     ours = [
-        _program(process, replica, ports)
+        _program(process, replica, ports, of_gateway if stage_of(process) == GATEWAY else {})
         for process in processes()
-        if not process.is_optional or given.get("ONEHALL_SEAL_URL") != ""
+        if not process.is_optional or has_seals
         for replica in range(replicas if stage_of(process) == SERVICES else 1)
     ]
     return [*_servers(state, ports, given), *ours]
@@ -100,7 +103,7 @@ WITHOUT_DNS = {"EVENTLET_NO_GREENDNS": "yes"}
 hosts are IP addresses, and loading it takes a tenth of their start time."""
 
 
-def _program(process: Process, replica: int, ports: Mapping[str, int]) -> Program:
+def _program(process: Process, replica: int, ports: Mapping[str, int], environment: Mapping[str, str]) -> Program:
     name = replica_name(process.name, replica)
     resolving = WITHOUT_DNS if stage_of(process) == SERVICES else {}
     return Program(
@@ -111,7 +114,7 @@ def _program(process: Process, replica: int, ports: Mapping[str, int]) -> Progra
         port=ports[name],
         # of several relays only one publishes events. The others are healthy but not ready
         ready="/healthz" if stage_of(process) == RELAYS else "/readyz",
-        environment={"ONEHALL_HTTP_PORT": str(ports[name]), **resolving},
+        environment={"ONEHALL_HTTP_PORT": str(ports[name]), **resolving, **environment},
         needs=needs(process),
     )
 

@@ -318,6 +318,10 @@ class Process:
         return self.module.split(".")[1] if self.module.startswith("services.") else None
 
 
+HAS_SEALS = "ONEHALL_HAS_SEALS"
+"""The variable that tells the gateway that `seals-cases` should run. Compose and a local platform set it in place of
+the seal service's URL, which may contain a password."""
+
 EVERY_PROCESS = "processes"
 """The host name that resolves to all processes on Kubernetes. `onehall doctor` uses it to poll each of them."""
 

@@ -29,6 +29,7 @@ from supervisor.options import ServerOptions
 
 from chassis.broker_definitions import password_name
 from chassis.config.settings import load
+from chassis.diagnostics import process_status
 from cli.commands.legacy_import import TakeOverSettings
 from cli.common.settings_and_databases import OperatorSettings
 from cli.local import broker
@@ -337,7 +338,9 @@ def test_composes_broker_checks_tokens_as_the_local_one_does() -> None:
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
 def test_supervisor_gives_no_more_than_compose(process: Process) -> None:
     ours = {name for name in environment_of(process, "supervisor") if is_ours(name)}
-    assert ours <= compose_environment(process.name).keys()
+    # only a local gateway needs a file to find the other processes
+    local_only = {"ONEHALL_STATE"} if process.name == "gateway" else set()
+    assert ours - compose_environment(process.name).keys() == local_only
 
 
 def test_supervisor_gives_a_server_nothing_of_ours(tmp_path: Path) -> None:
@@ -472,6 +475,38 @@ def test_only_processes_with_a_broker_account_may_reach_the_broker() -> None:
         if any(variable["name"] == "AMQP_URI" for variable in container.get("env", ()))
     }
     assert allowed == with_account
+
+
+def test_gateways_reach_the_status_of_every_process_on_kubernetes() -> None:
+    policies = {each["metadata"]["name"]: each["spec"] for each in base() if each["kind"] == "NetworkPolicy"}
+
+    def names(*selecting: Document) -> set[str]:
+        workloads = [workload for peer in selecting for workload in kubernetes.selected(peer["podSelector"], base())]
+        return {workload["metadata"]["name"] for workload in workloads}
+
+    (egress,) = policies["gateway-to-processes"]["egress"]
+    (ingress,) = policies["status"]["ingress"]
+    assert names(policies["gateway-to-processes"]) == {"gateway"}
+    assert names(*egress["to"]) == names(policies["status"]) == COMMANDS.keys()
+    assert names(*ingress["from"]) == {"gateway", "operator"}
+    assert egress["ports"] == ingress["ports"] == [{"port": int(METRICS_PORT)}]
+    assert "gateway" in names(policies["names"])
+
+
+def test_the_gateway_reaches_the_status_of_every_process_with_compose() -> None:
+    for name, service in compose_processes().items():
+        environment = compose_environment(name)
+        assert "inside" in service["networks"], name
+        assert (environment["ONEHALL_HTTP_HOST"], environment["ONEHALL_HTTP_PORT"]) == ("0.0.0.0", METRICS_PORT), name  # noqa: S104
+
+
+@pytest.mark.parametrize("place", ["supervisor", "compose"])
+def test_the_gateway_expects_the_seal_process_without_knowing_the_url(place: str) -> None:
+    (gateway,) = (process for process in processes() if process.name == "gateway")
+    environment = environment_of(gateway, place)
+    assert "ONEHALL_SEAL_URL" not in environment
+    with mock.patch.dict(os.environ, environment, clear=True):
+        assert process_status.expected() == list(processes())
 
 
 def test_the_example_overlay_restricts_every_open_egress_rule() -> None:
@@ -628,6 +663,7 @@ def compose_environment(name: str) -> dict[str, str]:
 def _interpolated(value: str) -> str:
     """Replace the variables in a value, as Compose does. Variables without a default get a value that an operator could
     have filled in."""
+    value = re.sub(r"\$\{(\w+):\+([^}]*)\}", lambda name: name[2] if OPERATOR_VALUES.get(name[1]) else "", value)
     given = re.compile(r"\$\{(\w+)(?::-([^}]*)|:\?[^}]*)\}")
     return given.sub(lambda name: OPERATOR_VALUES.get(name[1], FILLED_IN if name[2] is None else name[2]), value)
 

@@ -50,7 +50,8 @@ spec:
       ports:
         - port: 8001
 ---
-# `onehall doctor` asks each process for its status
+# `onehall doctor` and the gateways' Platform page ask each process for its status. Only the services and
+# `logout-identity` take calls at this port, too
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -65,6 +66,9 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/component: operation
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: gateway
       ports:
         - port: 8001
 ---
@@ -76,6 +80,23 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/component: operation
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels:
+              onehall: process
+      ports:
+        - port: 8001
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gateway-to-processes
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: gateway
   policyTypes: [Egress]
   egress:
     - to:

@@ -1,4 +1,4 @@
-# One name for all pods of processes, ready or not: `onehall doctor` asks each of them.
+# One name for all pods of processes, ready or not: `onehall doctor` and the Platform page ask each of them.
 apiVersion: v1
 kind: Service
 metadata:
