@@ -1,6 +1,6 @@
 """The counters at `/statusz`, from which the Platform page calculates rates without a Prometheus server.
 
-They are sums of the process's Prometheus counters, made when somebody asks. So they cost the counted work nothing.
+Most are sums of the process's Prometheus counters, made when somebody asks. So they cost the counted work nothing.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ Labels = Mapping[str, str]
 ChooseKey = Callable[[Labels], str | None]
 
 _shown: list[tuple[Counter, ChooseKey]] = []
+_added: dict[str, int] = {}
 
 
 def show(counter: Counter, choose_key: ChooseKey) -> None:
@@ -30,9 +31,14 @@ def show_as(key: str, counter: Counter, **wanted: str) -> None:
     show(counter, lambda labels: key if wanted.items() <= labels.items() else None)
 
 
+def add(key: str, amount: int) -> None:
+    """Count something that Prometheus does not count. Only one thread may add to a key."""
+    _added[key] = _added.get(key, 0) + amount
+
+
 def totals() -> dict[str, int]:
     """Return the counters by their keys. They only grow while the process runs, and a missing key means zero."""
-    sums: defaultdict[str, int] = defaultdict(int)
+    sums: defaultdict[str, int] = defaultdict(int, _added)
     for counter, choose_key in _shown:
         for family in counter.collect():
             for sample in family.samples:

@@ -94,6 +94,12 @@ def expect(*dependencies: str) -> None:
         _statuses.setdefault(dependency, None)
 
 
+def forget(*dependencies: str) -> None:
+    """Remove the status of dependencies that this process has stopped using. It would never see the end of a fault."""
+    for dependency in dependencies:
+        _statuses.pop(dependency, None)
+
+
 def mark_up(dependency: str) -> None:
     _record(dependency, None)
 

@@ -72,8 +72,8 @@ def check(passes: Check) -> Application:
     return respond
 
 
-def _serve_status(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
-    return respond_json(start_response, "200 OK", statusz.snapshot())
+def serve_status(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
+    return respond_json(start_response, "200 OK", statusz.answer_request())
 
 
 def as_json(content: object) -> bytes:
@@ -97,7 +97,7 @@ def respond_json(start_response: StartResponse, status: str, content: object) ->
 def serve(host: str, port: int, routes: dict[str, Application]) -> Server:
     """Start the HTTP server in the background. It serves `routes` (by path prefix), `/metrics` and `/statusz`, until
     `stop()` is called."""
-    table = {"/metrics": make_wsgi_app(), statusz.PATH: _serve_status, **routes}
+    table = {"/metrics": make_wsgi_app(), statusz.PATH: serve_status, **routes}
 
     def dispatch(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
         path = environ.get("PATH_INFO", "")

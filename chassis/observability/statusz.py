@@ -3,7 +3,9 @@
 
 from __future__ import annotations
 
+import math
 import os
+import time
 from collections.abc import Callable
 from dataclasses import asdict
 from datetime import UTC, datetime, timedelta
@@ -30,6 +32,19 @@ COUNTERS = "counters"
 DISK_FREE = "disk_free"
 """The entry that says what is free on the disk of the process (`chassis.observability.disk_space.FreeSpace`)."""
 
+UNSENT = "unsent"
+QUEUES = "queues"
+MESSAGES = "messages"
+WEBHOOKS = "webhooks"
+"""The entries with backlogs. Each has a second entry with the time of the measurement, such as `unsent_at`. A backlog
+without that time is unknown."""
+
+WATCHED_SECONDS = 10.0
+"""For how long a process counts as watched after a request for its status."""
+
+FRESH_SECONDS = 2.0
+"""How often a watched process repeats a cheap measurement. The Platform page polls at this interval."""
+
 _ahead = Gauge(
     "onehall_clock_ahead_seconds", "How far this machine's clock is ahead of the database's, or of a service's"
 )
@@ -38,6 +53,8 @@ _ahead.set_function(lambda: (clock.ahead() or timedelta()).total_seconds())
 _started_at = datetime.now(UTC)
 _process = ""
 _entries: dict[str, Callable[[], Any]] = {}
+_measurements: dict[str, tuple[Any, datetime]] = {}
+_requested_at = -math.inf
 
 
 def name(of_process: str) -> None:
@@ -57,6 +74,24 @@ def add_entry(key: str, content: Callable[[], Any]) -> None:
 
 def remove_entry(key: str) -> None:
     _entries.pop(key, None)
+    _measurements.pop(key, None)
+
+
+def show_measurement(key: str, value: Any, measured_at: datetime | None = None) -> None:
+    """Show a value, and in the entry `<key>_at` when it was measured. By default that is now."""
+    _measurements[key] = (value, measured_at or clock.now())
+
+
+def is_watched() -> bool:
+    """Whether somebody polls the status, as an open Platform page does. Only then is it worth measuring more often."""
+    return time.monotonic() - _requested_at < WATCHED_SECONDS
+
+
+def answer_request() -> dict[str, Any]:
+    """Return the status for somebody who asks for it. The process then counts as watched."""
+    global _requested_at
+    _requested_at = time.monotonic()
+    return snapshot()
 
 
 def snapshot() -> dict[str, Any]:
@@ -74,7 +109,17 @@ def snapshot() -> dict[str, Any]:
         "parts": {
             dependency: status and _plain(asdict(status)) for dependency, status in dependency_health.statuses().items()
         },
-    } | {key: content() for key, content in list(_entries.items())}
+        **{key: content() for key, content in list(_entries.items())},
+        **_describe_measurements(),
+    }
+
+
+def _describe_measurements() -> dict[str, Any]:
+    entries = {}
+    for key, (value, measured_at) in list(_measurements.items()):
+        entries[key] = value
+        entries[f"{key}_at"] = _time(measured_at)
+    return entries
 
 
 def _plain(values: dict[str, Any]) -> dict[str, Any]:

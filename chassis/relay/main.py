@@ -33,6 +33,7 @@ _LEAD_SECONDS = 1.0
 _LONGEST_WAIT_SECONDS = 5.0
 _STALLED_SECONDS = 60.0
 _SHUTDOWN_SECONDS = 2.0
+_BROKER_PARTS = (dependency_health.BROKER, dependency_health.BROKER_MANAGEMENT, dependency_health.BROKER_RESOURCES)
 
 INTERRUPTIONS = (psycopg2.Error, AMQPError, AMQPConnectorException, OSError)
 """Errors that mean that the broker or the database cannot be reached. `AMQPConnectorException` is one of them, because
@@ -64,6 +65,8 @@ class Relay:
             except INTERRUPTIONS as error:
                 _record_failure(error)
                 wait = _LEAD_SECONDS if self._has_led else wait
+                if statusz.is_watched():
+                    wait = min(wait, statusz.FRESH_SECONDS)
                 log.warning("the relay cannot reach the database or the broker (%r); trying again in %s s", error, wait)
                 self._stopped.wait(wait)
                 wait = min(2 * wait, _LONGEST_WAIT_SECONDS)
@@ -88,16 +91,21 @@ class Relay:
                 # only the leader asks the broker, so an alarm of our own term would never end. It is kept between two
                 # terms of ours, because an alarm ends each of them
                 metrics.broker_alarm.clear()
+                dependency_health.forget(*_BROKER_PARTS)
+                statusz.remove_entry(statusz.UNSENT)
                 self._last_iteration = time.monotonic()
                 if self._stopped.wait(_LEAD_SECONDS):
                     return
+            # each term fails at once while the broker is down, which is just when the backlog grows. So it is measured
+            # first, and shown until another relay leads or the database fails
+            statusz.show_measurement(statusz.UNSENT, store.backlog()[0])
+            dependency_health.mark_up(dependency_health.DATABASE)
             self._publish(store)
         finally:
             self._leads.set(0)
             metrics.clear_leader_metrics()
-            statusz.remove_entry("queues")
+            statusz.remove_entry(statusz.QUEUES)
             statusz.remove_entry("stuck")
-            statusz.remove_entry("unsent")
             store.close()
 
     def _publish(self, store: OutboxStore) -> None:
@@ -127,6 +135,7 @@ class Relay:
 def _record_failure(error: Exception) -> None:
     if isinstance(error, psycopg2.Error):
         dependency_health.mark_down(dependency_health.DATABASE, error_code_of(error))
+        statusz.remove_entry(statusz.UNSENT)
     else:
         is_blocked = isinstance(error, ConnectionBlockedTimeout)
         dependency_health.mark_down(

@@ -9,12 +9,13 @@ from __future__ import annotations
 import logging
 import threading
 import time
+from contextlib import suppress
 
 import httpx2
 import pika
 
 from chassis.messaging import broker_topology
-from chassis.observability import dependency_health, metrics
+from chassis.observability import dependency_health, metrics, statusz
 from chassis.relay.consumer_progress import QUIET_POLLS
 from chassis.relay.dead_letter_requests import QueueRequestHandler
 from chassis.relay.management_api import Management
@@ -69,7 +70,7 @@ class Maintenance:
         self._management = management
         self._monitor = QueueMonitor(self._channel, store, publisher, self._replayer, management)
         self._stopped = threading.Event()
-        self._checked_at = self._retention_at = float("-inf")
+        self._checked_at = self._refreshed_at = self._retention_at = float("-inf")
         self._seen_position = -1
         self._quiet_checks = 0
         self._thread = threading.Thread(target=self._run, name="upkeep", daemon=True)
@@ -131,6 +132,7 @@ class Maintenance:
         has_changed = self._rebinder.step()
         has_more = self._request_handler.step()
         self._check_when_due()
+        self._refresh_while_watched()
         self._apply_retention_when_due()
         if not has_changed:
             return CHANGE_SECONDS
@@ -168,6 +170,14 @@ class Maintenance:
             metrics.relay_looked.labels(self._source).set_to_current_time()
         # counted from the end of the check, because a check that takes long must leave time for replays
         self._checked_at = time.monotonic()
+
+    def _refresh_while_watched(self) -> None:
+        age = time.monotonic() - max(self._checked_at, self._refreshed_at)
+        if statusz.is_watched() and age >= statusz.FRESH_SECONDS:
+            # the next check reports a plugin that does not respond
+            with suppress(httpx2.HTTPError):
+                self._monitor.refresh_depths()
+            self._refreshed_at = time.monotonic()
 
     def _record_alarms(self) -> None:
         alarms = self._management.alarms()

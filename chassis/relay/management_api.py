@@ -16,6 +16,8 @@ from chassis.relay.stuck_queues import StuckQueueDetector
 
 _TIMEOUT_SECONDS = 5.0
 _RUNNING = "running"
+# without the plugin's own statistics, which cost the most and arrive even later
+_TOTALS = {"disable_stats": "true", "enable_queue_totals": "true"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,9 +57,7 @@ class Management:
         self._stuck = StuckQueueDetector()
 
     def poll(self) -> BrokerState:
-        # without the plugin's own statistics, which cost the most and arrive even later
-        totals = {"disable_stats": "true", "enable_queue_totals": "true"}
-        queues = self._get("queues", totals)
+        queues = self._get("queues", _TOTALS)
         bindings = self._get("bindings", {"columns": "source,destination,routing_key"})
         # The list of queues may lack those whose leader was on a node that is down (RabbitMQ 3.10). They are not lost:
         # every queue that exists has a binding to the default exchange
@@ -68,6 +68,10 @@ class Management:
             frozenset((binding["source"], binding["destination"], binding["routing_key"]) for binding in bindings),
             self._stuck.check(queues, time.monotonic()),
         )
+
+    def depths(self) -> dict[str, Depth | None]:
+        """Return only the numbers of messages, which costs less than `poll`. A queue that is down may be missing."""
+        return {queue["name"]: _depth(queue) for queue in self._get("queues", _TOTALS)}
 
     def alarms(self) -> list[str]:
         """Return the resources of which the broker has too little: `memory` or `disk`."""

@@ -23,6 +23,7 @@ from chassis.relay.outbox_model import Row
 from chassis.relay.publisher_confirms import Confirms
 from chassis.relay.replay_channel import ReplayChannel
 from chassis.relay.store import OutboxListener, OutboxStore
+from chassis.relay.subscription_traffic import SubscriptionTraffic
 from chassis.util import failpoints
 from onehall.contracts import topology
 
@@ -69,6 +70,8 @@ class Publisher:
         self._marking: list[Row] = []
         self.position = store.last_position()
         """The position in the history of the last event that was published and marked as such."""
+        self.traffic = SubscriptionTraffic()
+        """Counts the events for each subscription. Each check of the queues replaces it."""
         self._reading = self._ending = False
         self._woken = True
         self._replay_channel = ReplayChannel(self._fail)
@@ -241,6 +244,7 @@ class Publisher:
         return len(rows)
 
     def _on_marked(self, count: int) -> None:
+        self.traffic.count(self._marking)
         self._marking = []
         dependency_health.mark_up(dependency_health.BROKER)
         self.position += count
@@ -307,14 +311,14 @@ class Publisher:
 
     def _report(self, backlog: tuple[int, float]) -> None:
         unsent, oldest_seconds = backlog
-        statusz.add_entry("unsent", lambda: unsent)
+        statusz.show_measurement(statusz.UNSENT, unsent)
         dependency_health.mark_up(dependency_health.DATABASE)
         if not unsent:
             # otherwise we do not know: a broker with an alarm accepts no messages, but keeps its connections
             dependency_health.mark_up(dependency_health.BROKER)
         metrics.outbox_unsent.labels(self._source).set(unsent)
         metrics.outbox_oldest_seconds.labels(self._source).set(oldest_seconds)
-        self._loop.call_later(BACKLOG_SECONDS, self._measure)
+        self._loop.call_later(statusz.FRESH_SECONDS if statusz.is_watched() else BACKLOG_SECONDS, self._measure)
 
     def _in_database(self, work: Callable[..., T], then: Callable[[T], None], *arguments: Any) -> None:
         """Run `work` in the database's thread, and then `then` on the event loop with its result. An error in either of

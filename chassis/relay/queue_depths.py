@@ -4,6 +4,7 @@ when."""
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Container
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -17,6 +18,9 @@ WINDOW = timedelta(minutes=10)
 @dataclass(slots=True)
 class _Depth:
     waiting: QueueCounts
+    shown: QueueCounts
+    """The newest numbers, which may be from between two checks. `waiting` has those of the last check."""
+    shown_at: datetime
     filled_since: datetime | None = None
     oldest_at: datetime | None = None
     position: int = -1
@@ -33,15 +37,22 @@ class Depths:
 
     def record(self, queue: str, waiting: QueueCounts, now: datetime | None = None) -> None:
         now = now or clock.now()
-        depth = self._queues.setdefault(queue, _Depth(waiting))
+        depth = self._queues.setdefault(queue, _Depth(waiting, waiting, now))
         count = waiting.total
         depth.is_untouched = _is_untouched(depth.waiting, waiting)
-        depth.waiting = waiting
+        depth.waiting = depth.shown = waiting
+        depth.shown_at = now
         depth.filled_since = (depth.filled_since or now) if count else None
         depth.oldest_at = depth.oldest_at if count else None
         depth.before.append((now, count))
         while now - depth.before[0][0] > WINDOW:
             depth.before.popleft()
+
+    def refresh(self, queue: str, waiting: QueueCounts) -> None:
+        """Show newer numbers than those of the last check. They do not count for the age of the oldest event."""
+        if depth := self._queues.get(queue):
+            depth.shown = waiting
+            depth.shown_at = clock.now()
 
     def date_oldest(self, queue: str, counted: datetime | None, position: int) -> datetime | None:
         """Save since when the oldest event in a queue has been waiting, and return it. `counted` is the time of the
@@ -61,8 +72,8 @@ class Depths:
     def forget(self, queue: str) -> None:
         self._queues.pop(queue, None)
 
-    def snapshot(self) -> list[dict[str, Any]]:
-        return [_view(name, depth) for name, depth in sorted(self._queues.items())]
+    def snapshot(self, webhooks: Container[str] = ()) -> list[dict[str, Any]]:
+        return [_view(name, depth) | {"is_webhook": name in webhooks} for name, depth in sorted(self._queues.items())]
 
 
 def _view(name: str, depth: _Depth) -> dict[str, Any]:
@@ -70,9 +81,9 @@ def _view(name: str, depth: _Depth) -> dict[str, Any]:
 
     `since` is the time of the oldest waiting event. If it is unknown, `since` is when the queue was first seen with
     events. `grown` compares the number of waiting events with that of `WINDOW` ago, or with that when this relay
-    began to lead.
+    began to lead. `at` is when the queue was counted: the broker has no numbers for a queue that is down.
     """
-    waiting, since = depth.waiting, depth.oldest_at or depth.filled_since
+    waiting, since = depth.shown, depth.oldest_at or depth.filled_since
     count = waiting.total
     return {
         "queue": name,
@@ -81,6 +92,7 @@ def _view(name: str, depth: _Depth) -> dict[str, Any]:
         "dead": waiting.dead,
         "since": since.isoformat(timespec="seconds") if since and count else None,
         "grown": count - depth.before[0][1],
+        "at": depth.shown_at.isoformat(timespec="seconds"),
     }
 
 

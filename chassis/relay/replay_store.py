@@ -31,6 +31,7 @@ SELECT owner, name, coalesce(
 ) FROM subscriptions WHERE ended_at IS NULL ORDER BY created_at, id
 """  # noqa: S608
 _ENDED = "SELECT id::text, owner, name FROM subscriptions WHERE ended_at IS NOT NULL AND removed_at IS NULL"
+_WEBHOOKS = "SELECT owner, name FROM subscriptions WHERE delivery = 'webhook' AND removed_at IS NULL"
 _OPEN = (
     "SELECT id::text, queue, position, until, requested_at FROM replays WHERE finished_at IS NULL"
     " ORDER BY requested_at, id"
@@ -215,6 +216,10 @@ class ReplayStore:
             return []
         self.filter_history.drop_ended()
         return self.filter_history.changes()
+
+    def webhook_queues(self) -> set[str]:
+        """Return the names of the queues that we read ourselves, to send their events to webhooks."""
+        return {topology.subscription_queue(owner, name).name for owner, name in self._rows(_WEBHOOKS)}
 
     def ended(self) -> list[tuple[str, topology.Queue]]:
         """Return the subscriptions that have ended, but whose queues still exist, as pairs of their id and their

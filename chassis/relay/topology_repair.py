@@ -14,6 +14,7 @@ import logging
 import math
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from datetime import datetime
 from typing import Any
 
 from pika.exceptions import AMQPConnectionError
@@ -27,6 +28,7 @@ from chassis.relay.publisher import Publisher
 from chassis.relay.queue_depths import Depths
 from chassis.relay.replay_store import QueueState, ReplayStore
 from chassis.relay.replayer import Replayer
+from chassis.relay.subscription_traffic import SubscriptionTraffic
 from chassis.util import clock
 from onehall.contracts import topology
 
@@ -53,7 +55,10 @@ class QueueMonitor:
         self._has_checked = False
         self._has_saved_types = False
         self._depths = Depths()
-        statusz.add_entry("queues", self._depths.snapshot)
+        self._checked: list[topology.Queue] = []
+        self._counted_at: datetime | None = None
+        self._subscriptions: set[str] = set()
+        self._webhooks: set[str] = set()
 
     def check(self, queues: Collection[topology.Queue], external: Iterable[topology.Queue] = ()) -> bool:
         """Check all queues, and restore those that are incomplete. Return True if every queue is complete and empty,
@@ -87,7 +92,35 @@ class QueueMonitor:
             self._store.save_types_bound()
             self._has_saved_types = True
         self._has_checked = True
+        self._checked = [*queues, *external]
+        self._publisher.traffic = SubscriptionTraffic(queue for queue in queues if queue.name in intact)
+        self._find_webhooks(queues)
+        self._counted_at = clock.now()
+        self._show_queues()
         return len(counted) == len(queues) and not any(waiting.total for _, waiting in counted)
+
+    def refresh_depths(self) -> None:
+        """Show newer numbers at `/statusz` between two checks. Checks must not be more frequent themselves, because
+        `chassis.relay.consumer_progress` tells the time by counting them. Raise `httpx2.HTTPError`."""
+        if not self._has_checked:
+            return
+        state = BrokerState(self._management.depths(), {}, frozenset())
+        for queue in self._checked:
+            if _exists(queue, state) and (waiting := _count(queue, state)):
+                self._depths.refresh(queue.name, waiting)
+        self._counted_at = clock.now()
+        self._show_queues()
+
+    def _show_queues(self) -> None:
+        if self._counted_at:
+            statusz.show_measurement(statusz.QUEUES, self._depths.snapshot(self._webhooks), self._counted_at)
+
+    def _find_webhooks(self, queues: Iterable[topology.Queue]) -> None:
+        # a subscription never changes its way of delivery, so only a new one costs a statement
+        subscriptions = {queue.name for queue in queues if queue.is_subscription}
+        if not subscriptions <= self._subscriptions:
+            self._webhooks = self._store.webhook_queues()
+        self._subscriptions = subscriptions
 
     def _save_marks(self, counted: Iterable[tuple[topology.Queue, QueueCounts]], position: int) -> None:
         """Save how far queues have been handled, and which events are the dead letters of those that have any."""
@@ -162,6 +195,8 @@ class QueueMonitor:
         self._progress.pop(queue.name, None)
         self._dead_positions.forget(queue)
         self._depths.forget(queue.name)
+        self._subscriptions.discard(queue.name)
+        self._show_queues()
 
     def _check_filling(self, queue: topology.Queue, state: BrokerState, known: dict[str, QueueState]) -> None:
         """Check a queue that is still getting the history. If it was lost in the meantime, this begins again."""

@@ -113,6 +113,10 @@ class DeliveryWorker(ABC, Generic[MessageT, ResultT]):
     def measure(self, session: Session, now: datetime) -> None:
         """Set the metrics of the messages that wait to be sent."""
 
+    def measure_interval(self) -> float:
+        """Return after how many seconds a poll calls `measure` again."""
+        return MEASURE_SECONDS
+
     async def serve(self, host: str, port: int, routes: Mapping[str, http_server.Application] | None = None) -> None:
         """Send messages until SIGTERM or SIGINT, and serve health probes concurrently. `routes` are other paths that
         the process serves."""
@@ -197,7 +201,7 @@ class DeliveryWorker(ABC, Generic[MessageT, ResultT]):
         now = self._now()
         with self._database.transaction() as session:
             committed = self.settle(session, finished, now)
-            if time.monotonic() - self._measured >= MEASURE_SECONDS:
+            if time.monotonic() - self._measured >= self.measure_interval():
                 self.measure(session, now)
                 self._measured = time.monotonic()
             due = self.take_due(session, busy, free_slots, now) if free_slots else []

@@ -14,11 +14,11 @@ from nameko.extensions import DependencyProvider
 from chassis.config.settings import RpcSettings, Settings
 from chassis.db.database import Database
 from chassis.messaging import inbox, outbox
-from chassis.observability import dependency_health, metrics
+from chassis.observability import metrics
 from chassis.runtime import event_handlers, run
 from chassis.runtime.consumer import EventConsumer
 from chassis.runtime.event_handlers import EventConsumerProvider, on_event, on_event_batch
-from chassis.runtime.extensions import ServiceDatabase
+from chassis.runtime.extensions import ServiceDatabase, check_writable
 from chassis.runtime.rpc import Rpc
 from chassis.runtime.timer import timer
 from chassis.util import request_context
@@ -141,12 +141,7 @@ class Service:
     def look_at_database(self) -> None:
         """Health check: record whether the database accepts writes. The health probes do not show this, because reading
         works even if writing does not."""
-        error_code = self.database.write_error()
-        metrics.database_writable.labels(self.name).set(error_code is None)
-        if error_code is None:
-            dependency_health.mark_up(dependency_health.DATABASE)
-        else:
-            dependency_health.mark_down(dependency_health.DATABASE, error_code)
+        check_writable(self.name, self.database)
 
     @timer(interval=scaled(15))
     def look_what_waits(self) -> None:

@@ -6,12 +6,13 @@ from __future__ import annotations
 import logging
 import threading
 import time
+from datetime import timedelta
 from typing import Any
 
 import psycopg2
 
 from chassis.db.postgres import connect, is_read_only
-from chassis.observability import metrics
+from chassis.observability import metrics, statusz
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from onehall.contracts import topology
@@ -77,6 +78,7 @@ class Housekeeping:
         self._stopped.set()
         self._thread.join()
         self._forget(self._known)
+        statusz.remove_entry(statusz.WEBHOOKS)
 
     def _run(self) -> None:
         while not self._stopped.is_set():
@@ -111,11 +113,19 @@ class Housekeeping:
         for queue, values in measured.items():
             for gauge, value in zip(_GAUGES, values, strict=True):
                 gauge.labels(queue).set(value)
+        backlogs = [_describe_backlog(queue, *values[:3]) for queue, values in sorted(measured.items())]
+        statusz.show_measurement(statusz.WEBHOOKS, backlogs)
 
     def _forget(self, queues: set[str]) -> None:
         for queue in queues:
             for gauge in _GAUGES:
                 gauge.remove(queue)
+
+
+def _describe_backlog(queue: str, waiting: int, oldest_seconds: float, failed: int) -> dict[str, object]:
+    oldest_at = clock.now() - timedelta(seconds=oldest_seconds)
+    since = oldest_at.isoformat(timespec="seconds") if waiting else None
+    return {"queue": queue, "waiting": waiting, "since": since, "failed": failed}
 
 
 def prune(cursor: Any, days: int) -> None:

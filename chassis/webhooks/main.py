@@ -112,6 +112,7 @@ class Leader:
         finally:
             self._leads.set(0)
             self._dispatcher = None
+            dependency_health.forget(dependency_health.BROKER)
             await sender.close()
             await asyncio.to_thread(housekeeping.stop)
 

@@ -209,11 +209,14 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
             fall_back(session, failed)
         return partial(self._committed, finished, unavailable.keys())
 
+    def measure_interval(self) -> float:
+        return statusz.FRESH_SECONDS if statusz.is_watched() else super().measure_interval()
+
     def measure(self, session: Session, now: datetime) -> None:
         pending, oldest_seconds = store.count_pending(session)
         metrics.deliveries_pending.set(pending)
         metrics.deliveries_oldest_seconds.set(oldest_seconds)
-        statusz.add_entry("messages", lambda: pending)
+        statusz.show_measurement(statusz.MESSAGES, pending)
         self._route.texts.share(session)
 
     def _committed(self, finished: Sequence[tuple[Claim, Attempt]], unavailable: Collection[str]) -> None:

@@ -1,4 +1,4 @@
-"""What a relay shows to Prometheus after another one has taken over."""
+"""What a relay shows to Prometheus and at `/statusz` after another one has taken over."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import pytest
 from prometheus_client import REGISTRY
 from pydantic import SecretStr
 
-from chassis.observability import dependency_health, metrics
+from chassis.observability import dependency_health, metrics, statusz
 from chassis.relay import main
 from chassis.relay.settings import RelaySettings
 
@@ -27,5 +27,10 @@ def test_standby_relay_exports_no_alarm_of_its_previous_term(monkeypatch: pytest
 
     monkeypatch.setattr(main, "OutboxStore", lambda *_: SimpleNamespace(try_lead=another_leads, close=lambda: None))
     metrics.broker_alarm.labels("disk").set(1)
+    dependency_health.mark_down(dependency_health.BROKER, "refuses-connections")
+    statusz.show_measurement(statusz.UNSENT, 7)
     relay.run()
+    status = statusz.snapshot()
+    assert status["parts"].keys() == {dependency_health.DATABASE}
+    assert not status.keys() & {"unsent", "unsent_at"}
     assert REGISTRY.get_sample_value("onehall_broker_alarm", {"resource": "disk"}) is None
