@@ -28,12 +28,21 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.net.ca_bundle import authorities
 from chassis.util.state_folder import state_folder
-from cli.demo import cross_region_story, external_login_story, hall_story, joint_case_story, rating_story, texts
+from cli.demo import (
+    cross_region_story,
+    department_programs,
+    external_login_story,
+    hall_story,
+    joint_case_story,
+    rating_story,
+    texts,
+)
 from cli.demo.cross_region_story import CrossRegionStory
 from cli.demo.joint_case_story import JointStory
 from cli.demo.mailbox import Mailbox
 from cli.demo.oidc_client import Client, SignInFailed, exchange, introspect, sign_in, sign_in_device
 from cli.demo.rating_story import RatingStory
+from onehall.departments.errors import BusError
 from services.identity.demo import PARTICULARS
 
 T = TypeVar("T")
@@ -100,13 +109,15 @@ def play() -> None:
         rated = play_bad_rating(base)
         visit = hall_story.play(base)
         signed_in = external_login_story.play(base)
-    except (StoryBroken, SignInFailed, LookupError, httpx2.HTTPError) as error:
+        received = department_programs.read_waiting_events(base, SECRET)
+    except (StoryBroken, BusError, SignInFailed, LookupError, httpx2.HTTPError) as error:
         sys.exit(f"the demo has failed: {error}")
     print_story(story)
     joint_case_story.print_story(birth)
     cross_region_story.print_story(abroad)
     rating_story.print_story(rated)
     hall_story.print_story(visit)
+    department_programs.print_story(received)
     external_login_story.print_story(signed_in)
 
 

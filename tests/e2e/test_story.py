@@ -5,9 +5,9 @@ import json
 
 import pytest
 
-from cli.demo import rating_story, texts
+from cli.demo import department_programs, rating_story, texts
 from cli.demo.joint_case_story import CARD, INSURANCE, REGISTRATION
-from cli.demo.stories import EXPECTED, EXPECTED_ACCESSES, play_bad_rating, play_departments, play_story
+from cli.demo.stories import EXPECTED, EXPECTED_ACCESSES, SECRET, play_bad_rating, play_departments, play_story
 from tests.support.rating.nightly_jobs import let_night_come
 from tests.support.servers.processes import wait_until
 
@@ -51,6 +51,15 @@ def test_a_bad_rating_is_verified_answered_and_rectified_and_the_citizen_confirm
     assert [(entry["event"], entry["actor"]) for entry in rated.history] == rating_story.EXPECTED
     assert rated.asked["actions"] == ["satisfied", "dissatisfied"]
     assert (rated.ended["status"], rated.ended["outcome"]) == ("closed", "satisfied")
+
+
+@pytest.mark.slow
+def test_the_departments_programs_leave_no_event_in_their_queues(platform, departments, monkeypatch):
+    monkeypatch.setenv("ONEHALL_SUBSCRIBER_AMQP_URI", platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
+    base = platform.environment["ONEHALL_BASE_URL"]
+    assert department_programs.read_waiting_events(base, SECRET)["medical-insurance"] >= 4
+    monkeypatch.setattr(department_programs, "_IDLE_SECONDS", 0.5)
+    assert department_programs.read_waiting_events(base, SECRET)["medical-insurance"] == 0
 
 
 def test_one_history_over_every_channel(story):
