@@ -49,6 +49,20 @@ def reported(statuses: Iterable[ProcessStatus]) -> dict[str, list[DependencyRepo
     return dict(reports)
 
 
+def without_removed_logins(
+    seen: Mapping[str, list[DependencyReport]], added_at: Mapping[str, datetime]
+) -> dict[str, list[DependencyReport]]:
+    """Drop the reports about external logins that were removed, also if another one has the name now. A process
+    remembers its last request until it stops. `added_at` has the logins that exist."""
+    prefixes = (dependency_health.upstream(""), dependency_health.office(""))
+    current = {dependency: reports for dependency, reports in seen.items() if not dependency.startswith(prefixes)}
+    for name, time in added_at.items():
+        for dependency in (dependency_health.upstream(name), dependency_health.office(name)):
+            if reports := [report for report in seen.get(dependency, ()) if report.at >= time]:
+                current[dependency] = reports
+    return current
+
+
 def current_failure(seen: Iterable[DependencyReport]) -> DependencyReport | None:
     """Return the report of the failure that still exists and has lasted longest, or None if the dependency works."""
     seen = list(seen)

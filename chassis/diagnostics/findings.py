@@ -3,7 +3,7 @@ one message catalogue: `locales/<language>/findings.po`."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -13,6 +13,26 @@ from typing import Any
 
 ENGLISH = "en"
 _FOLDER = Path(__file__).parent / "locales"
+_SAME_FAULT = {
+    "AMQPConnectionError": "no-connection",
+    "ClientConnectorError": "no-connection",
+    "ConnectError": "no-connection",
+    "IncompatibleProtocolError": "no-connection",
+    "SMTPConnectError": "no-connection",
+    "gaierror": "no-connection",
+    "ConnectionRefusedError": "refuses-connections",
+    "ConnectionClosedByBroker": "connection-lost",
+    "ConnectionForced": "connection-lost",
+    "ConnectionResetError": "connection-lost",
+    "SMTPServerDisconnected": "connection-lost",
+    "StreamLostError": "connection-lost",
+    "ConnectTimeout": "timeout",
+    "ReadTimeout": "timeout",
+    "SMTPConnectTimeoutError": "timeout",
+    "SMTPReadTimeoutError": "timeout",
+    "TimeoutError": "timeout",
+}
+"""Processes report the class of a library's error if they know no code for it. These have the words of a code."""
 
 
 class State(StrEnum):
@@ -93,12 +113,31 @@ class Finding:
         )
 
 
+def without_repeats(findings: Iterable[Finding]) -> list[Finding]:
+    """Several checks or services may find the same, such as an unfinished upgrade."""
+    unique: list[Finding] = []
+    for finding in findings:
+        if finding not in unique:
+            unique.append(finding)
+    return unique
+
+
 def format_text(key: str, values: Mapping[str, Any], language: str = ENGLISH) -> str:
-    shown = {
-        name: format_duration(value, language) if isinstance(value, timedelta) else value
-        for name, value in values.items()
-    }
+    shown = {name: _format_value(name, value, language) for name, value in values.items()}
     return catalogue(language)[key].format(**shown)
+
+
+def _format_value(name: str, value: object, language: str) -> object:
+    if isinstance(value, timedelta):
+        return format_duration(value, language)
+    if name == "fault":
+        return _describe_fault(str(value), language)
+    return value
+
+
+def _describe_fault(code: str, language: str) -> str:
+    """Return the words for an error code that a process has reported, or the code if it is a rare one."""
+    return catalogue(language).get(f"fault.{_SAME_FAULT.get(code, code)}", code)
 
 
 def has_text(key: str) -> bool:

@@ -1,5 +1,4 @@
-"""Root cause filter: leaves out the findings of `onehall doctor` that only follow from another finding, so that one
-cause is one line."""
+"""Root cause filter: leaves out the findings that only follow from another finding, so that one cause is one line."""
 
 from __future__ import annotations
 
@@ -21,12 +20,29 @@ def without_effects(found: Sequence[Finding]) -> list[Finding]:
 def _explains(cause: Finding, effect: Finding) -> bool:
     if cause.code == effect.code == "part-fails":
         return _explains_part(cause, effect)
+    if effect.code == "outbox-late":
+        return _stops_relay(cause, effect.values["service"])
+    if effect.code == "parked-late":
+        # the earlier event for which they wait is in a queue of the service, or among its dead letters
+        return cause.code in ("queue-late", "queue-dead-letters") and cause.values["reader"] == effect.values["service"]
+    if effect.code == "events-unseen":
+        return cause.code in _OF_DATABASE and cause.values["service"] == effect.values["service"]
     if (cause.code, effect.code) == ("database-locked", "database-fails"):
         # a process whose statement has timed out on the lock reports its database as unavailable
         return (effect.values["service"], effect.values["fault"]) == (cause.values["service"], "away")
     if cause.code in _OF_DATABASE:
         return cause.values["service"] in (_NEEDS_DATABASE.get(effect.code), _late_reader(effect))
     return cause.code in ("process-down", "process-missing") and cause.values["process"] == _late_reader(effect)
+
+
+def _stops_relay(cause: Finding, service: str) -> bool:
+    if cause.code == "part-fails":
+        return cause.values["part"] in (dependency_health.BROKER, dependency_health.BROKER_RESOURCES)
+    if cause.code in ("process-down", "process-missing"):
+        return bool(cause.values["process"] == f"relay-{service}")
+    if cause.code in _OF_DATABASE:
+        return bool(cause.values["service"] == service)
+    return cause.code == "platform-down"
 
 
 def _explains_part(cause: Finding, effect: Finding) -> bool:

@@ -5,28 +5,42 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
 from typing import Any
 
-from chassis.diagnostics import clock_skew, dependency_reports, impact, next_steps, process_status, queue_checks
+from chassis.diagnostics import (
+    clock_skew,
+    dependency_reports,
+    expiries,
+    impact,
+    next_steps,
+    process_status,
+    queue_checks,
+)
 from chassis.diagnostics.dependency_reports import DependencyReport, current_failure
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessStatus, parse_time
 from chassis.observability import dependency_health, disk_space, statusz
 from onehall.contracts import topology
 
-MIN_FREE_BYTES = 1_000_000_000
+PART_UNUSED = "part-unused"
+"""The code for a dependency on which no process has reported. Its health is unknown. Its state is `well` all the same,
+because a city may not use it for weeks."""
 
-SOON = timedelta(days=30)
-"""How long before its end something is reported, such as a certificate or the calendar of days off."""
+MIN_FREE_BYTES = 1_000_000_000
 
 READABLE_ERRORS = ("read-only", "disk-full")
 """The codes of `chassis.db.postgres.error_code_of` with which a database can still be read."""
 
 
-def find(statuses: list[ProcessStatus]) -> list[Finding]:
-    """Return every finding that follows from the statuses. One cause may give several: see `root_causes`."""
+def find(statuses: list[ProcessStatus], logins_added_at: Mapping[str, datetime] | None = None) -> list[Finding]:
+    """Return every finding that follows from the statuses. One cause may give several: see `root_causes`.
+
+    `logins_added_at` has the external logins that exist, if they are known.
+    """
     seen = dependency_reports.reported(statuses)
+    if logins_added_at is not None:
+        seen = dependency_reports.without_removed_logins(seen, logins_added_at)
     return [
         *about_disks(statuses),
         *about_processes(statuses),
@@ -122,7 +136,7 @@ def _about_calendar(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     entry = statusz.CALENDAR_KNOWN_UNTIL
     known = [date.fromisoformat(each.status[entry]) for each in statuses if each.status and entry in each.status]
     today = datetime.now(UTC).date()
-    if known and min(known) < today + SOON:
+    if known and min(known) < today + expiries.SOON:
         state = State.NOTE if min(known) >= today else State.WRONG
         yield Finding(state, "calendar-ends", {"year": min(known).year + 1})
 
@@ -184,7 +198,7 @@ def _about_dependency(dependency: str, seen: Sequence[DependencyReport]) -> Find
     if failure is None:
         last = max((each.at for each in seen), default=None)
         if last is None:
-            return Finding(State.WELL, "part-unused", values, what=name)
+            return Finding(State.WELL, PART_UNUSED, values, what=name)
         return Finding(State.WELL, "part-works", values | {"ago": datetime.now(UTC) - last}, what=name)
     by = sorted({each.process for each in seen if each.error})
     return Finding(

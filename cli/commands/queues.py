@@ -5,33 +5,18 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator
-from datetime import UTC, datetime, timedelta
 from functools import partial
-from typing import NamedTuple
 
 import click
-from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.diagnostics import parallel_checks, process_status, queue_checks
+from chassis.diagnostics import parallel_checks, process_status, queue_checks, waiting_events
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus, parse_time
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import format_time, print_and_exit, with_json
 from onehall.contracts import topology
-
-LATE_TO_PUBLISH = timedelta(minutes=1)
-
-_UNSENT = text("SELECT count(*), min(created_at) FROM outbox WHERE position IS NULL")
-_PARKED = text("SELECT count(*), min(parked_at) FROM inbox_parked")
-
-
-class Waiting(NamedTuple):
-    """How many events wait in a database table, and since when the oldest one has been there."""
-
-    number: int
-    oldest: datetime | None
 
 
 @click.command("queues")
@@ -51,7 +36,7 @@ def queues(as_json: bool) -> None:
         statuses = process_status.poll_all()
     except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
-    found += [*_outboxes(statuses), *queue_checks.about_each_queue(statuses)]
+    found += [*_outboxes(), *queue_checks.about_each_queue(statuses)]
     language = ENGLISH if as_json else current_language()
     lines = [finding.to_line(language) for finding in found]
     lines.sort(key=lambda line: list(State).index(line.state))
@@ -73,37 +58,16 @@ def waiting(statuses: Iterable[ProcessStatus]) -> Iterator[str]:
                 yield f"{each.process} {status[key]:,} {what}"
 
 
-def _outboxes(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
-    """Yield findings about the events that wait in the services' databases. Some are not published yet, and others have
-    arrived and wait for an earlier event of their case."""
+def _outboxes() -> Iterator[Finding]:
+    """Yield findings about the events that wait in the services' databases."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
-    for service, found in parallel_checks.run_all({name: partial(_count_waiting, name) for name in named}).items():
+    for service, found in parallel_checks.run_all({name: partial(_find_waiting, name) for name in named}).items():
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "outbox-unseen", {"service": service}, next="onehall doctor")
-            continue
-        unsent, parked = found
-        if unsent is not None:
-            yield _about_outbox(service, unsent)
-        if parked.oldest:
-            yield _about_parked(service, parked)
+        else:
+            yield from found
 
 
-def _count_waiting(service: str) -> tuple[Waiting | None, Waiting]:
+def _find_waiting(service: str) -> list[Finding]:
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
-        unsent = Waiting(*session.execute(_UNSENT).one()) if service in topology.publishers() else None
-        return unsent, Waiting(*session.execute(_PARKED).one())
-
-
-def _about_outbox(service: str, unsent: Waiting) -> Finding:
-    values, more = {"service": service, "waiting": unsent.number}, {"waiting": unsent.number}
-    if unsent.oldest is None or datetime.now(UTC) - unsent.oldest < LATE_TO_PUBLISH:
-        return Finding(State.WELL, "outbox-well", values, unsent.oldest, more=more)
-    return Finding(State.WRONG, "outbox-late", values, unsent.oldest, "onehall doctor", more=more)
-
-
-def _about_parked(service: str, parked: Waiting) -> Finding:
-    values, more = {"service": service, "waiting": parked.number}, {"waiting": parked.number}
-    if parked.oldest and datetime.now(UTC) - parked.oldest > queue_checks.LATE:
-        step = f"onehall events list-dead --subscriber {service}"
-        return Finding(State.WRONG, "parked-late", values, parked.oldest, step, more=more)
-    return Finding(State.WELL, "parked", values, parked.oldest, more=more)
+        return waiting_events.find(service, session)

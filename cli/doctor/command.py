@@ -23,26 +23,9 @@ from chassis.diagnostics import (
 from chassis.diagnostics.findings import Finding, Line, State, format_text
 from chassis.diagnostics.process_status import ProcessesNotFound
 from chassis.util.state_folder import state_folder
-from cli.common import unfinished_upgrade
 from cli.common.i18n import ENGLISH, current_language
 from cli.common.output import print_and_exit, with_json
-from cli.doctor import (
-    database_locks,
-    databases,
-    doubtful_formulas,
-    expiries,
-    external_logins,
-    hardening,
-    initial_setup,
-    manual_repairs,
-    places_file,
-    unchosen_audiences,
-    unprovided_documents,
-    unstaffed_services,
-    upload_decoding,
-    verified_identity,
-    wrongly_issued_results,
-)
+from cli.doctor import certificates, database_locks, databases, hardening, tables, upload_decoding
 from onehall.contracts import release, topology
 
 SHORT_SECONDS = 3.0
@@ -80,9 +63,12 @@ def doctor(is_hardening: bool, policies: BinaryIO | None, as_json: bool) -> None
 
 
 def _find() -> list[Finding]:
-    first = parallel_checks.run_all(
-        {"processes": process_status.poll_all, "databases": databases.check, "locks": database_locks.find}
-    )
+    checks: dict[str, Callable[[], object]] = {
+        "processes": process_status.poll_all,
+        "databases": databases.check,
+        "locks": database_locks.find,
+    }
+    first = parallel_checks.run_all(checks)
     statuses = first["processes"]
     from_here = first["databases"] if isinstance(first["databases"], dict) else {}
     unseen_locks = [Finding(State.UNSEEN, "locks-unseen", {"service": ", ".join(topology.SERVICES)})]
@@ -90,32 +76,24 @@ def _find() -> list[Finding]:
     held = [finding for finding in locks if finding.state != State.UNSEEN]
     # these checks read tables. They come second, or they would wait for a lock, and count among those who wait
     seconds = SHORT_SECONDS if held or any(from_here.values()) else parallel_checks.TIMEOUT_SECONDS
-    tables: dict[str, Callable[[], object]] = {
-        "ends": partial(expiries.find, seconds - 1),
-        "logins": external_logins.read,
+    checks = {
+        "tables": partial(tables.find, seconds - 0.5),
+        "logins": tables.load_logins,
+        "certificates": certificates.find,
     }
-    of_cases = {"officers": manual_repairs.find, "results": wrongly_issued_results.find}
-    of_cases |= {"places": places_file.find, "new": initial_setup.find, "upgrade": unfinished_upgrade.find}
-    of_cases["identity"] = verified_identity.find
-    of_cases["formulas"] = doubtful_formulas.find
-    of_cases["materials"] = unprovided_documents.find
-    of_cases["unstaffed"] = unstaffed_services.find
-    of_cases["audiences"] = unchosen_audiences.find
-    results = parallel_checks.run_all(tables | of_cases, seconds)
+    second = parallel_checks.run_all(checks, seconds)
     # these come first, because they may be the cause of the other failures
     found = [*_about_disk(statuses), *locks, *_about_alerts(), *_about_processes(statuses)]
     seen = dependency_reports.reported(statuses) if isinstance(statuses, list) else {}
-    if isinstance(known := results["logins"], external_logins.Logins):
-        seen = known.without_removed(seen)
+    if isinstance(second["logins"], dict):
+        seen = dependency_reports.without_removed_logins(seen, second["logins"])
     found += databases.findings_of(from_here, seen)
     found += status_checks.about_dependencies(seen)
     if isinstance(statuses, list):
         found += status_checks.about_work(statuses)
-    found += results["ends"] if isinstance(results["ends"], list) else [Finding(State.UNSEEN, "ends-unseen")]
-    stored = [each for name in of_cases if isinstance(each := results[name], list)]
-    found += [finding for each in stored for finding in each]
-    found += [Finding(State.UNSEEN, "stored-unseen")] if len(stored) < len(of_cases) else []
-    found += known.findings() if isinstance(known, external_logins.Logins) else [Finding(State.UNSEEN, "logins-unseen")]
+    for name, unseen in (("tables", "stored-unseen"), ("certificates", "certificates-unseen")):
+        result = second[name]
+        found += result if isinstance(result, list) else [Finding(State.UNSEEN, unseen)]
     found += upload_decoding.find()
     version = Finding(State.WELL, "command-version", {"version": release.VERSION, "commit": release.commit()})
     return [*root_causes.without_effects(found), version]

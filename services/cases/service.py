@@ -16,6 +16,7 @@ from services.cases.catalogue_entrypoints import CatalogueEntrypoints
 from services.cases.city_entrypoints import CityEntrypoints
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.service import CoreEntrypoints
+from services.cases.diagnostics.service import DiagnosticEntrypoints
 from services.cases.documents.results import account_merge as result_merge
 from services.cases.documents.service import DocumentEntrypoints
 from services.cases.filing.service import FilingEntrypoints
@@ -28,6 +29,7 @@ from services.cases.reports.service import ReportEntrypoints
 
 
 class CasesService(
+    DiagnosticEntrypoints,
     IntegrationEntrypoints,
     ListEntrypoints,
     ReportEntrypoints,

@@ -34,6 +34,7 @@ from services.identity.delegation.companies.service import CompanyEntrypoints
 from services.identity.delegation.mandate_requests.service import MandateRequestEntrypoints
 from services.identity.delegation.mandates.service import MandateEntrypoints
 from services.identity.delegation.postal_addresses.service import PostalEntrypoints
+from services.identity.diagnostics.service import DiagnosticEntrypoints
 from services.identity.login.form_recovery.service import FormRecoveryEntrypoints
 from services.identity.login.service import SignInEntrypoints
 from services.identity.notices import store as notices
@@ -69,6 +70,7 @@ class IdentityService(
     AccessLogEntrypoints,
     CodeEntrypoints,
     CompanyEntrypoints,
+    DiagnosticEntrypoints,
     EndpointEntrypoints,
     FactorEntrypoints,
     AccessDisputeEntrypoints,

@@ -9,9 +9,11 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.diagnostics import table_checks
 from chassis.domain.calendars import MAINLAND, published
 from chassis.domain.city_replica_sync import CityFollower
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.diagnostics import FindingList
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -48,6 +50,11 @@ from services.notify.sender.store import count_pending
 
 class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, CityFollower):
     name = "notify"
+
+    @rpc
+    def list_findings(self) -> FindingList:
+        inspection = table_checks.Inspection(self.database, self.actor)
+        return FindingList(findings=inspection.run(table_checks.list_common(self.name)))
 
     @on_event(*topics.OF_CASES)
     def on_case_event(self, session: Session, envelope: Envelope) -> None:

@@ -3,12 +3,17 @@ rectifications are in their own folders."""
 
 from __future__ import annotations
 
+from functools import partial
+
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.diagnostics import table_checks
 from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
 from chassis.domain.city_replica_sync import CityFollower
+from chassis.domain.responses.diagnostics import RatingFindings
 from chassis.runtime.event_handlers import on_event
+from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
 from services.rating import default_ratings, nightly_jobs, queries
@@ -49,6 +54,14 @@ class RatingService(
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)
     get_picture = rpc_in_transaction(queries.get_picture)
+
+    @rpc
+    def list_findings(self) -> RatingFindings:
+        inspection = table_checks.Inspection(self.database, self.actor)
+        return RatingFindings(
+            findings=inspection.run(table_checks.list_common(self.name)),
+            has_places_file=inspection.read(partial(table_checks.has_places_file, self.name)),
+        )
 
     @on_event("case.closed")
     def on_case_closed(self, session: Session, envelope: Envelope) -> None:

@@ -102,7 +102,7 @@ def test_doctor_reports_a_memory_alarm_of_an_idle_broker(platform: Platform, peo
     with memory_alarm(platform):
         found = require_reported(platform, "broker's memory and disk")["broker's memory and disk"]
         assert list(problems(platform)) == ["broker's memory and disk"]
-        assert found["says"].startswith("memory-alarm")
+        assert found["says"].startswith("memory alarm")
         assert found["values"]["fault"] == "memory-alarm"
     require_healthy(platform)
 

@@ -9,8 +9,8 @@ from sqlalchemy import text
 
 from chassis.diagnostics import process_status
 from chassis.diagnostics.process_status import ProcessStatus
+from chassis.diagnostics.table_checks import find_unfinished_upgrade
 from cli.common import unfinished_upgrade
-from cli.doctor import doubtful_formulas, unchosen_audiences
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import backward_compatibility, publishing, yaml_loader
 from services.cases.catalogue.source import joint_proposal
@@ -18,6 +18,8 @@ from services.cases.catalogue.source.file_validation import check_files
 from services.cases.catalogue.validation import formula_checks
 from services.cases.core.partners import store as partners
 from services.cases.core.partners.domain import FilingAgreement
+from services.cases.diagnostics import doubtful_formulas, unchosen_audiences
+from tests.support.diagnostics import find_in, find_in_catalogue
 from tests.support.factories.encryption_keys import KEY
 from tests.support.servers.command_line import call_command
 
@@ -73,22 +75,24 @@ def write_source(folder, more, code=None):
     return path
 
 
-def test_a_new_database_starts_finished(onehall, tmp_path):
-    assert unfinished_upgrade.find() == []
+def test_a_new_database_starts_finished(onehall, cases_database, tmp_path):
+    assert find_in(cases_database, find_unfinished_upgrade) == []
     assert "finished already" in onehall("upgrade", "finish")[1]
     assert onehall("catalogue", "publish", write_source(tmp_path, ROWS))[0] == 0
 
 
-def test_new_features_wait_for_the_end_of_the_upgrade(onehall, unfinished, tmp_path):
+def test_new_features_wait_for_the_end_of_the_upgrade(onehall, cases_database, unfinished, tmp_path):
     paths = [write_source(tmp_path, each) for each in NEW_FEATURES]
     for command in ("check", "publish"):
         status, _, errors = onehall("catalogue", command, *paths)
         assert (status, errors.count("onehall upgrade finish")) == (2, len(paths)), errors
     assert onehall("catalogue", "publish", write_source(tmp_path, SITUATION))[0] == 0
-    assert [each.to_line().next for each in unfinished_upgrade.find()] == ["onehall upgrade finish"]
+    assert [each.to_line().next for each in find_in(cases_database, find_unfinished_upgrade)] == [
+        "onehall upgrade finish"
+    ]
 
     assert "cannot roll back" in onehall("upgrade", "finish")[1]
-    assert unfinished_upgrade.find() == []
+    assert find_in(cases_database, find_unfinished_upgrade) == []
     assert onehall("catalogue", "publish", *paths)[1].startswith(f"{len(paths)} new")
 
 
@@ -139,16 +143,18 @@ def test_an_item_that_other_systems_use_gets_a_warning_before_it_gains_an_array(
     assert warned == [True, True, False]
 
 
-def test_a_released_formula_that_mixes_units_is_named_and_gets_no_new_version(onehall, monkeypatch, tmp_path):
+def test_a_released_formula_that_mixes_units_is_named_and_gets_no_new_version(
+    onehall, cases_database, monkeypatch, tmp_path
+):
     asks = "asks:\n 金额:\n  spent: {title: 投入, kind: amount, unit: 万元}\n"
     asks += "  aid:\n   title: 补贴\n   kind: amount\n   product: [spent, 0.1]\n"
     path = write_source(tmp_path, asks, "mixed")
     assert "convert_units" in onehall("catalogue", "publish", path)[2]
-    assert doubtful_formulas.find() == []
+    assert find_in_catalogue(cases_database, doubtful_formulas.find) == []
     with monkeypatch.context() as previous_release:
         previous_release.setattr(formula_checks, "list_errors", lambda _: [])
         assert onehall("catalogue", "publish", path)[0] == 0
-    (finding,) = doubtful_formulas.find()
+    (finding,) = find_in_catalogue(cases_database, doubtful_formulas.find)
     assert (finding.code, finding.values["items"]) == ("formulas-mix-units", "mixed (补贴)")
 
     assert onehall("catalogue", "publish", path)[0] == 0
@@ -156,10 +162,10 @@ def test_a_released_formula_that_mixes_units_is_named_and_gets_no_new_version(on
     status, _, errors = onehall("catalogue", "publish", write_source(tmp_path, asks + "fee: 5", "mixed"))
     assert (status, "convert_units" in errors) == (2, True)
     assert onehall("catalogue", "publish", write_source(tmp_path, asks + "   convert_units: true", "mixed"))[0] == 0
-    assert doubtful_formulas.find() == []
+    assert find_in_catalogue(cases_database, doubtful_formulas.find) == []
 
 
-def test_doctor_names_what_refuses_companies_only_by_default(onehall, monkeypatch, tmp_path):
+def test_doctor_names_what_refuses_companies_only_by_default(onehall, cases_database, monkeypatch, tmp_path):
     def publish(code, keys):
         status, _, errors = onehall("catalogue", "publish", write_source(tmp_path, keys, code))
         assert status == 0, errors
@@ -176,6 +182,10 @@ def test_doctor_names_what_refuses_companies_only_by_default(onehall, monkeypatc
     with monkeypatch.context() as previous_release:
         previous_release.setattr(joint_proposal, "_derive_audience", lambda *_: "individual")
         assert onehall("catalogue", "publish", path)[0] == 0
-    assert [finding.values["items"] for finding in unchosen_audiences.find()] == ["both, unchosen"]
+    assert [finding.values["items"] for finding in find_in_catalogue(cases_database, unchosen_audiences.find)] == [
+        "both, unchosen"
+    ]
     assert onehall("catalogue", "publish", path)[0] == 0
-    assert [finding.values["items"] for finding in unchosen_audiences.find()] == ["unchosen"]
+    assert [finding.values["items"] for finding in find_in_catalogue(cases_database, unchosen_audiences.find)] == [
+        "unchosen"
+    ]

@@ -497,7 +497,7 @@ COUNTED_THERE = {"list_cases", "list_case_rows", "list_own_cases", "list_work", 
 OF_MANY = {"list_known_facts"}
 """The lists that are tested in `identity/test_query_cost.py`, for many accounts at once."""
 OF_AREAS = {
-    *("list_answers", "list_earlier_files", "list_ended_cases"),
+    *("list_answers", "list_earlier_files", "list_ended_cases", "list_findings"),
     *("list_companies", "list_company_access_log"),
     *("list_made_requests", "list_asked_requests"),
     *(

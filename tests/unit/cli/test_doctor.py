@@ -15,7 +15,7 @@ import httpx2
 import pytest
 from psycopg2 import OperationalError
 
-from chassis.db.postgres import error_code_of
+from chassis.db.postgres import ERROR_CODES, FULL, READ_ONLY, error_code_of
 from chassis.diagnostics import (
     clock_skew,
     next_steps,
@@ -361,22 +361,7 @@ def problems_with(monkeypatch, parts):
     monkeypatch.setattr(
         process_status, "poll_all", lambda: [status_of(each.name, parts=seen) for each in topology.processes()]
     )
-    for check in (
-        "databases.check",
-        "database_locks.find",
-        "doubtful_formulas.find",
-        "unprovided_documents.find",
-        "unchosen_audiences.find",
-        "unstaffed_services.find",
-        "expiries.find",
-        "manual_repairs.find",
-        "wrongly_issued_results.find",
-        "external_logins.read",
-        "places_file.find",
-        "initial_setup.find",
-        "verified_identity.find",
-        "command.unfinished_upgrade.find",
-    ):
+    for check in ("databases.check", "database_locks.find", "tables.find", "tables.load_logins", "certificates.find"):
         monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
     return [found for found in command._find() if found.state == State.WRONG]
 
@@ -414,6 +399,76 @@ def test_effects_of_a_lock_or_a_down_process_are_not_reported_separately():
         Finding(State.UNSEEN, "stored-unseen"),
     ]
     assert root_causes.without_effects([*effects, *causes]) == causes
+
+
+@pytest.mark.parametrize(
+    ("cause", "explained"),
+    [
+        (Finding(State.WRONG, "process-down", {"process": "relay-cases"}), {"outbox-late"}),
+        (Finding(State.WRONG, "process-down", {"process": "relay-rating"}), set()),
+        (Finding(State.WRONG, "part-fails", {"part": "broker", "fault": "connection-lost"}), {"outbox-late"}),
+        (Finding(State.WRONG, "part-fails", {"part": "files", "fault": "disk-full"}), set()),
+        (Finding(State.WRONG, "database-read-only", {"service": "cases"}), {"outbox-late", "events-unseen"}),
+        (Finding(State.WRONG, "queue-dead-letters", {"reader": "cases", "dead": 1}), {"parked-late"}),
+        (Finding(State.WRONG, "queue-dead-letters", {"reader": "notify", "dead": 1}), set()),
+    ],
+)
+def test_late_events_are_reported_unless_their_own_cause_is(cause, explained):
+    effects = [Finding(State.WRONG, code, {"service": "cases"}) for code in ("outbox-late", "parked-late")]
+    effects.append(Finding(State.UNSEEN, "events-unseen", {"service": "cases"}))
+    shown = root_causes.without_effects([cause, *effects])
+    assert {effect.code for effect in effects if effect not in shown} == explained
+
+
+def test_the_statuses_alone_tell_what_works_what_fails_and_what_is_unknown(monkeypatch):
+    monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
+    works = {"fault": None, "since": NOW.isoformat(), "at": NOW.isoformat()}
+    statuses = [
+        status_of("identity", parts={"database": works, "upstream gone": works | {"fault": "slow"}}),
+        status_of("cases", parts={"database": works | {"fault": "read-only"}, "files": None}),
+    ]
+    lines = by_name(status_checks.find(statuses, {}))
+    assert [lines[f"database {name}"].state for name in ("identity", "cases", "notify")] == ["well", "wrong", "unseen"]
+    assert "can read" in lines["database cases"].hurt
+    assert lines["files"].code == status_checks.PART_UNUSED
+    assert "upstream gone" not in lines
+    assert "upstream gone" in by_name(status_checks.find(statuses)), "it is not known which logins exist"
+    assert set(status_checks.READABLE_ERRORS) == {ERROR_CODES[READ_ONLY], ERROR_CODES[FULL]}
+
+
+@pytest.mark.parametrize(
+    ("fault", "english", "chinese"),
+    [
+        ("refuses-connections", "refuses connections", "拒绝连接"),
+        ("SMTPConnectError", "cannot be reached", "无法连接"),
+        ("greeting 554", "greeting 554", "greeting 554"),
+    ],
+)
+def test_a_common_fault_is_shown_in_words_and_keeps_its_code(fault, english, chinese):
+    (found,) = status_checks.about_dependencies({"broker": [observation("cases", fault, 0)]})
+    assert found.to_line().says.startswith(english)
+    assert found.to_line("zh-Hans").says.startswith(chinese)
+    assert found.to_line().values["fault"] == fault
+
+
+def test_a_hanging_lookup_hides_only_its_own_process(monkeypatch):
+    released = threading.Event()
+
+    def resolve(name):
+        if name == "cases":
+            return ["127.0.0.1:1"]
+        released.wait(60)
+        return []
+
+    monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
+    monkeypatch.setattr(process_status, "_resolve", resolve)
+    monkeypatch.setattr(
+        process_status, "_poll", lambda name, endpoint, _: status_of(name) if endpoint else ProcessStatus(name, None)
+    )
+    statuses = process_status.poll_all(1.5)
+    released.set()
+    assert [status.name for status in statuses if status.status] == ["cases"]
+    assert len(statuses) == len(process_status.expected())
 
 
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant"])

@@ -6,7 +6,7 @@ from chassis.diagnostics import parallel_checks
 from chassis.diagnostics.findings import State
 from cli.commands import cases
 from cli.commands.catalogue import open_and_close
-from cli.doctor import command, database_locks
+from cli.doctor import command, database_locks, tables
 from onehall.contracts.errors import ServiceUnavailable
 
 
@@ -25,7 +25,9 @@ def test_doctor_names_each_check_that_has_timed_out(monkeypatch):
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
     monkeypatch.setattr(parallel_checks, "run_all", lambda checks, *_: dict.fromkeys(checks, TimeoutError()))
     unseen = {finding.code for finding in command._find() if finding.state == State.UNSEEN}
-    assert {"locks-unseen", "logins-unseen", "ends-unseen", "stored-unseen"} <= unseen
+    assert {"locks-unseen", "certificates-unseen", "stored-unseen"} <= unseen
+    unseen = {finding.code for finding in tables.find() if finding.state == State.UNSEEN}
+    assert unseen == {"events-unseen", "clients-unseen", "logins-unseen", "agreements-unseen", "stored-unseen"}
 
 
 def test_an_event_is_not_done_while_the_dead_letters_are_unknown():

@@ -20,7 +20,9 @@ FOUND_BY = [
     *find_files("chassis/diagnostics", "*.py"),
     *find_files("cli/doctor", "*.py"),
     ROOT / "cli/commands/queues.py",
-    ROOT / "cli/common/unfinished_upgrade.py",
+    *find_files("services/cases/diagnostics", "*.py"),
+    *find_files("services/identity/diagnostics", "*.py"),
+    ROOT / "gateway/monitoring/service_findings.py",
 ]
 SOURCES = [path.read_text() for path in FOUND_BY]
 TEXTS = findings.catalogue(findings.ENGLISH)

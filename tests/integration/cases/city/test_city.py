@@ -16,7 +16,7 @@ from sqlalchemy.engine import Engine
 from chassis.db import job_scheduler, startup_log
 from chassis.domain import opening_hours, places_file
 from chassis.domain.working_days import day_of
-from cli.doctor import places_file as doctor
+from cli.doctor import tables
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
@@ -229,7 +229,7 @@ def test_a_places_file_wins_until_it_is_moved_in(cases_database, servers, run, t
         for process in ("cases", "rating"):
             url = servers.environment[f"ONEHALL_{process.upper()}_DATABASE_URL"]
             startup_log.save(url, process, "-", {"": "0", "ONEHALL_PLACES_FILE": str(int(process in has_file))}, "")
-        return [each.code for each in doctor.find()]
+        return [found.code for found in tables.find(60) if found.to_line().what in ("directory", "stored cases")]
 
     assert findings(["cases", "rating"]) == []
     assert "dry run" in run("city", "import", str(file), "--dry-run")[1]

@@ -10,9 +10,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from sqlalchemy import text
 
+from chassis.diagnostics.finding_records import from_record
 from chassis.domain.department_filter import department_values, in_department
 from chassis.runtime.service import ANONYMOUS
-from cli.doctor import unstaffed_services
+from cli.doctor import tables
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
@@ -243,8 +244,10 @@ def test_services_that_lose_their_last_officer_are_named_before_and_after(town):
     with pytest.MonkeyPatch.context() as patch:
         for name, value in town.environment.items():
             patch.setenv(name, value)
-        (finding,) = [finding for finding in unstaffed_services.find() if finding.values["department"] == town.third]
+        (finding,) = [finding for finding in tables.find(60) if finding.values.get("department") == town.third]
     assert town.meals in finding.values["items"]
+    of_service = town.call("list_findings", [], False, False, actor=OPERATOR)["findings"]
+    assert finding in map(from_record, of_service)
 
 
 def test_a_case_from_before_a_merger_can_change_a_licence_from_after_it():

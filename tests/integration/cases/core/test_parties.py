@@ -8,7 +8,6 @@ import pytest
 
 from chassis.db import feature_gates, job_scheduler
 from chassis.util import clock
-from cli.doctor import wrongly_issued_results
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.events import CompanyChanged
@@ -21,12 +20,14 @@ from services.cases.core.beneficiary_name import list_masked_names
 from services.cases.core.handling import notes
 from services.cases.core.parties import company_copies, stated_company
 from services.cases.core.store import load_case
+from services.cases.diagnostics import wrongly_issued_results
 from services.cases.documents.applicant_identity import applicant_label
 from services.cases.documents.results.queries import get_result, verify
 from services.cases.documents.results.rate_limits import ResultKeys
 from services.cases.lists.person_search import list_cases_of
 from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import opened, transaction
+from tests.support.diagnostics import find_in
 from tests.support.factories.companies import new_credit_code
 
 NAME = "青竹餐饮有限公司"
@@ -227,8 +228,7 @@ def test_messages_do_not_mask_a_companys_name_like_a_persons(hall):
     assert names == {numbers[2]: "李桂*"}
 
 
-def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall, monkeypatch):
-    monkeypatch.setattr(wrongly_issued_results, "cases_database", lambda: hall.database)
+def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall):
     for item in CATALOGUE.all():
         hall.sql(
             "INSERT INTO item_versions VALUES (:code, :version, 'file', :content, '', now())"
@@ -243,10 +243,10 @@ def test_an_older_result_stays_as_it_is_and_is_listed_for_review(hall, monkeypat
     others.append(hall.approve(hall.file("supplier", hall.member)))
     assert hall.do(get_result, unnamed["case"], actor=OFFICER) == unnamed
     assert hall.verify(unnamed).items() >= {"holder": "李**", "company_name": NAME}.items()
-    findings = str(wrongly_issued_results.find())
+    findings = str(find_in(hall.database, wrongly_issued_results.find))
     assert [result for result in (unnamed, *others) if result["case"] in findings] == [unnamed]
     hall.do(notes.add_note, unnamed["case"], "checked", actor=OFFICER)
-    assert unnamed["case"] not in str(wrongly_issued_results.find())
+    assert unnamed["case"] not in str(find_in(hall.database, wrongly_issued_results.find))
 
 
 @pytest.mark.parametrize(("warning", "state"), [("deregistered", "deregistered"), ("stated-company", "registered")])

@@ -13,15 +13,16 @@ from sqlalchemy import text
 
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from cli.doctor import unprovided_documents
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ItemNotOnline, NotFound, NotPermitted, TextChanged
 from services.cases.catalogue import store, yaml_loader
 from services.cases.catalogue.publishing import seed
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
+from services.cases.diagnostics import unprovided_documents
 from services.cases.item_editing.review import impact
 from tests.support.cases.city import Replica
+from tests.support.diagnostics import find_in_catalogue
 from tests.support.gateway.item_editing import HEADERS, staff_client
 
 ROLES = {"eve": ("officer", "editor"), "otto": ("officer",), "sue": ("officer", "supervisor")}
@@ -378,5 +379,4 @@ def test_a_required_document_that_nobody_provides_is_refused_in_the_editor_and_n
     page = staff_client(parks.replica, parks.department, ROLES["eve"], "eve").get(f"/items/{parks.code}").text
     assert "可能还会请您提供：户口簿" in page
     assert "替您取" not in page
-    monkeypatch.setattr(unprovided_documents, "cases_database", lambda: parks.database)
-    assert f"{parks.code} (户口簿)" in str(unprovided_documents.find())
+    assert f"{parks.code} (户口簿)" in str(find_in_catalogue(parks.database, unprovided_documents.find))

@@ -8,13 +8,15 @@ from threading import Barrier
 import pytest
 from sqlalchemy import text
 
-from cli.doctor import initial_setup
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue import publishing, yaml_loader
+from services.cases.diagnostics import initial_setup
 from services.identity.core.identifiers import store as identifiers
 from services.identity.core.identifiers.domain import Particulars
+from services.identity.diagnostics.checks import find_missing_operator
 from services.identity.people.initial_setup import commands, queries, store
+from tests.support.diagnostics import find_in
 from tests.support.identity.commands import run  # noqa: F401 - a fixture
 from tests.support.identity.oauth_driver import BASE, Driver
 
@@ -105,14 +107,15 @@ def test_the_checklist_counts_staff_and_an_email_address_that_an_operator_has_co
 
 
 def test_doctor_says_what_a_new_platform_lacks_and_names_the_items_of_the_demo(driver, cases_database, monkeypatch):
-    monkeypatch.setattr(initial_setup, "identity_database", lambda: driver.database)
-    monkeypatch.setattr(initial_setup, "cases_database", lambda: cases_database)
-    assert initial_setup.find() == [], "the demo lacks nothing"
+    def find():
+        return find_in(driver.database, find_missing_operator) + find_in(cases_database, initial_setup.find)
+
+    assert find() == [], "the demo lacks nothing"
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
-    assert [each.code for each in initial_setup.find()] == ["no-operator", "no-items"]
+    assert [each.code for each in find()] == ["no-operator", "no-items"]
     driver.register(roles=("operator",))
     with cases_database.transaction() as session:
         # as release 0.4 does at its start
         publishing.seed(session, yaml_loader.read_shipped(), datetime.now(UTC))
-    (line,) = (each.to_line() for each in initial_setup.find())
+    (line,) = (each.to_line() for each in find())
     assert ("elderly-card" in line.says, line.next) == (True, "onehall catalogue withdraw --demo")

@@ -9,7 +9,7 @@ import pytest
 
 from chassis.net import tls_expiry
 from chassis.util.yaml_files import read_shipped
-from cli.doctor import expiries
+from cli.doctor import certificates
 from tests.support.repository import ROOT
 
 DEPARTMENTS = ROOT / "deploy/compose/departments.yml"
@@ -22,7 +22,7 @@ def named_by_doctor(monkeypatch: pytest.MonkeyPatch, settings: dict[str, str], e
     monkeypatch.setattr(tls_expiry, "expiry_of", end_of)
     for name, value in ({"ONEHALL_BASE_URL": "https://hall.example"} | settings).items():
         monkeypatch.setenv(name, value)
-    return [found.values["name"] for found in expiries._of_servers()]
+    return [found.values["name"] for found in certificates.find()]
 
 
 @pytest.mark.parametrize("port", [443, 5671])

@@ -8,12 +8,12 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain.working_days import end_of
-from cli.doctor import manual_repairs
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from onehall.contracts.events import CaseDelivered
 from services.cases.core import store as cases
 from services.cases.core.handling import notes
 from services.cases.core.locking_and_history import add_history_entry, lock
+from services.cases.diagnostics import manual_repairs
 from services.cases.documents.evidence import applicant_decisions
 from services.cases.documents.evidence import queries as evidence_queries
 from services.cases.documents.evidence.requests_without_agreement import release_uncovered
@@ -34,6 +34,7 @@ from tests.support.cases.shared_evidence import (
     Birth,
 )
 from tests.support.cases.transactions import opened, transaction
+from tests.support.diagnostics import find_in
 
 
 @pytest.fixture
@@ -306,7 +307,6 @@ def test_a_consent_after_a_correction_by_a_previous_release_uses_the_new_answers
 
 
 def test_a_decision_based_on_stale_evidence_is_listed_until_an_officer_reviews_it(family, monkeypatch):
-    monkeypatch.setattr(manual_repairs, "cases_database", lambda: family.database)
     monkeypatch.setattr(manual_repairs, "MAX_NAMED", 1_000)
     number = family.begin()
     family.ask()
@@ -317,17 +317,21 @@ def test_a_decision_based_on_stale_evidence_is_listed_until_an_officer_reviews_i
     with family.database.transaction() as session:
         cases.save_form(session, number, family.form() | {"birth_certificate_number": YOUNGER})
     family.recheck()
-    assert number in doubted()
+    assert number in doubted(family)
     assert family.document(OFFICERS[REGISTRATION])["fields"] == BROTHER, "the officer sees what the decision rests on"
     with family.database.transaction() as session:
         tx = transaction(session, family.citizen, NOW, CATALOGUE)
         add_history_entry(tx, lock(session, number), CaseDelivered, family.citizen, way="download")
-    assert number in doubted(), "only the applicant has done something"
+    assert number in doubted(family), "only the applicant has done something"
     with family.database.transaction() as session:
         later = transaction(session, OFFICERS[REGISTRATION], NOW + timedelta(hours=1), CATALOGUE)
         notes.add_note(later, number, "The certificate of the right child was on paper")
-    assert number not in doubted()
+    assert number not in doubted(family)
 
 
-def doubted():
-    return "".join(each.values["cases"] for each in manual_repairs.find() if each.code == "evidence-doubted")
+def doubted(family):
+    return "".join(
+        each.values["cases"]
+        for each in find_in(family.database, manual_repairs.find)
+        if each.code == "evidence-doubted"
+    )

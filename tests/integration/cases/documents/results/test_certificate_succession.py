@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from cli.doctor import manual_repairs
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.casework.progress import queries as progress
+from services.cases.diagnostics import manual_repairs
 from services.cases.documents.results import account_merge, queries
 from services.cases.documents.results import commands as results
 from services.cases.documents.results.newer_certificate import get_newer
@@ -18,6 +18,7 @@ from services.cases.documents.results.rate_limits import ResultKeys
 from tests.support.cases.certificate_succession import Holder, at
 from tests.support.cases.driver import CLERK, SUPERVISOR
 from tests.support.cases.transactions import opened
+from tests.support.diagnostics import find_in
 from tests.support.factories.encryption_keys import KEY
 
 FIRST, ENDS = date(2026, 3, 31), date(2027, 3, 31)
@@ -223,13 +224,16 @@ def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monke
     older = holder.accepted(today - timedelta(days=90))
     newer = holder.granted(today - timedelta(days=60))
     holder.act_on_day(older, "approve", today - timedelta(days=50), newer="replace")
-    monkeypatch.setattr(manual_repairs, "cases_database", lambda: holder.database)
     monkeypatch.setattr(manual_repairs, "MAX_NAMED", 1_000)
 
     def found(statement):
         with holder.database.transaction() as session:
             session.execute(text(statement), {"number": older})
-        return [each.code for each in manual_repairs.find() if f"{newer} / {older}" in each.values["cases"]]
+        return [
+            each.code
+            for each in find_in(holder.database, manual_repairs.find)
+            if f"{newer} / {older}" in each.values["cases"]
+        ]
 
     assert found("SELECT :number") == []
     # as in previous releases, which asked nobody

@@ -10,7 +10,6 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from cli.doctor import wrongly_issued_results
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
@@ -20,6 +19,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.handling import assignable_officers, notes
+from services.cases.diagnostics import wrongly_issued_results
 from services.cases.documents.results import (
     backfill,
     granted_fields,
@@ -41,6 +41,7 @@ from tests.support.cases.driver import CLERK, NOW, Driver
 from tests.support.cases.places import read_places
 from tests.support.cases.subsidy_item import subsidy_item, subsidy_source
 from tests.support.cases.transactions import SHIPPED, opened, transaction
+from tests.support.diagnostics import find_in
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code
 
@@ -547,19 +548,22 @@ class Upgrade:
     def run(self, *numbers):
         for number in numbers:
             self.execute("UPDATE results SET number_hashes = NULL WHERE number = :number", number)
-        assert "results-unread" in [each.code for each in wrongly_issued_results.find()]
+        assert "results-unread" in [each.code for each in find_in(self.database, wrongly_issued_results.find)]
         assert not backfill.backfill_older(lambda: opened(self.database))
-        assert "results-unread" not in [each.code for each in wrongly_issued_results.find()]
+        assert "results-unread" not in [each.code for each in find_in(self.database, wrongly_issued_results.find)]
 
     def findings(self, cases):
-        found = [each for each in wrongly_issued_results.find() if cases in each.values.get("cases", "").split(", ")]
+        found = [
+            each
+            for each in find_in(self.database, wrongly_issued_results.find)
+            if cases in each.values.get("cases", "").split(", ")
+        ]
         assert all(cases in each.to_line().says for each in found)
         return [each.code for each in found]
 
 
 @pytest.fixture
 def upgrade(cases_database, monkeypatch):
-    monkeypatch.setattr(wrongly_issued_results, "cases_database", lambda: cases_database)
     monkeypatch.setattr(backfill, "BATCH_SIZE", 1)
     return Upgrade(cases_database)
 

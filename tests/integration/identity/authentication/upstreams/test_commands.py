@@ -9,12 +9,13 @@ from typing import Any
 
 import pytest
 
-from chassis.diagnostics.dependency_reports import DependencyReport
+from chassis.diagnostics.dependency_reports import DependencyReport, without_removed_logins
 from chassis.observability import dependency_health
-from cli.doctor import external_logins
 from services.identity.authentication.upstreams import commands, store, verifying_logins
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core.accounts.roles import Post
+from services.identity.diagnostics import external_logins
+from tests.support.diagnostics import find_in
 from tests.support.fakes.staff_oidc_provider import command, provider
 from tests.support.identity.offices import OFFICER, office
 
@@ -103,8 +104,7 @@ def test_removing_a_login_revokes_its_roles(provider, command, flags, verb, post
     assert provider.post(clerk.account).roles == ("clerk",)
 
 
-def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch):
-    monkeypatch.setattr(external_logins, "identity_database", lambda: provider.driver.database)
+def test_doctor_forgets_a_login_that_was_removed(provider, command):
     parts = (
         dependency_health.upstream(provider.name),
         dependency_health.office(provider.name),
@@ -113,11 +113,8 @@ def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch)
 
     def reported(**later: float) -> set[str]:
         at = provider.driver.now + timedelta(**later)
-        return set(
-            external_logins.read().without_removed(
-                {part: [DependencyReport("logout-identity", "away", at, at)] for part in parts}
-            )
-        )
+        seen = {part: [DependencyReport("logout-identity", "away", at, at)] for part in parts}
+        return set(without_removed_logins(seen, find_in(provider.driver.database, external_logins.load_added_times)))
 
     assert reported(seconds=1) == set(parts)
     assert reported(seconds=-1) == {dependency_health.BROKER}, "that was another login with this name"

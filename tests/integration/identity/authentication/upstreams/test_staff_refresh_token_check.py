@@ -8,15 +8,16 @@ from typing import Any
 import pytest
 from sqlalchemy import select, text
 
-from cli.doctor import external_logins
 from onehall.contracts.actors import SYSTEM
 from services.identity.core.accounts.roles import Post
+from services.identity.diagnostics import external_logins
 from services.identity.notices import staff_refresh_token_check
 from services.identity.people.staff import commands as staff
 from services.identity.people.staff import role_sync
 from services.identity.people.staff import store as staff_store
 from services.identity.people.staff.role_mapping_rules import Rules
 from services.identity.people.staff.tables import office_posts
+from tests.support.diagnostics import find_in
 from tests.support.fakes.staff_oidc_provider import OpenIdOffice, Staffer, command, provider
 from tests.support.identity.offices import OFFICER
 
@@ -26,12 +27,11 @@ pytestmark = pytest.mark.no_retry
 
 
 @pytest.fixture
-def findings(provider: OpenIdOffice, monkeypatch: pytest.MonkeyPatch) -> Any:
+def findings(provider: OpenIdOffice) -> Any:
     """A function that returns what `doctor` finds about the office's staff."""
-    monkeypatch.setattr(external_logins, "identity_database", lambda: provider.driver.database)
 
     def find() -> dict[str, int]:
-        lines = [finding.to_line() for finding in external_logins.read().findings()]
+        lines = [finding.to_line() for finding in find_in(provider.driver.database, external_logins.find)]
         return {line.code: line.values["count"] for line in lines if line.values["upstream"] == provider.name}
 
     return find

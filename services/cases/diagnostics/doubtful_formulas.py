@@ -6,16 +6,17 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
-from cli.common.settings_and_databases import cases_database
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.validation import formula_checks
 
 # imported guides have no formulas, which saves decompressing thousands of contents
 _WITH_FORMULAS: Final = text(
     """
-    SELECT content FROM published_items JOIN item_versions USING (code, version)
+    SELECT code FROM published_items JOIN item_versions USING (code, version)
     WHERE origin <> 'import' AND content -> 'withdrawn' IS NULL AND jsonb_path_exists(content, '$.**."x-computed"')
-    ORDER BY code
     """
 )
 _CODES: Final = {
@@ -27,14 +28,15 @@ _CODES: Final = {
 }
 
 
-def find() -> list[Finding]:
-    with cases_database().transaction() as session:
-        descriptions = session.execute(_WITH_FORMULAS).scalars().all()
+def find(session: Session, catalogue: Catalogue) -> list[Finding]:
+    with_formulas = set(session.execute(_WITH_FORMULAS).scalars())
     found: dict[str, list[str]] = {}
-    for description in descriptions:
-        for problem in formula_checks.find_problems(description):
+    for item in sliced(catalogue.all()):
+        if item.code not in with_formulas:
+            continue
+        for problem in formula_checks.find_problems(item.description):
             if code := _CODES.get(problem.kind):
-                found.setdefault(code, []).append(f"{description['code']} ({problem.question.title['zh-Hans']})")
+                found.setdefault(code, []).append(f"{item.code} ({problem.question.title['zh-Hans']})")
     return [
         Finding(State.NOTE, code, {"count": len(names), "items": ", ".join(names)}) for code, names in found.items()
     ]

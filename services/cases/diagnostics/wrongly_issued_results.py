@@ -1,4 +1,4 @@
-"""Finds valid results that releases up to 0.5 should not have issued or restored. `onehall doctor` lists them, because
+"""Finds valid results that releases up to 0.5 should not have issued or restored. They are only listed, because
 only an officer may take something from a citizen."""
 
 from __future__ import annotations
@@ -7,8 +7,8 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
-from cli.common.settings_and_databases import cases_database
 from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.documents.results import backfill
 
@@ -68,13 +68,12 @@ _CODES: Final = {
 }
 
 
-def find() -> list[Finding]:
-    with cases_database().transaction() as session:
-        lists = {"certificates-restored-wrongly": session.execute(_RESTORED, {"most": MAX_NAMED}).all()}
-        for reason, code in _CODES.items():
-            lists[code] = session.execute(_TO_REVIEW, {"reason": reason, "most": MAX_NAMED}).all()
-        lists["company-unnamed"] = session.execute(_COMPANY_UNNAMED, {"most": MAX_NAMED}).all()
-        is_reading = session.execute(_IS_READING).first() is not None
+def find(session: Session) -> list[Finding]:
+    lists = {"certificates-restored-wrongly": session.execute(_RESTORED, {"most": MAX_NAMED}).all()}
+    for reason, code in _CODES.items():
+        lists[code] = session.execute(_TO_REVIEW, {"reason": reason, "most": MAX_NAMED}).all()
+    lists["company-unnamed"] = session.execute(_COMPANY_UNNAMED, {"most": MAX_NAMED}).all()
+    is_reading = session.execute(_IS_READING).first() is not None
     found = [Finding(State.NOTE, "results-unread")] if is_reading else []
     for code, rows in lists.items():
         if rows:

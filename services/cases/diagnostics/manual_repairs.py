@@ -1,5 +1,4 @@
-"""Finds for `onehall doctor` the data that needs a manual repair: an upgrade could not fix it, and only an officer can
-decide."""
+"""Finds the data that needs a manual repair: an upgrade could not fix it, and only an officer can decide."""
 
 from __future__ import annotations
 
@@ -8,8 +7,8 @@ from typing import Any
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
-from cli.common.settings_and_databases import cases_database
 
 MAX_NAMED = 10
 
@@ -54,11 +53,10 @@ _OTHER_EVIDENCE = text(
 )
 
 
-def find() -> list[Finding]:
-    with cases_database().transaction() as session:
-        late = session.execute(_REPLACED_LATE).scalars().all()
-        lost = session.execute(_NOT_RESTORED).scalars().all()
-        suspect = session.execute(_OTHER_EVIDENCE).scalars().all()
+def find(session: Session) -> list[Finding]:
+    late = session.execute(_REPLACED_LATE).scalars().all()
+    lost = session.execute(_NOT_RESTORED).scalars().all()
+    suspect = session.execute(_OTHER_EVIDENCE).scalars().all()
     found = [Finding(State.NOTE, "evidence-doubted", _named(suspect))] if suspect else []
     found += [Finding(State.NOTE, "certificates-replaced-late", _named(late))] if late else []
     return [*found, *([Finding(State.NOTE, "certificates-not-restored", _named(lost))] if lost else [])]

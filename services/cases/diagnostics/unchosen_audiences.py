@@ -9,13 +9,15 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
-from cli.common.settings_and_databases import cases_database
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import Catalogue
 
 # an import and the long form always name an audience
 _UNCHOSEN: Final = text(
     """
-    SELECT content, content -> 'parts' IS NOT NULL AND NOT EXISTS (
+    SELECT code, content -> 'parts' IS NOT NULL AND NOT EXISTS (
         SELECT FROM jsonb_array_elements(item.content -> 'parts') AS entry
         JOIN published_items AS published ON published.code = entry ->> 'item'
         JOIN item_versions AS part USING (code, version)
@@ -24,16 +26,18 @@ _UNCHOSEN: Final = text(
     FROM published_items JOIN item_versions AS item USING (code, version)
     WHERE origin <> 'import' AND source IS NOT NULL AND source -> 'audience' IS NULL
         AND content @> '{"audience": "individual", "online": true}' AND content -> 'withdrawn' IS NULL
-    ORDER BY code
     """
 )
 _BUSINESS_WORDS: Final = re.compile("公司|企业|法人|经营|施工|营业执照|credit-code|company-name")
 
 
-def find() -> list[Finding]:
-    with cases_database().transaction() as session:
-        rows = session.execute(_UNCHOSEN).all()
-    codes = [row.content["code"] for row in rows if row.has_company_parts or _mentions_business(row.content)]
+def find(session: Session, catalogue: Catalogue) -> list[Finding]:
+    has_company_parts = {row.code: row.has_company_parts for row in session.execute(_UNCHOSEN)}
+    codes = [
+        item.code
+        for item in sliced(catalogue.all())
+        if item.code in has_company_parts and (has_company_parts[item.code] or _mentions_business(item.description))
+    ]
     if not codes:
         return []
     return [Finding(State.NOTE, "audience-unchosen", {"count": len(codes), "items": ", ".join(codes)})]

@@ -6,25 +6,26 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
-from cli.common.settings_and_databases import cases_database
-from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.validation.unprovided_documents import list_unprovided
 
-# imported guides ask the applicant for everything, which saves decompressing thousands of contents
+# imported guides ask the applicant for everything, so thousands of items need no check
 _WRITTEN: Final = text(
-    "SELECT content FROM published_items JOIN item_versions USING (code, version) WHERE origin <> 'import'"
+    "SELECT code FROM published_items JOIN item_versions USING (code, version) WHERE origin <> 'import'"
 )
 
 
-def find() -> list[Finding]:
-    with cases_database().transaction() as session:
-        catalogue = Catalogue(map(ServiceItem, session.execute(_WRITTEN).scalars()))
+def find(session: Session, catalogue: Catalogue) -> list[Finding]:
+    written = set(session.execute(_WRITTEN).scalars())
     names = [
         f"{item.code} ({document.name['zh-Hans']})"
-        for item in catalogue.all()
+        for item in sliced(catalogue.all())
+        if item.code in written and item.is_online
         for document in list_unprovided(item, catalogue)
-        if item.is_online and document.is_required
+        if document.is_required
     ]
     if not names:
         return []

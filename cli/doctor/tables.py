@@ -1,0 +1,101 @@
+"""Runs the services' checks of their tables for `onehall doctor`. It reads the databases itself, so the services need
+not run."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from datetime import datetime
+from functools import partial
+from typing import TypeVar
+
+from chassis.db.database import Session
+from chassis.diagnostics import parallel_checks, table_checks
+from chassis.diagnostics.findings import Finding, without_repeats
+from chassis.diagnostics.table_checks import Check
+from chassis.domain.places import Places
+from cli.common import city_context
+from cli.common.identity_context import identity_call, keys_of
+from cli.common.settings_and_databases import database_of
+from services.cases.catalogue import cache, handovers, store
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.diagnostics import checks as cases_checks
+from services.identity.authentication.upstreams import verifying_logins
+from services.identity.core.identifiers import store as identifiers
+from services.identity.diagnostics import checks as identity_checks
+from services.identity.diagnostics import external_logins
+from services.identity.people.staff import store as staff
+from services.identity.settings import IdentitySettings
+
+T = TypeVar("T")
+
+
+def find(timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> list[Finding]:
+    checks = [(service, check) for service, listed in _list_checks().items() for check in listed]
+    runs = {
+        index: partial(_read, service, check.find, timeout_seconds) for index, (service, check) in enumerate(checks)
+    }
+    results = parallel_checks.run_all(runs, timeout_seconds)
+    found = []
+    for index, (_, check) in enumerate(checks):
+        result = results[index]
+        found += [check.unseen] if isinstance(result, Exception) else result
+    return without_repeats(found)
+
+
+def load_logins() -> dict[str, datetime]:
+    return _read("identity", external_logins.load_added_times)
+
+
+def _list_checks() -> dict[str, list[Check]]:
+    default_days = IdentitySettings.model_fields["signing_key_days"].default
+    sources = cases_checks.Sources(
+        catalogue=load_catalogue,
+        places=_load_places,
+        posts=partial(_read, "identity", staff.count_posts),
+        can_verify_online=partial(_read, "identity", _can_verify_online),
+        rating_has_places_file=partial(_read, "rating", partial(table_checks.has_places_file, "rating")),
+    )
+    checks = {
+        "identity": identity_checks.list_checks(int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default_days)),
+        "cases": cases_checks.list_checks(sources),
+    }
+    for service in ("notify", "rating"):
+        # a missing setting has a finding of its own
+        if os.environ.get(f"ONEHALL_{service.upper()}_DATABASE_URL"):
+            checks[service] = table_checks.list_common(service)
+    return checks
+
+
+def _read(service: str, query: Callable[[Session], T], timeout_seconds: float = parallel_checks.TIMEOUT_SECONDS) -> T:
+    database = database_of(service)
+    try:
+        return table_checks.read(database, query, timeout_seconds)
+    finally:
+        database.dispose()
+
+
+def load_catalogue(session: Session) -> Catalogue:
+    """Leave out imported guides that are closed, which saves decompressing thousands of contents."""
+    handed_over = handovers.load(session)
+    keys = [
+        (code, published.version)
+        for code, published in store.load_published_versions(session).items()
+        if published.is_online or published.origin != "import"
+    ]
+    items = [handed_over.apply(content) for content in store.load_versions(session, keys)]
+    catalogue = Catalogue(items, systems=cache.systems_of(items, store.list_systems(session)))
+    catalogue.handovers = handed_over
+    return catalogue
+
+
+def _load_places(catalogue: Catalogue) -> Places:
+    directory, _ = city_context.read_directory(None)
+    return Places.of(directory, catalogue.handovers.successors)
+
+
+def _can_verify_online(session: Session) -> bool:
+    # this command may run without the settings of `identity`, so a register also shows by its work
+    if os.environ.get("ONEHALL_REGISTRY_URL") or identifiers.has_verified_by_registry(session):
+        return True
+    return keys_of("cookie") is not None and bool(verifying_logins.list_labels(identity_call().within(session)))

@@ -1,0 +1,72 @@
+"""Lists the checks of the tables of `cases`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+
+from chassis.db.database import Session
+from chassis.diagnostics import table_checks
+from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.table_checks import Check
+from chassis.domain.places import Places
+from onehall.contracts.city import PostCount
+from services.cases.catalogue.in_memory import Catalogue
+from services.cases.diagnostics import (
+    agreement_expiries,
+    city_settings,
+    doubtful_formulas,
+    initial_setup,
+    manual_repairs,
+    unchosen_audiences,
+    unprovided_documents,
+    unstaffed_services,
+    wrongly_issued_results,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Sources:
+    """What the checks need besides the tables. The service has the catalogue and the places in memory, and is told the
+    facts of other services by its caller. `onehall doctor` reads all of it from the databases.
+
+    The catalogue must have the items that are online or were not imported. A function raises `ServiceUnavailable` if
+    its fact is unknown.
+    """
+
+    catalogue: Callable[[Session], Catalogue]
+    places: Callable[[Catalogue], Places]
+    posts: Callable[[], list[PostCount]]
+    can_verify_online: Callable[[], bool]
+    rating_has_places_file: Callable[[], bool]
+
+
+def list_checks(sources: Sources) -> list[Check]:
+    """Those that may read many rows come last, because the service has a time limit for all of them."""
+    return [
+        *table_checks.list_common("cases"),
+        Check(agreement_expiries.find, Finding(State.UNSEEN, "agreements-unseen")),
+        Check(partial(city_settings.check_places_file, sources.rating_has_places_file)),
+        Check(partial(city_settings.check_verified_identity, sources.can_verify_online)),
+        Check(initial_setup.find),
+        Check(partial(_find_unstaffed, sources)),
+        Check(partial(_find_doubtful_items, sources)),
+        Check(manual_repairs.find),
+        Check(wrongly_issued_results.find),
+    ]
+
+
+def _find_unstaffed(sources: Sources, session: Session) -> list[Finding]:
+    posts = sources.posts()
+    catalogue = sources.catalogue(session)
+    return unstaffed_services.find(session, catalogue, sources.places(catalogue), posts)
+
+
+def _find_doubtful_items(sources: Sources, session: Session) -> list[Finding]:
+    catalogue = sources.catalogue(session)
+    return [
+        *doubtful_formulas.find(session, catalogue),
+        *unprovided_documents.find(session, catalogue),
+        *unchosen_audiences.find(session, catalogue),
+    ]

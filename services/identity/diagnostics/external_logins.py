@@ -1,0 +1,29 @@
+"""Checks external logins, besides what the processes report about them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from chassis.db.database import Session
+from chassis.diagnostics.findings import Finding, State
+from services.identity.authentication.upstreams import store
+from services.identity.people.staff import role_mapping_store
+
+
+def find(session: Session) -> list[Finding]:
+    found = []
+    for staff in role_mapping_store.count_unchecked_staff(session):
+        name = {"upstream": staff.upstream}
+        step = f"onehall upstream staff {staff.upstream}"
+        if staff.without_token:
+            found.append(Finding(State.WRONG, "staff-without-token", name | {"count": staff.without_token}, next=step))
+        if staff.failing:
+            found.append(Finding(State.WRONG, "staff-check-fails", name | {"count": staff.failing}, next=step))
+        if staff.paused:
+            found.append(Finding(State.NOTE, "staff-paused", name | {"count": staff.paused}, next=step))
+    return found
+
+
+def load_added_times(session: Session) -> dict[str, datetime]:
+    """Return when each login was added, by its name. Older reports are about a login that was removed."""
+    return {row.name: row.added_at for row in store.list_all(session)}
