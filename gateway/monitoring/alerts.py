@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Final, Protocol
 
@@ -46,7 +46,7 @@ class Alert:
     @property
     def subject(self) -> str:
         """What the alert is about, such as a process or a queue. It is empty if the title says it all."""
-        names = ("process", "instance") if self.name in _OF_PROCESS else _SUBJECT_LABELS
+        names = ("process", "instance") if self.name in (*_OF_PROCESS, "BrokerUnreachable") else _SUBJECT_LABELS
         values = [self.labels[name] for name in names if name in self.labels]
         if not self._is_known:
             values.insert(0, self.name)
@@ -64,6 +64,17 @@ class Alert:
     def _is_known(self) -> bool:
         """During an upgrade, Prometheus may have the rules of another release."""
         return f"alert.{self.name}.title" in CATALOGUES[DEFAULT]
+
+
+def merge_broker_alerts(alerts: Sequence[Alert]) -> list[Alert]:
+    """`BrokerUnreachable` fires for each process, but has one cause. Replace these by one alert that names them all."""
+    of_broker = [alert for alert in alerts if alert.name == "BrokerUnreachable"]
+    others = [alert for alert in alerts if alert.name != "BrokerUnreachable"]
+    if len(of_broker) < 2:
+        return [*of_broker, *others]
+    first = min(of_broker, key=lambda alert: alert.since)
+    processes = ", ".join(sorted(alert.subject for alert in of_broker))
+    return [replace(first, labels={**first.labels, "process": processes}), *others]
 
 
 class Cause(Protocol):

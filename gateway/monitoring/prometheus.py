@@ -16,7 +16,7 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities_for
 from gateway.monitoring import chart_queries
-from gateway.monitoring.alerts import Alert
+from gateway.monitoring.alerts import Alert, merge_broker_alerts
 from gateway.monitoring.charts import Chart, ChartName, Point
 
 log = logging.getLogger(__name__)
@@ -92,7 +92,8 @@ async def _read_alerts(client: httpx2.AsyncClient) -> tuple[Alert, ...] | None:
     if len(alerts) == len(firing):
         log.warning("Prometheus has not loaded the platform's alert rules: %s does not fire", _HEARTBEAT)
         return None
-    return tuple(sorted(alerts, key=lambda alert: (not alert.is_page, alert.since, alert.name, alert.subject)))
+    merged = merge_broker_alerts(alerts)
+    return tuple(sorted(merged, key=lambda alert: (not alert.is_page, alert.since, alert.name, alert.subject)))
 
 
 def _is_ours(alert: Mapping[str, Any]) -> bool:

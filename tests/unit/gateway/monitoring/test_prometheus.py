@@ -73,6 +73,12 @@ def test_only_our_firing_alerts_are_read_and_pages_come_first():
     assert reading.alerts[0].since.isoformat() == "2026-11-01T02:03:04.123456+00:00"
 
 
+def test_a_broker_that_many_processes_miss_is_one_alert():
+    unreachable = (alert("BrokerUnreachable", process=name) for name in ("gateway", "cases"))
+    (found,) = read(with_alerts(alert("AlertingWorks"), *unreachable)).alerts
+    assert (found.name, found.subject) == ("BrokerUnreachable", "cases, gateway")
+
+
 def test_no_alert_is_good_news_only_if_our_rules_are_loaded():
     assert read(with_alerts(alert("AlertingWorks"))).alerts == ()
     assert read(with_alerts()).alerts is None

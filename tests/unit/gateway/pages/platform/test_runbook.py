@@ -32,6 +32,7 @@ def runbook(language):
     return response.text.partition('class="oh-runbook"')[2].partition("</main>")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_alert_finding_and_link_leads_to_a_heading(language):
     html = runbook(language)
@@ -46,6 +47,7 @@ def test_every_alert_finding_and_link_leads_to_a_heading(language):
     assert urls - {f"{PATH}#{anchor}" for anchor in anchors} == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "heading"), [("en", "In the first minute"), ("zh-Hans", "第一分钟"), ("zh-Hant", "第一分鐘")]
 )
