@@ -5,6 +5,7 @@ import shutil
 import pytest
 
 from cli.local import monitoring
+from cli.local.environment import load_secrets, make_environment
 from cli.local.platform import Platform
 from cli.local.state import State, ports_for
 from cli.local.supervisor_config import all_programs
@@ -56,3 +57,14 @@ def test_empty_seal_url_leaves_out_the_seal_process(tmp_path):
     for url, is_there in ((None, True), ("", False)):
         platform = Platform(tmp_path, 8000, settings={} if url is None else {"ONEHALL_SEAL_URL": url})
         assert ("seals-cases" in {process.name for process in platform.programs}) == is_there
+
+
+@pytest.mark.usefixtures("installed")
+def test_the_gateway_gets_the_url_of_prometheus_only_if_it_runs(tmp_path):
+    ports, state = ports_for(8000, 1), State(tmp_path)
+    state.create()
+    secret = load_secrets(state)
+    assert "ONEHALL_PROMETHEUS_URL" not in make_environment(state, ports, secret, {})
+    environment = make_environment(state, ports, secret, {"ONEHALL_OBSERVE": "1"})
+    gateway = _processes(tmp_path)["gateway"].given(environment)
+    assert gateway.environment["ONEHALL_PROMETHEUS_URL"] == f"http://127.0.0.1:{ports['prometheus']}"
