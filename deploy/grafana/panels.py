@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from gateway.monitoring import chart_queries
+
 WINDOW = "$__rate_interval"
 """Grafana's variable for a time span that contains enough values."""
 RANGE = "$__range"
@@ -236,6 +238,32 @@ ROWS = (
                         may_be_empty=True,
                     ),
                 ),
+            ),
+        ),
+    ),
+    Row(
+        "The charts of the Platform page",
+        (
+            Panel(
+                "Filings",
+                "How many cases are filed in a minute.",
+                "short",
+                (Query(chart_queries.filings(WINDOW), "cases"),),
+                width=8,
+            ),
+            Panel(
+                "Errors",
+                "How many requests fail in a minute because of a fault in the platform.",
+                "short",
+                (Query(chart_queries.errors(WINDOW), "requests"),),
+                width=8,
+            ),
+            Panel(
+                "Event delay",
+                "The time in which services handle 99 of 100 events, or the age of an older one that still waits.",
+                "s",
+                (Query(chart_queries.event_delay(WINDOW), "delay"),),
+                width=8,
             ),
         ),
     ),
