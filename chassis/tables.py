@@ -146,6 +146,45 @@ def create_dead_letters(op: Operations) -> None:
     )
 
 
+def create_queue_requests(op: Operations) -> None:
+    """Create the table of what the relay is asked to do with a queue (`chassis.messaging.queue_repair_requests`).
+    `events` are the ids of dead letters, or null for all. `body` is an event to be sent."""
+    op.execute(
+        """
+        CREATE TABLE queue_requests (
+            id uuid PRIMARY KEY DEFAULT gen_random_uuid(),
+            queue text NOT NULL,
+            action text NOT NULL CHECK (action IN ('retry', 'drop', 'send')),
+            events text[],
+            body text CHECK ((action = 'send') = (body IS NOT NULL)),
+            requested_at timestamptz NOT NULL DEFAULT now(),
+            finished_at timestamptz,
+            done bigint NOT NULL DEFAULT 0
+        )
+        """
+    )
+    op.execute("CREATE INDEX queue_requests_open ON queue_requests (requested_at) WHERE finished_at IS NULL")
+
+
+def create_dead_letter_listings(op: Operations) -> None:
+    """Create the table with the last listing of each queue's dead letters. `requested_at` is set while an operator
+    waits for a new one. `letters` describes the first of the `total` dead letters.
+
+    A listing is no action in `queue_requests`, because relays up to release 0.6 redrive for every unknown action.
+    """
+    op.execute(
+        """
+        CREATE TABLE dead_letter_listings (
+            queue text PRIMARY KEY,
+            requested_at timestamptz,
+            listed_at timestamptz,
+            total bigint NOT NULL DEFAULT 0,
+            letters jsonb NOT NULL DEFAULT '[]'
+        )
+        """
+    )
+
+
 def create_changes(op: Operations) -> None:
     """Create the tables that say what was changed, and with which settings each process last started
     (`chassis.db.change_log`)."""

@@ -99,11 +99,13 @@ SERVICE_TABLES: Final[Tables] = {
 """The tables that every service has."""
 
 PUBLISHER_TABLES: Final[Tables] = {
+    "dead_letter_listings": Unowned("a day after they are made"),
     "event_types": NotPersonal(),
     "history": NotPersonal(),
     "outbox": Unowned("ONEHALL_HISTORY_MONTHS have passed", mentions="subject body"),
     "queue_dead_letters": NotPersonal(),
     "queue_positions": NotPersonal(),
+    "queue_requests": Unowned("90 days after they are finished", mentions="body"),
     "rate_limits": Unowned("the bucket is full again"),
     "recently": Unowned("the cooldown has ended"),
     "replays": NotPersonal(),

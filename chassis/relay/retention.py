@@ -1,6 +1,6 @@
 """Retention of the event history: creates and drops its monthly partitions. Those for the months ahead are created, and
-those that are older than `ONEHALL_HISTORY_MONTHS` allows are dropped. It also deletes replays that finished long
-ago."""
+those that are older than `ONEHALL_HISTORY_MONTHS` allows are dropped. It also deletes old replays, requests about
+queues and listings of dead letters."""
 
 from __future__ import annotations
 
@@ -34,6 +34,8 @@ DELETE FROM replays WHERE id IN (
     SELECT id FROM replays WHERE finished_at < now() - interval '90 days' ORDER BY finished_at LIMIT 1000
 )
 """
+_PRUNE_REQUESTS = "DELETE FROM queue_requests WHERE finished_at < now() - interval '90 days'"
+_PRUNE_LISTINGS = "DELETE FROM dead_letter_listings WHERE coalesce(requested_at, listed_at) < now() - interval '1 day'"
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +70,8 @@ class Retention:
                 self._make_ahead(cursor, {partition.name for partition in partitions}, today)
                 if clock.is_in_sync():
                     self._drop_old(cursor, partitions, today)
-                cursor.execute(_PRUNE_REPLAYS)
+                for statement in (_PRUNE_REPLAYS, _PRUNE_REQUESTS, _PRUNE_LISTINGS):
+                    cursor.execute(statement)
             except (LockNotAvailable, QueryCanceled) as error:
                 log.warning(
                     "the tables of the event history are in use (%r), so new months are added and old ones "

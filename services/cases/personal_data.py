@@ -171,7 +171,6 @@ TABLES: Final[Tables] = {
     "companies": Personal(
         "members", merge=MOVE, closing=DELETE, export="memberships", retention=Keep("while the person is a member")
     ),
-    "queue_requests": Unowned("90 days after they are finished", mentions="body"),
     "searches_in_vain": Unowned("the next night masks the words"),
     "webhook_deliveries": Unowned("ONEHALL_WEBHOOK_RETENTION_DAYS have passed", mentions="subject body"),
     # Nothing about citizens

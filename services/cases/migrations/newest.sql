@@ -466,6 +466,14 @@ CREATE TABLE counters (
     active_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+CREATE TABLE dead_letter_listings (
+    queue text NOT NULL,
+    requested_at timestamp with time zone,
+    listed_at timestamp with time zone,
+    total bigint DEFAULT 0 NOT NULL,
+    letters jsonb DEFAULT '[]'::jsonb NOT NULL
+);
+
 CREATE TABLE decision_figures (
     department text NOT NULL,
     month date NOT NULL,
@@ -1420,7 +1428,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0124');
+INSERT INTO alembic_version VALUES ('0125');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1545,6 +1553,9 @@ ALTER TABLE ONLY counters
 
 ALTER TABLE ONLY counters
     ADD CONSTRAINT counters_pkey PRIMARY KEY (hall, day, number);
+
+ALTER TABLE ONLY dead_letter_listings
+    ADD CONSTRAINT dead_letter_listings_pkey PRIMARY KEY (queue);
 
 ALTER TABLE ONLY decision_figures
     ADD CONSTRAINT decision_figures_pkey PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count);

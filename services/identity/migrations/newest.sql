@@ -285,6 +285,14 @@ CREATE TABLE consents (
     given_at timestamp with time zone NOT NULL
 );
 
+CREATE TABLE dead_letter_listings (
+    queue text NOT NULL,
+    requested_at timestamp with time zone,
+    listed_at timestamp with time zone,
+    total bigint DEFAULT 0 NOT NULL,
+    letters jsonb DEFAULT '[]'::jsonb NOT NULL
+);
+
 CREATE TABLE device_authorizations (
     device_code_hash text NOT NULL,
     user_code_hash text NOT NULL,
@@ -582,6 +590,19 @@ CREATE TABLE queue_positions (
     except_last bigint DEFAULT 0 NOT NULL
 );
 
+CREATE TABLE queue_requests (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    queue text NOT NULL,
+    action text NOT NULL,
+    events text[],
+    body text,
+    requested_at timestamp with time zone DEFAULT now() NOT NULL,
+    finished_at timestamp with time zone,
+    done bigint DEFAULT 0 NOT NULL,
+    CONSTRAINT queue_requests_action_check CHECK ((action = ANY (ARRAY['retry'::text, 'drop'::text, 'send'::text]))),
+    CONSTRAINT queue_requests_check CHECK (((action = 'send'::text) = (body IS NOT NULL)))
+);
+
 CREATE TABLE rate_limits (
     rule text NOT NULL,
     key_hash text NOT NULL,
@@ -822,7 +843,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0055');
+INSERT INTO alembic_version VALUES ('0056');
 
 INSERT INTO history VALUES (0);
 
@@ -897,6 +918,9 @@ ALTER TABLE ONLY company_members
 
 ALTER TABLE ONLY consents
     ADD CONSTRAINT consents_pkey PRIMARY KEY (subject, client_id);
+
+ALTER TABLE ONLY dead_letter_listings
+    ADD CONSTRAINT dead_letter_listings_pkey PRIMARY KEY (queue);
 
 ALTER TABLE ONLY device_authorizations
     ADD CONSTRAINT device_authorizations_pkey PRIMARY KEY (device_code_hash);
@@ -987,6 +1011,9 @@ ALTER TABLE ONLY queue_dead_letters
 
 ALTER TABLE ONLY queue_positions
     ADD CONSTRAINT queue_positions_pkey PRIMARY KEY (queue);
+
+ALTER TABLE ONLY queue_requests
+    ADD CONSTRAINT queue_requests_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY rate_limits
     ADD CONSTRAINT rate_limits_pkey PRIMARY KEY (rule, key_hash);
@@ -1197,6 +1224,8 @@ CREATE INDEX one_time_codes_series ON one_time_codes USING btree (series) WHERE 
 CREATE INDEX one_time_codes_subject ON one_time_codes USING btree (subject, issued_at) WHERE (subject IS NOT NULL);
 
 CREATE INDEX outbox_unsent ON ONLY outbox USING btree (id) WHERE ("position" IS NULL);
+
+CREATE INDEX queue_requests_open ON queue_requests USING btree (requested_at) WHERE (finished_at IS NULL);
 
 CREATE INDEX rate_limits_full ON rate_limits USING btree (full_at);
 

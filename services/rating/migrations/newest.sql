@@ -254,6 +254,14 @@ CREATE TABLE city_copy (
     content text NOT NULL
 );
 
+CREATE TABLE dead_letter_listings (
+    queue text NOT NULL,
+    requested_at timestamp with time zone,
+    listed_at timestamp with time zone,
+    total bigint DEFAULT 0 NOT NULL,
+    letters jsonb DEFAULT '[]'::jsonb NOT NULL
+);
+
 CREATE TABLE encounter_ratings (
     number text NOT NULL,
     encounter integer NOT NULL,
@@ -524,6 +532,19 @@ CREATE TABLE queue_positions (
     except_last bigint DEFAULT 0 NOT NULL
 );
 
+CREATE TABLE queue_requests (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    queue text NOT NULL,
+    action text NOT NULL,
+    events text[],
+    body text,
+    requested_at timestamp with time zone DEFAULT now() NOT NULL,
+    finished_at timestamp with time zone,
+    done bigint DEFAULT 0 NOT NULL,
+    CONSTRAINT queue_requests_action_check CHECK ((action = ANY (ARRAY['retry'::text, 'drop'::text, 'send'::text]))),
+    CONSTRAINT queue_requests_check CHECK (((action = 'send'::text) = (body IS NOT NULL)))
+);
+
 CREATE TABLE rate_limits (
     rule text NOT NULL,
     key_hash text NOT NULL,
@@ -705,7 +726,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0025');
+INSERT INTO alembic_version VALUES ('0026');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -741,6 +762,9 @@ ALTER TABLE ONLY changes
 
 ALTER TABLE ONLY city_copy
     ADD CONSTRAINT city_copy_pkey PRIMARY KEY (edition, part);
+
+ALTER TABLE ONLY dead_letter_listings
+    ADD CONSTRAINT dead_letter_listings_pkey PRIMARY KEY (queue);
 
 ALTER TABLE ONLY encounter_ratings
     ADD CONSTRAINT encounter_ratings_pkey PRIMARY KEY (number, encounter);
@@ -798,6 +822,9 @@ ALTER TABLE ONLY queue_dead_letters
 
 ALTER TABLE ONLY queue_positions
     ADD CONSTRAINT queue_positions_pkey PRIMARY KEY (queue);
+
+ALTER TABLE ONLY queue_requests
+    ADD CONSTRAINT queue_requests_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY rate_limits
     ADD CONSTRAINT rate_limits_pkey PRIMARY KEY (rule, key_hash);
@@ -882,6 +909,8 @@ CREATE INDEX pictures_unused ON pictures USING btree (begun_at) WHERE ((begun_at
 CREATE INDEX places_of_department ON places USING btree (department, id) WHERE (removed_at IS NULL);
 
 CREATE INDEX published_messages_latest ON published_messages USING btree (published_at, id);
+
+CREATE INDEX queue_requests_open ON queue_requests USING btree (requested_at) WHERE (finished_at IS NULL);
 
 CREATE INDEX rate_limits_full ON rate_limits USING btree (full_at);
 

@@ -258,12 +258,11 @@ def withhold_ratings(session: Session) -> None:
 
 
 def prune_subscriptions(session: Session, now: datetime) -> int:
-    """Delete old filters, old requests, and some subscriptions whose queue was removed long ago.
+    """Delete old filters, and some subscriptions whose queue was removed long ago.
 
     Return the number of deleted subscriptions.
     """
     store.delete_previous_filters(session, now - timedelta(days=1))
-    queue_state.delete_finished(session, now - domain.RETENTION)
     return store.delete_removed(session, now - domain.RETENTION)
 
 

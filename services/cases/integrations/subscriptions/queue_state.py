@@ -18,7 +18,6 @@ from sqlalchemy import (
     Table,
     Text,
     Uuid,
-    delete,
     exists,
     func,
     select,
@@ -142,8 +141,3 @@ def load_dead_letter_request(session: Session, queue: str, request: str) -> Dead
     of_queue = select(*_DEAD_LETTER_REQUEST).where(queue_requests.c.id == request, queue_requests.c.queue == queue)
     row = session.execute(of_queue).one_or_none()
     return None if row is None else DeadLetterRequest(*row)
-
-
-def delete_finished(session: Session, before: datetime) -> int:
-    """Delete requests about dead letters that were finished before this time. Return their number."""
-    return session.execute(delete(queue_requests).where(queue_requests.c.finished_at < before)).rowcount

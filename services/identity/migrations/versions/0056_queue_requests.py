@@ -1,0 +1,17 @@
+"""Let operators ask the relay to list dead letters, and to send them again."""
+
+from alembic import op
+
+from chassis.tables import create_dead_letter_listings, create_queue_requests
+
+revision = "0056"
+down_revision = "0055"
+
+
+def upgrade() -> None:
+    create_queue_requests(op)
+    create_dead_letter_listings(op)
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE dead_letter_listings, queue_requests")
