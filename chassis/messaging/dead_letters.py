@@ -10,7 +10,7 @@ in between, the event comes twice, and the second one is dropped as a duplicate.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
@@ -20,6 +20,7 @@ import pika
 from pika.adapters.utils.connection_workflow import AMQPConnectorException
 from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
 
+from chassis.messaging import retry_headers
 from chassis.util import failpoints
 from onehall.contracts import topology
 from onehall.contracts.dead_letters import id_in, take
@@ -40,14 +41,35 @@ class DeadLetter:
     """An event that a subscriber could not handle, as it was read from the dead-letter queue.
 
     `envelope` is None if the message cannot be read, or does not come from the service whose events the queue gets.
-    `replay` is the id of the replay that has sent the event again, if there was one.
     """
 
     queue: topology.Queue
     tag: int
     body: bytes
     envelope: Envelope | None
-    replay: str | None
+    headers: Mapping[str, Any]
+
+    @property
+    def replay(self) -> str | None:
+        """The id of the replay that has sent the event again, if there was one."""
+        return self.headers.get(REPLAY_HEADER)
+
+    @property
+    def retries(self) -> int:
+        """How often one of our services has retried the event."""
+        retries = self.headers.get(retry_headers.ATTEMPT)
+        return retries if isinstance(retries, int) else 0
+
+    @property
+    def error(self) -> str | None:
+        """The class of the exception for which it was last retried. Releases up to 0.6 did not record it."""
+        error = self.headers.get(retry_headers.ERROR)
+        return error if isinstance(error, str) and error.isidentifier() else None
+
+    @property
+    def is_over_delivery_limit(self) -> bool:
+        """Whether the broker has given up, because the event was never acknowledged (`topology.DELIVERY_LIMIT`)."""
+        return any(death.get("reason") == "delivery_limit" for death in self.headers.get("x-death", ()))
 
     @property
     def event_id(self) -> str:
@@ -86,11 +108,13 @@ class Filter:
 
 
 class DeadLetters:
-    """Reads and settles the dead letters of one queue, on one channel."""
+    """Reads and settles the dead letters of one queue, on one channel. `total` is how many there were when it began to
+    read."""
 
     def __init__(self, channel: Any, queue: topology.Queue) -> None:
         self._channel = channel
         self._queue = queue
+        self.total = 0
         channel.confirm_delivery()
 
     def take(self, filters: Filter) -> list[DeadLetter]:
@@ -116,12 +140,14 @@ class DeadLetters:
         """Send an event to the subscriber's queue."""
         publish(self._channel, self._queue, envelope.to_json().encode(), None)
 
-    def take_each(self) -> Iterator[DeadLetter]:
-        """Read all dead letters of the queue, in their order."""
+    def take_each(self, limit: int = MAX_READ) -> Iterator[DeadLetter]:
+        """Read the first `limit` dead letters of the queue, in their order."""
         try:
-            for method, properties, body in take(self._channel, self._queue.dead, MAX_READ):
-                replay = (properties.headers or {}).get(REPLAY_HEADER)
-                yield DeadLetter(self._queue, method.delivery_tag, body, _read(self._queue, body), replay)
+            for method, properties, body in take(self._channel, self._queue.dead, limit):
+                if isinstance(method, pika.spec.Basic.GetOk):
+                    self.total = (method.message_count or 0) + 1
+                headers = properties.headers or {}
+                yield DeadLetter(self._queue, method.delivery_tag, body, _read(self._queue, body), headers)
         except ChannelClosedByBroker as error:
             # the queue of a subscription that has just begun or ended may not exist, and then it has no dead letters
             if error.reply_code != _NOT_FOUND:

@@ -1,4 +1,4 @@
-"""Asks the relay to change the queue of one subscription. The owner of the subscription may only read from it.
+"""Asks the relay to change one queue, for those who may not write to it: a subscription's owner, and operators' pages.
 
 The relay puts dead letters back or drops them, or sends one event to this queue alone. The request is a row in the
 publisher's database, like the request for a replay (`chassis.messaging.replays`).

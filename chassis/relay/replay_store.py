@@ -3,6 +3,7 @@ of it is in the publisher's database, to which this module has a connection of i
 
 from __future__ import annotations
 
+import json
 import select
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -11,6 +12,7 @@ from math import prod
 from typing import Any
 
 from chassis.db.postgres import connect
+from chassis.messaging.dead_letter_responses import ListedDeadLetter
 from chassis.relay.consumer_progress import Watermark
 from chassis.relay.filter_history import OF_SUBSCRIPTION, Change, FilterHistory
 from chassis.relay.outbox_model import Row
@@ -111,6 +113,9 @@ _REQUESTS = (
     " AND (body IS NULL OR NOT EXISTS (SELECT FROM outbox WHERE position IS NULL)) ORDER BY requested_at, id"
 )
 _FINISH_REQUEST = "UPDATE queue_requests SET done = %s, finished_at = now() WHERE id = %s"
+_SAVE_LISTING = (
+    "UPDATE dead_letter_listings SET requested_at = NULL, listed_at = now(), total = %s, letters = %s WHERE queue = %s"
+)
 _FINISH = "UPDATE replays SET position = %s, finished_at = now() WHERE id = %s"
 _START_OVER = (
     "UPDATE replays SET position = least(position, %s) WHERE queue = %s AND NOT is_repeat AND finished_at IS NULL"
@@ -145,7 +150,7 @@ class DeadLetter:
 
 @dataclass(frozen=True, slots=True)
 class QueueRequest:
-    """What the owner of a subscription's queue has asked the relay to do (`chassis.messaging.queue_repair_requests`).
+    """What an operator or a subscription's owner has asked the relay to do (`chassis.messaging.queue_repair_requests`).
 
     - `events`: the ids of the dead letters that the request is about, or None for all of them.
     - `body`: an event to be sent to the queue.
@@ -209,6 +214,9 @@ class ReplayStore:
             queues |= {queue.name: queue for queue in subscribed}
         return queues
 
+    def queues_from_outside(self) -> dict[str, topology.Queue]:
+        return {queue.name: queue for queue in topology.queues_from_outside(self._source)}
+
     def changes(self) -> list[Change]:
         """Return the changes of filters that are not made at the broker yet, the newest first. Those of ended
         subscriptions are deleted, because nobody would make them, and new events would wait for them."""
@@ -238,6 +246,7 @@ class ReplayStore:
         )
         self._cursor.execute("DELETE FROM queue_positions WHERE queue = %s", (queue.name,))
         self._cursor.execute("DELETE FROM queue_dead_letters WHERE queue = %s", (queue.name,))
+        self._cursor.execute("DELETE FROM dead_letter_listings WHERE queue = %s", (queue.name,))
         self.filter_history.forget(queue)
         self._cursor.execute("UPDATE subscriptions SET removed_at = now() WHERE id = %s", (subscription,))
 
@@ -310,12 +319,10 @@ class ReplayStore:
             "UPDATE event_types SET after = NULL WHERE type = ANY (%s) AND after IS NOT NULL", (types,)
         )
 
-    # requests of owners
+    # requests of owners and operators
 
     def queue_requests(self) -> list[QueueRequest]:
-        """Return the requests of queues' owners that are not finished, the oldest first."""
-        if self._source != topology.SUBSCRIBABLE:
-            return []
+        """Return the requests that are not finished, the oldest first."""
         return [QueueRequest(*row) for row in self._rows(_REQUESTS)]
 
     def save_done(self, request: QueueRequest, done: int) -> None:
@@ -323,6 +330,16 @@ class ReplayStore:
 
     def finish_request(self, request: QueueRequest, done: int) -> None:
         self._cursor.execute(_FINISH_REQUEST, (done, request.id))
+
+    def requested_listings(self) -> list[str]:
+        """Return the names of the queues whose dead letters an operator wants listed."""
+        return [
+            queue for (queue,) in self._rows("SELECT queue FROM dead_letter_listings WHERE requested_at IS NOT NULL")
+        ]
+
+    def save_listing(self, queue: str, total: int, letters: list[ListedDeadLetter]) -> None:
+        """Replace a queue's listing. Do nothing if nobody has asked for one."""
+        self._cursor.execute(_SAVE_LISTING, (total, json.dumps(letters), queue))
 
     # replays
 

@@ -34,7 +34,7 @@ DELETE FROM replays WHERE id IN (
     SELECT id FROM replays WHERE finished_at < now() - interval '90 days' ORDER BY finished_at LIMIT 1000
 )
 """
-_PRUNE_REQUESTS = "DELETE FROM queue_requests WHERE finished_at < now() - interval '90 days'"
+_PRUNE_REQUESTS = "DELETE FROM queue_requests WHERE coalesce(finished_at, requested_at) < now() - interval '90 days'"
 _PRUNE_LISTINGS = "DELETE FROM dead_letter_listings WHERE coalesce(requested_at, listed_at) < now() - interval '1 day'"
 
 

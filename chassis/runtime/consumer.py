@@ -26,7 +26,7 @@ from kombu.message import Message
 from nameko.exceptions import ContainerBeingKilled
 from nameko.extensions import Entrypoint, SharedExtension
 
-from chassis.messaging import inbox
+from chassis.messaging import inbox, retry_headers
 from chassis.messaging.amqp_channel import ConfirmingChannel, ResilientConsumer
 from chassis.observability import dependency_health, metrics
 from chassis.runtime.extensions import HttpServer, ServiceDatabase
@@ -42,7 +42,6 @@ ANY_OTHER = "*"
 Settle = Callable[[Any, Any, Any], tuple[Any, Any]]
 """A function that is called when a Nameko worker has ended. It gets the worker, its result and its error."""
 
-_ATTEMPT = "x-attempt"
 _DEAD = "dead"
 _WAIT_SECONDS = 1.0
 _STALLED_SECONDS = 120.0
@@ -238,7 +237,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         elif isinstance(exc_info[1], ServiceUnavailable):
             self._wait(queue, message, envelope)
         else:
-            self._retry(queue, message)
+            self._retry(queue, message, type(exc_info[1]).__name__)
         self._in_flight.pop(message, None)
         return result, exc_info
 
@@ -278,39 +277,46 @@ class EventConsumer(SharedExtension, ResilientConsumer):
 
         self.container.spawn_managed_thread(again, identifier=queue.name)
 
-    def _retry(self, queue: topology.Queue, message: Message) -> None:
+    def _retry(self, queue: topology.Queue, message: Message, error: str) -> None:
         # only a message from a retry queue has had attempts. In other messages, somebody outside may have written this
         # header
-        attempt = message.headers.get(_ATTEMPT, 0) if message.delivery_info["exchange"] == queue.back else 0
+        is_retry = message.delivery_info["exchange"] == queue.back
+        attempt = message.headers.get(retry_headers.ATTEMPT, 0) if is_retry else 0
         if attempt >= len(topology.RETRY_DELAYS):
-            self._dead_letter(queue, message)
+            self._dead_letter(queue, message, error)
         else:
-            self._try_again(queue, message, attempt + 1)
+            self._try_again(queue, message, attempt + 1, error)
             self._count(queue, "retried")
 
-    def _try_again(self, queue: topology.Queue, message: Message, attempt: int) -> None:
+    def _try_again(self, queue: topology.Queue, message: Message, attempt: int, error: str | None) -> None:
         # the broker refuses the message while the relay has not restored a lost queue. Until then we keep the message
         # unacknowledged
-        once_more = functools.partial(self._try_again, queue, message, attempt)
+        once_more = functools.partial(self._try_again, queue, message, attempt, error)
         later = functools.partial(self._later, queue, message, once_more)
-        self._move(queue, message, queue.retry(topology.RETRY_DELAYS[attempt - 1]), attempt, later)
+        self._move(queue, message, queue.retry(topology.RETRY_DELAYS[attempt - 1]), attempt, error, later)
 
-    def _dead_letter(self, queue: topology.Queue, message: Message) -> None:
+    def _dead_letter(self, queue: topology.Queue, message: Message, error: str | None = None) -> None:
         if queue.is_from_outside:
             # if the dead-letter queue is full, the event repeats its last attempt until there is room
-            last = functools.partial(self._try_again, queue, message, len(topology.RETRY_DELAYS))
-            self._move(queue, message, queue.dead, 0, last)
+            last = functools.partial(self._try_again, queue, message, len(topology.RETRY_DELAYS), error)
+            self._move(queue, message, queue.dead, len(topology.RETRY_DELAYS) if error else 0, error, last)
         else:
             self._channel_of(message).reject(message)
         self._count(queue, _DEAD)
 
     def _move(
-        self, queue: topology.Queue, message: Message, to: str, attempt: int, refused: Callable[[], None]
+        self,
+        queue: topology.Queue,
+        message: Message,
+        to: str,
+        attempt: int,
+        error: str | None,
+        refused: Callable[[], None],
     ) -> None:
         """Move a message to another queue that belongs to its queue: a retry queue, or the dead letters. Only the body
         is kept, and none of the headers and properties."""
         channel = self._channel_of(message)
-        moved = _persistent(message.body, attempt)
+        moved = _persistent(message.body, attempt, error)
         channel.publish(moved, queue.back, to, confirmed=lambda: channel.ack(message), refused=refused)
 
     def _drop(self, queue: topology.Queue, message: Message, reason: str) -> None:
@@ -376,5 +382,8 @@ def _has_forged_sender(message: Message, envelope: Envelope) -> bool:
     return _is_external(message) and message.delivery_info["routing_key"] != envelope.data.routing_key
 
 
-def _persistent(body: str | bytes, attempt: int) -> AmqpMessage:
-    return AmqpMessage(body, content_type=CONTENT_TYPE, delivery_mode=2, application_headers={_ATTEMPT: attempt})
+def _persistent(body: str | bytes, attempt: int, error: str | None = None) -> AmqpMessage:
+    headers: dict[str, object] = {retry_headers.ATTEMPT: attempt}
+    if error is not None:
+        headers[retry_headers.ERROR] = error
+    return AmqpMessage(body, content_type=CONTENT_TYPE, delivery_mode=2, application_headers=headers)

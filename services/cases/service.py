@@ -5,6 +5,7 @@ from __future__ import annotations
 from chassis.db import cooldown_keys
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.runtime.dead_letter_entrypoints import DeadLetterEntrypoints
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
@@ -42,6 +43,7 @@ class CasesService(
     CoreEntrypoints,
     CityEntrypoints,
     CatalogueEntrypoints,
+    DeadLetterEntrypoints,
 ):
     name = "cases"
 

@@ -11,6 +11,7 @@ from nameko.extensions import DependencyProvider
 
 from chassis.db import startup_log
 from chassis.db.database import Session
+from chassis.runtime.dead_letter_entrypoints import DeadLetterEntrypoints
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from chassis.util import clock
@@ -89,6 +90,7 @@ class IdentityService(
     NewPlatformEntrypoints,
     FormRecoveryEntrypoints,
     WebSessionEntrypoints,
+    DeadLetterEntrypoints,
 ):
     name = "identity"
     connection_closer: ConnectionCloser = ConnectionCloserProvider()

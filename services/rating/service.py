@@ -12,6 +12,7 @@ from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
 from chassis.domain.city_replica_sync import CityFollower
 from chassis.domain.responses.diagnostics import RatingFindings
+from chassis.runtime.dead_letter_entrypoints import DeadLetterEntrypoints
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -46,6 +47,7 @@ class RatingService(
     RectificationEntrypoints,
     TopicEntrypoints,
     CityFollower,
+    DeadLetterEntrypoints,
 ):
     name = "rating"
 

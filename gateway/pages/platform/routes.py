@@ -2,6 +2,6 @@
 
 from fastapi import APIRouter
 
-from gateway.pages.platform import runbook
+from gateway.pages.platform import dead_letters, runbook
 
-ROUTERS: tuple[APIRouter, ...] = (runbook.router,)
+ROUTERS: tuple[APIRouter, ...] = (dead_letters.router, runbook.router)

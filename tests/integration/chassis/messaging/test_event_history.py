@@ -108,6 +108,19 @@ def test_replays_that_finished_long_ago_are_pruned(servers, cursor):
     assert sorted(cursor.fetchall(), key=str) == [(None,), (True,)]
 
 
+def test_old_requests_and_listings_of_dead_letters_are_pruned(servers, cursor):
+    cursor.execute(
+        "INSERT INTO queue_requests (queue, action, finished_at)"
+        " VALUES ('old', 'retry', now() - interval '91 days'), ('new', 'retry', now()), ('open', 'retry', NULL);"
+        "INSERT INTO dead_letter_listings (queue, listed_at, requested_at) VALUES ('new', now(), NULL),"
+        " ('old', now() - interval '25 hours', NULL), ('open', now() - interval '25 hours', now())"
+    )
+    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=None).maintain()
+    for left in ("DELETE FROM queue_requests RETURNING queue", "DELETE FROM dead_letter_listings RETURNING queue"):
+        cursor.execute(left)
+        assert sorted(cursor.fetchall()) == [("new",), ("open",)]
+
+
 @pytest.mark.slow
 def test_without_a_setting_everything_is_kept(servers, cursor):
     month = event_history.after(this_month(), -8)

@@ -1,4 +1,5 @@
-"""The relay redrives dead letters, drops them, or sends one event, as the owner of a subscription has requested."""
+"""The relay lists dead letters, redrives them, drops them, or sends one event, as an operator or the owner of a
+subscription has requested."""
 
 import uuid
 from datetime import UTC, datetime
@@ -8,14 +9,19 @@ import pytest
 from sqlalchemy import text
 
 from chassis.messaging import queue_repair_requests
+from chassis.relay.dead_letter_listings import MAX_LISTED
+from onehall.contracts.actors import Actor
 from onehall.contracts.dead_letters import id_in
 from onehall.contracts.envelope import REPLAY_HEADER, Envelope
+from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.events import CaseAccepted
+from services.cases.service import CasesService
 from tests.support.messaging.subscriptions import Subscription, messages
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 from tests.variants import long
 
 RELAY = ["chassis.relay", "cases"]
+OPERATOR = Actor("olga", "web", roles=("operator",))
 
 
 @pytest.fixture
@@ -147,3 +153,91 @@ def test_a_single_event_is_sent_only_once_the_queue_is_live(servers, subscriptio
         wait_until("it is done", lambda: done_of(cases_database, request))
         assert subscription.is_live()
         assert subscription.take() == [envelope.id]
+
+
+@pytest.fixture
+def cases(cases_database):
+    """The service `cases`, called by an operator."""
+    service = CasesService()
+    service.database, service.actor = cases_database, OPERATOR
+    return service
+
+
+def list_now(cases, queue):
+    cases.request_dead_letter_listing(queue)
+    wait_until("it is listed", lambda: cases.get_dead_letters(queue)["listing_requested_at"] is None)
+    return cases.get_dead_letters(queue)["listing"]
+
+
+def wait_for_redrive(cases, queue):
+    wait_until("it is sent", lambda: cases.get_dead_letters(queue)["redrives"][0]["finished_at"])
+    return cases.get_dead_letters(queue)
+
+
+@pytest.mark.slow
+def test_a_listing_has_a_limit_and_leaves_the_dead_letters(relay, subscription, cases):
+    queue = subscription.queue.name
+    subscription.go_live()
+    letters = [b"Chen Xiaomei", *(event(subscription, f"case-{n}", 1) for n in range(MAX_LISTED + 1))]
+    add_dead_letters(subscription, *letters)
+    listing = list_now(cases, queue)
+    assert (listing["total"], len(listing["letters"])) == (MAX_LISTED + 2, MAX_LISTED)
+    unreadable, first, *_ = listing["letters"]
+    assert (unreadable["cause"], unreadable["type"]) == ("unreadable", None)
+    assert (first["id"], first["type"], first["case"]) == (id_in(letters[1]), "case.accepted", "case-0")
+    assert "Xiaomei" not in str(listing)
+    assert "somebody" not in str(listing)
+    assert all_of(subscription) == []
+    cases.redrive_dead_letters(queue)
+    after = wait_for_redrive(cases, queue)
+    assert (after["redrives"][0]["done"], after["listing"]["total"]) == (len(letters), 0)
+
+
+@pytest.mark.slow
+def test_a_departments_dead_letter_is_sent_with_the_earlier_ones_of_its_case(relay, subscription, cases):
+    queue = subscription.queue.name
+    first, second, third = (event(subscription, "case-1", sequence) for sequence in (1, 2, 3))
+    other = event(subscription, "case-2", 1)
+    subscription.go_live()
+    add_dead_letters(subscription, third, second, other, first)
+    list_now(cases, queue)
+    cases.redrive_dead_letters(queue, id_in(second))
+    listing = wait_for_redrive(cases, queue)["listing"]
+    assert [body for _, body in all_of(subscription)] == [first, second]
+    assert {letter["id"] for letter in listing["letters"]} == {id_in(third), id_in(other)}
+
+
+def test_while_no_relay_runs_a_request_is_saved_and_recorded_once(cases, cases_database):
+    for event_id in ("one", "one", None, None, "other"):
+        cases.redrive_dead_letters("cases.answers", event_id)
+    cases.request_dead_letter_listing("cases.answers")
+    stored = cases.get_dead_letters("cases.answers")
+    assert [redrive["finished_at"] for redrive in stored["redrives"]] == [None, None]
+    assert (stored["listing"], bool(stored["listing_requested_at"])) == (None, True)
+    with cases_database.transaction() as session:
+        changes = session.execute(text("SELECT what, changed_by FROM changes WHERE name = 'cases.answers' ORDER BY id"))
+        assert changes.all() == [
+            ("redrive of dead letter one requested", "olga"),
+            ("redrive of all dead letters requested", "olga"),
+        ]
+        # relays of 0.6 would redrive for any other row, too
+        actions = session.execute(text("SELECT action FROM queue_requests WHERE queue = 'cases.answers'"))
+        assert actions.scalars().all() == ["retry", "retry"]
+
+
+@pytest.mark.parametrize("method", ["get_dead_letters", "request_dead_letter_listing", "redrive_dead_letters"])
+def test_a_service_serves_only_operators_and_only_for_its_own_queues(cases, method):
+    for queue in ("notify.identity", "notify.cases.dead", "dept.nobody.cases", ""):
+        with pytest.raises(NotFound):
+            getattr(cases, method)(queue)
+    for actor in (Actor("dan", "web", roles=("officer",)), Actor("web", "web", roles=("operator",))):
+        cases.actor = actor
+        with pytest.raises(NotPermitted):
+            getattr(cases, method)("notify.cases")
+
+
+@pytest.mark.parametrize("event_id", ["", "x" * 65, "two\nlines"])
+def test_an_impossible_event_id_is_refused(cases, event_id):
+    with pytest.raises(NotFound):
+        cases.redrive_dead_letters("notify.cases", event_id)
+    assert cases.get_dead_letters("notify.cases")["redrives"] == []

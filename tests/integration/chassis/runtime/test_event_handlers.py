@@ -14,6 +14,8 @@ import psycopg2
 import pytest
 
 from chassis.messaging import broker_topology
+from chassis.messaging.dead_letters import DeadLetters
+from chassis.relay.dead_letter_listings import describe
 from cli.local import health_check
 from cli.local.environment import broker_account
 from onehall.contracts import topology
@@ -237,6 +239,21 @@ def test_successors_of_a_dead_letter_stay_parked(channel, publish, done, servers
     publish(number, 2)
     wait_until("the first is a dead letter", lambda: depth(channel, QUEUE.dead) == 1)
     assert done(number) == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("queue", [QUEUE, ANSWERS], ids=["of a service", "from outside"])
+def test_a_dead_letter_tells_its_attempts_and_the_class_of_its_error(channel, publish, answer, queue):
+    if queue is QUEUE:
+        publish(a_number("fail"))
+    else:
+        answer(EvidenceAnswered("a request", "civil-affairs", "sealed"), headers={"x-error": "Forged"})
+    wait_until("it is a dead letter", lambda: depth(channel, queue.dead) == 1)
+    letters = DeadLetters(channel, queue)
+    [letter] = letters.take_each()
+    letters.discard(letter)
+    listed = describe(letter)
+    assert (listed["cause"], listed["attempts"], listed["error"]) == ("failed", len(DELAYS) + 1, "ZeroDivisionError")
 
 
 @pytest.mark.slow
