@@ -11,6 +11,9 @@ from uuid import UUID
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
+from chassis.domain.case_trace import require_operator
+from chassis.domain.inbox_progress import load_progress
+from chassis.domain.responses.case_trace import CaseMessages, TracedMessage
 from chassis.domain.responses.cases import CaseView
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -161,6 +164,39 @@ def list_of_case(session: Session, actor: Actor, number: str, case: CaseView | N
     if actor.is_for_another:
         sent = [row for row in sent if not row.event.startswith(_ABOUT_RATINGS)]
     return {"items": [_view(row) for row in sent]}
+
+
+def get_case_messages(session: Session, actor: Actor, number: str) -> CaseMessages:
+    """Tell an operator how far the events of a case are handled, and what became of its messages.
+
+    Messages about ratings are left out: a reminder that was not sent could show that somebody has rated anonymously.
+    """
+    require_operator(actor)
+    progress = load_progress(session, number)
+    messages = load_case_messages(session, number)
+    return {
+        "progress": progress,
+        "messages": [message for message in messages if not message["event"].startswith(_ABOUT_RATINGS)],
+        "is_complete": len(messages) < MAX_ROWS,
+    }
+
+
+def load_case_messages(session: Session, number: str) -> list[TracedMessage]:
+    """Return the newest `MAX_ROWS` messages about a case without their recipients, the oldest of them first."""
+    return [
+        {
+            "id": row.id,
+            "event_id": row.event_id,
+            "event": row.event,
+            "channel": row.channel,
+            "status": row.status,
+            "reason": reason_of(row.last_error),
+            "attempts": row.attempts,
+            "at": time_view(row.created_at),
+            "sent_at": time_view(row.sent_at),
+        }
+        for row in reversed(find(session, Filters(number)))
+    ]
 
 
 def list_failed(session: Session, actor: Actor) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from chassis.db.job_scheduler import Due
 from chassis.diagnostics import table_checks
 from chassis.domain.calendars import MAINLAND, published
 from chassis.domain.city_replica_sync import CityFollower
+from chassis.domain.responses.case_trace import CaseMessages
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.responses.diagnostics import FindingList
 from chassis.runtime.event_handlers import on_event
@@ -225,6 +226,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def list_deliveries(self, number: str, case: CaseView | None = None) -> dict[str, Any]:
         with self.database.transaction() as session:
             return delivery_tracking.list_of_case(session, self.actor, number, case)
+
+    @rpc
+    def get_case_messages(self, number: str) -> CaseMessages:
+        with self.database.transaction() as session:
+            return delivery_tracking.get_case_messages(session, self.actor, number)
 
     @rpc
     def settle_receipts(self, provider: str, secret: str, reported: list[dict[str, Any]]) -> bool:

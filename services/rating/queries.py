@@ -6,6 +6,9 @@ from typing import Any, Final
 
 from sqlalchemy import Row
 
+from chassis.domain.case_trace import require_operator
+from chassis.domain.inbox_progress import load_progress
+from chassis.domain.responses.case_trace import InboxProgress
 from onehall.contracts.authorization import Target
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating import access_log, domain, rated_parts, store
@@ -93,3 +96,9 @@ def _may_view(tx: Transaction, owner_id: str) -> bool:
         return False
     access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region, case.item)
     return True
+
+
+def get_case_progress(tx: Transaction, number: str) -> InboxProgress:
+    """Tell an operator how far the events of a case are handled. This says nothing about its ratings."""
+    require_operator(tx.actor)
+    return load_progress(tx.session, number)

@@ -56,6 +56,7 @@ class RatingService(
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)
     get_picture = rpc_in_transaction(queries.get_picture)
+    get_case_progress = rpc_in_transaction(queries.get_case_progress)
 
     @rpc
     def list_findings(self) -> RatingFindings:
