@@ -108,6 +108,10 @@ def locate(event: TracedEvent, seen: Observations) -> dict[str, Progress]:
         found[service] = _locate_at_service(_InQueue(event, position, f"{service}.{SOURCE}", seen), inbox)
     for queue, delivery in event["subscribers"].items():
         found[queue] = _locate_at_subscriber(_InQueue(event, position, queue, seen), delivery)
+    for queue, letters in (seen.dead_letters or {}).items():
+        name = queue if queue in event["subscribers"] else queue.removesuffix(f".{SOURCE}")
+        if name in found and event["id"] in letters:
+            found[name] = Progress.DEAD
     return found
 
 
@@ -146,9 +150,8 @@ class _InQueue:
 
     @property
     def is_dead(self) -> bool:
-        if self.seen.dead_letters is not None:
-            return self.event["id"] in self.seen.dead_letters.get(self.queue, ())
-        if self.stored is None or self.count is None:
+        """Whether the relay has found the event among the dead letters, and nobody has read them more recently."""
+        if self.seen.dead_letters is not None or self.stored is None or self.count is None:
             return False
         # if the number has changed since the relay read them, this one may have been redriven
         return self.position in self.stored["dead"] and self.count.dead == len(self.stored["dead"])

@@ -430,6 +430,8 @@ routes:
   GET /department/letters/batches/{batch}/letters.pdf: {names: letters}
   POST /department/letters/batches/{batch}/posted: {names: letters}
 
+  GET /operator/platform/case: {names: case, may: operator, sends: {number: "{number}"}}
+  GET /operator/platform/case/rating: {names: case, may: operator, sends: {number: "{number}"}}
   GET /operator/staff/{subject}: {names: member}
   POST /operator/staff/{subject}/grant: {names: member, sends: {roles: x}}
   POST /operator/staff/{subject}/revoke: {names: member, sends: {roles: x}}

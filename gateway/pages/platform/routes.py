@@ -2,6 +2,6 @@
 
 from fastapi import APIRouter
 
-from gateway.pages.platform import dead_letters, runbook
+from gateway.pages.platform import case_trace, dead_letters, runbook
 
-ROUTERS: tuple[APIRouter, ...] = (dead_letters.router, runbook.router)
+ROUTERS: tuple[APIRouter, ...] = (case_trace.router, dead_letters.router, runbook.router)

@@ -40,7 +40,9 @@ _SUBSCRIPTIONS = text(
     "SELECT id::text, owner, name, patterns, start, created_at FROM subscriptions WHERE ended_at IS NULL"
     " ORDER BY created_at, owner, name"
 )
-_PREVIOUS_FILTERS = text("SELECT id, queue, patterns, until FROM former_filters WHERE until IS DISTINCT FROM 0 ORDER BY id")
+_PREVIOUS_FILTERS = text(
+    "SELECT id, queue, patterns, until FROM former_filters WHERE until IS DISTINCT FROM 0 ORDER BY id"
+)
 # a replay adds a delivery. The event has arrived if any of them has, and otherwise the newest one counts
 _DELIVERIES = text(
     """
@@ -103,7 +105,7 @@ def get_case_events(tx: Transaction, number: str) -> CaseEvents:
 
 
 def load_case_events(session: Session, number: str, limit: int | None = None) -> CaseEvents:
-    """Return the newest `limit` events of a case, the oldest of them first. Raise `NotFound` if there is no such case."""
+    """Return the newest `limit` events of a case, the oldest first. Raise `NotFound` if there is no such case."""
     case = session.execute(_CASE, {"number": number}).one()
     if not (case.is_case or case.parts or case.events):
         raise NotFound("case", number)

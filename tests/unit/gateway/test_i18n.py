@@ -126,6 +126,7 @@ KEY_PREFIXES = (
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
     "key-figure.", "trend.", "sheet-name.", "alert.",
+    *(f"trace.{family}-" for family in ("advice", "open", "problem", "state", "verdict")), "trace-",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",
