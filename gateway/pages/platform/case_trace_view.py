@@ -152,19 +152,20 @@ class TraceView:
         return self._t(f"trace.verdict-{tone}")
 
     def _list_problems(self) -> list[Problem]:
-        """Return each problem once, with the events that have it, the worst first."""
+        """Return each problem once, with the events that have it. A silent service comes first, because it may be
+        the cause of the others, and then the worst."""
         is_silent = {
             SOURCE: self.replies.events is None,
             "notify": self.replies.notify is None,
             "rating": self.replies.is_rating_asked and self.replies.rating is None,
         }
-        advices = [Advice(Tone.UNKNOWN, "silent", name, _PLATFORM, "platform") for name in is_silent if is_silent[name]]
-        advices += [station.advice for _, station in self.other_messages if station.advice]
-        problems = {advice: Problem(advice) for advice in advices}
+        silent = [Advice(Tone.UNKNOWN, "silent", name, _PLATFORM, "platform") for name in is_silent if is_silent[name]]
+        problems = {station.advice: Problem(station.advice) for _, station in self.other_messages if station.advice}
         for way in self.ways:
             for advice in dict.fromkeys(station.advice for station in way.stations if station.advice):
                 problems.setdefault(advice, Problem(advice)).events.append(way.event["sequence"])
-        return sorted(problems.values(), key=lambda problem: list(Tone).index(problem.advice.tone))
+        worst_first = sorted(problems.values(), key=lambda problem: list(Tone).index(problem.advice.tone))
+        return [*map(Problem, silent), *worst_first]
 
     def _describe_way(self, event: TracedEvent, seen: Observations) -> Way:
         t = self._t

@@ -101,9 +101,9 @@ def test_a_silent_service_is_unknown_and_the_rest_is_shown(operator, method, err
     assert (TRACE in html, "10:03:07" in html) == (method != EVENTS, method != MESSAGES)
 
 
-async def test_a_service_that_hangs_is_not_waited_for(monkeypatch):
+def test_a_service_that_hangs_is_not_waited_for(monkeypatch):
     monkeypatch.setattr(case_trace, "TIMEOUT_SECONDS", 0)
-    assert await case_trace._ask(asyncio.Event().wait()) is None
+    assert asyncio.run(case_trace._ask(asyncio.Event().wait())) is None
 
 
 def test_what_is_stuck_comes_first_with_a_link_to_its_remedy(operator):
