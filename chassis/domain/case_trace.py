@@ -57,11 +57,13 @@ class Progress(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class QueueCount:
-    """The relay's last count of a queue. `since` is the time of the oldest waiting event."""
+    """The relay's last count of a queue. `since` is the time of the oldest waiting event, and `at` that of
+    the count."""
 
     waiting: int
     dead: int
     since: datetime | None
+    at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +91,9 @@ def read_counts(statuses: Iterable[Mapping[str, Any] | None]) -> dict[str, Queue
     for status in statuses:
         for queue in (status or {}).get("queues", ()):
             since = datetime.fromisoformat(queue["since"]) if queue["since"] else None
-            counts[queue["queue"]] = QueueCount(queue["waiting"], queue["dead"], since)
+            # Version skew with 0.6: its relays do not say when they have counted
+            at = datetime.fromisoformat(queue["at"]) if "at" in queue else None
+            counts[queue["queue"]] = QueueCount(queue["waiting"], queue["dead"], since, at)
     return counts
 
 
@@ -131,10 +135,13 @@ class _InQueue:
     @property
     def count(self) -> QueueCount | None:
         """The last count, or None if there is none or it is too old to rely on."""
-        if self.stored is None:
+        count = self.seen.counts.get(self.queue)
+        if self.stored is None or count is None:
             return None
-        age = datetime.fromisoformat(self.seen.case["read_at"]) - datetime.fromisoformat(self.stored["counted_at"])
-        return self.seen.counts.get(self.queue) if age < _STALE_AFTER else None
+        checked_at = datetime.fromisoformat(self.stored["counted_at"])
+        # a queue that is down passes the relay's check, but keeps its old numbers
+        counted_at = min(checked_at, count.at or checked_at)
+        return count if datetime.fromisoformat(self.seen.case["read_at"]) - counted_at < _STALE_AFTER else None
 
     @property
     def is_counted(self) -> bool:

@@ -4,7 +4,9 @@ from datetime import datetime
 
 import pytest
 
-from chassis.domain.case_trace import Observations, Progress, QueueCount, locate
+from chassis.domain.case_trace import Observations, Progress, QueueCount, locate, read_counts
+from chassis.relay.consumer_progress import QueueCounts
+from chassis.relay.queue_depths import Depths
 from tests.support.factories.case_traces import COUNTED, QUEUE, WRITTEN, case_events, traced_event, webhook_delivery
 
 EMPTY, WITH_DEAD = QueueCount(0, 0, None), QueueCount(0, 1, None)
@@ -18,6 +20,7 @@ BEHIND, PAST = (QueueCount(3, 0, datetime.fromisoformat(since)) for since in (WR
         pytest.param(None, {}, Progress.UNKNOWN, id="no count"),
         pytest.param(None, {"handled_until": 11}, Progress.TAKEN, id="no count, but below the watermark"),
         pytest.param(EMPTY, {"counted_at": "2025-11-01T02:05:00Z"}, Progress.UNKNOWN, id="stale count"),
+        pytest.param(QueueCount(0, 0, None, datetime.fromisoformat(WRITTEN)), {}, Progress.UNKNOWN, id="queue down"),
         pytest.param(EMPTY, {"counted_until": 10}, Progress.UNCOUNTED, id="published after the count"),
         pytest.param(EMPTY, {"waiting": 1}, Progress.WAITING, id="counts differ"),
         pytest.param(BEHIND, {}, Progress.WAITING, id="in the backlog"),
@@ -75,3 +78,9 @@ def test_a_services_progress_comes_from_its_inbox(inbox, count, letters, expecte
     event = traced_event(2, subscribers={})
     seen = Observations(case_events(event), {"notify": inbox}, {"notify.cases": count}, letters)
     assert locate(event, seen) == {"notify": expected}
+
+
+def test_counts_are_read_from_the_status_of_the_leading_relay():
+    depths, now = Depths(), datetime.fromisoformat(COUNTED)
+    depths.record(QUEUE, QueueCounts(ready=2, unacked=1, dead=4), now)
+    assert read_counts([None, {}, {"queues": depths.snapshot()}]) == {QUEUE: QueueCount(3, 4, now, now)}
