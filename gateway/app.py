@@ -15,6 +15,7 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
+from chassis.observability import tracing
 from chassis.webhooks.ssrf_guard import Resolver
 from gateway import api, asyncapi, city, health_check, openapi
 from gateway.api.cases.acting_staff_names import NAME_TTL_SECONDS
@@ -101,6 +102,8 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
         # such a redirect takes its host from the request, and says http behind a proxy that serves https
         redirect_slashes=False,
         lifespan=_lifespan,
+        # FastAPI's own telemetry has paths and queries, and ours contain codes that give access
+        telemetry={"tracing": False, "metrics": False, "logs": False},
     )
     app.openapi = partial(openapi.describe, app)  # type: ignore[method-assign]
     app.add_route("/api/openapi.json", openapi.show)
@@ -210,3 +213,5 @@ async def _lifespan(app: FastAPI) -> AsyncIterator[None]:
     await asyncio.gather(*background_tasks, return_exceptions=True)
     await app.state.upstreams.close()
     await app.state.rpc.stop()
+    # after SIGTERM, uvicorn ends the process without returning to `main`
+    tracing.stop()

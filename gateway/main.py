@@ -6,7 +6,7 @@ import uvicorn
 
 from chassis.config.settings import load
 from chassis.net import tls_expiry
-from chassis.observability import http_server, logs
+from chassis.observability import http_server, logs, tracing
 from gateway.app import create_app
 from gateway.http.uvicorn_protocol import BoundedProtocol
 from gateway.rpc import Rpc
@@ -29,17 +29,18 @@ def main() -> None:
     if settings.has_own_metrics_port:
         http_server.serve(settings.http_host, settings.http_port, {"/healthz": http_server.check(lambda: True)})
     tls_expiry.watch(settings.base_url, settings.amqp_uri.get_secret_value(), settings.departments_broker_url)
-    uvicorn.run(
-        create_app(settings, rpc),
-        host=settings.http_host,
-        port=settings.port,
-        loop="uvloop",
-        http=BoundedProtocol,
-        ws="none",
-        log_config=None,
-        access_log=False,
-        server_header=False,
-        proxy_headers=False,
-        timeout_keep_alive=KEEP_ALIVE_SECONDS,
-        timeout_graceful_shutdown=10,
-    )
+    with tracing.exporting("gateway"):
+        uvicorn.run(
+            create_app(settings, rpc),
+            host=settings.http_host,
+            port=settings.port,
+            loop="uvloop",
+            http=BoundedProtocol,
+            ws="none",
+            log_config=None,
+            access_log=False,
+            server_header=False,
+            proxy_headers=False,
+            timeout_keep_alive=KEEP_ALIVE_SECONDS,
+            timeout_graceful_shutdown=10,
+        )

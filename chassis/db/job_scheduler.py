@@ -20,7 +20,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Database, Session
 from chassis.db.prepared_statements import Prepared
-from chassis.observability import metrics
+from chassis.observability import metrics, tracing
 from chassis.util import clock, request_context
 
 log = logging.getLogger(__name__)
@@ -208,7 +208,12 @@ def _run_next(database: Database, service: str, name: str, handler: Handler, now
         if row is None:
             return False
         request_context.enter(row.correlation_id, row.traceparent)
-        outcome = _run(session, name, row, handler, now)
+        # a trace of its own: that of the request would last for weeks, and that of a daily job would never end
+        attributes = {"onehall.correlation_id": row.correlation_id}
+        with tracing.start_span(f"run {name}", "INTERNAL", None, attributes) as span:
+            outcome = _run(session, name, row, handler, now)
+            if outcome == "failed":
+                span.fail(outcome)
     # counted once it is committed
     metrics.scheduled.labels(service, name, outcome).inc()
     if outcome == "done":

@@ -11,6 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.observability import tracing
 from chassis.util import clock, request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
@@ -123,6 +124,9 @@ def oldest_seconds(session: Session) -> float:
 
 
 def _envelope(event: Event, sequence: int, actor: Actor, hall: str | None = None) -> Envelope:
+    # an event has a span of its own, so that its handlers have a parent even if a timer has caused it
+    with tracing.start_span(f"create {event.type}", "PRODUCER", tracing.current()):
+        traceparent = request_context.traceparent.get()
     return Envelope(
         id=str(uuid.uuid4()),
         sequence=sequence,
@@ -130,7 +134,7 @@ def _envelope(event: Event, sequence: int, actor: Actor, hall: str | None = None
         channel=actor.channel,
         actor=actor.role,
         data=event,
-        traceparent=request_context.traceparent.get(),
+        traceparent=traceparent,
         correlationid=request_context.correlation_id.get(),
         hall=hall,
         program=actor.program,

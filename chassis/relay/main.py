@@ -17,7 +17,7 @@ from pika.exceptions import AMQPError, ConnectionBlockedTimeout
 from chassis.config import settings
 from chassis.db import startup_log
 from chassis.db.postgres import error_code_of
-from chassis.observability import dependency_health, http_server, logs, metrics, statusz
+from chassis.observability import dependency_health, http_server, logs, metrics, statusz, tracing
 from chassis.relay.maintenance import Maintenance
 from chassis.relay.management_api import Management
 from chassis.relay.publisher import Publisher
@@ -156,4 +156,5 @@ def main() -> None:
     signal.signal(signal.SIGINT, lambda *_: relay.stop())
     healthy = http_server.check(relay.is_alive)
     http_server.serve(configuration.http_host, configuration.http_port, {"/healthz": healthy, "/readyz": healthy})
-    relay.run()
+    with tracing.exporting(f"relay-{source}"):
+        relay.run()

@@ -17,7 +17,7 @@ from typing import Any, TypeVar
 import pika
 from pika.exceptions import AMQPConnectionError
 
-from chassis.observability import dependency_health, metrics, statusz
+from chassis.observability import dependency_health, metrics, statusz, tracing
 from chassis.relay.batch_publish import Connection
 from chassis.relay.outbox_model import Row
 from chassis.relay.publisher_confirms import Confirms
@@ -66,6 +66,7 @@ class Publisher:
         self._store = store
         self._listener = listener
         self._in_flight: Confirms[Row] = Confirms()
+        self._spans: dict[int, tracing.Span] = {}
         self._confirmed: list[Row] = []
         self._marking: list[Row] = []
         self.position = store.last_position()
@@ -200,6 +201,8 @@ class Publisher:
         self._ending = True
         self.ready.set()
         self._replay_channel.abandon(_ENDED)
+        for span in self._spans.values():
+            span.end(self._error or _ENDED)
         if self._paused is not None and not self._paused.done():
             self._paused.set_exception(_ENDED)
 
@@ -255,6 +258,8 @@ class Publisher:
         self._reading = False
         for row in rows:
             self._in_flight.add(row)
+        if tracing.is_enabled():
+            self._spans |= {row.id: tracing.start_event_span("publish", "CLIENT", row.body) for row in rows}
         self._connection.publish(self._channel, self._exchange, rows)
         self._woken = self._woken or len(rows) == BATCH
         self._pump()
@@ -264,7 +269,11 @@ class Publisher:
         if isinstance(method, pika.spec.Basic.Nack):
             self._fail(AMQPConnectionError("the broker refused an event; all unconfirmed ones are sent again"))
             return
-        self._confirmed += self._in_flight.take(method.delivery_tag, method.multiple)
+        confirmed = self._in_flight.take(method.delivery_tag, method.multiple)
+        self._confirmed += confirmed
+        if self._spans:
+            for row in confirmed:
+                self._spans.pop(row.id).end()
         self._pump()
 
     def _on_return(self, *_: object) -> None:

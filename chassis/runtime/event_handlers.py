@@ -15,9 +15,10 @@ from nameko.extensions import DependencyProvider, Entrypoint
 
 from chassis.db.database import Session
 from chassis.messaging import inbox
-from chassis.observability import logs
+from chassis.observability import logs, tracing
 from chassis.runtime.consumer import EventConsumer
 from chassis.util import request_context
+from onehall.contracts import topology
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ServiceUnavailable
 
@@ -87,9 +88,11 @@ def on_event(*types: str, at_once: bool = False) -> Callable[[Callable[..., None
     def decorate(method: Callable[..., None]) -> Callable[..., inbox.Receipt]:
         @functools.wraps(method)
         def handle(self: Any, envelope: Envelope) -> inbox.Receipt:
-            with _in_one_transaction(self) as session:
-                receipt = inbox.receive(session, envelope, functools.partial(method, self))
-            _log_handled(method.__name__, envelope, receipt)
+            with _start_span(method.__name__, envelope) as span:
+                with _in_one_transaction(self) as session:
+                    receipt = inbox.receive(session, envelope, functools.partial(method, self))
+                span.set_attributes({"onehall.outcome": receipt.outcome.value})
+                _log_handled(method.__name__, envelope, receipt)
             return receipt
 
         entrypoint: Callable[..., inbox.Receipt] = OnEvent.decorator(*types, at_once=at_once)(handle)
@@ -104,14 +107,26 @@ def handle_batch(service: Any, events: Sequence[tuple[str, Envelope]]) -> list[i
     with _in_one_transaction(service) as session:
         for name, envelope in events:
             request_context.enter(envelope.correlationid, envelope.traceparent)
-            contexts.append(copy_context())
             # `functools.wraps` keeps the method as it was written
             method = getattr(type(service), name).__wrapped__
-            receipts.append(inbox.receive(session, envelope, functools.partial(method, service)))
+            with _start_span(name, envelope) as span:
+                contexts.append(copy_context())
+                receipt = inbox.receive(session, envelope, functools.partial(method, service))
+                span.set_attributes({"onehall.outcome": receipt.outcome.value})
+            receipts.append(receipt)
     with logs.buffered():
         for (name, envelope), receipt, ids in zip(events, receipts, contexts, strict=True):
             ids.run(_log_handled, name, envelope, receipt)
     return receipts
+
+
+def _start_span(method: str, envelope: Envelope) -> tracing.Span:
+    if method == CATCH_ALL_HANDLER or not tracing.is_enabled():
+        return tracing.NO_SPAN
+    parent = envelope.traceparent
+    if envelope.source not in topology.publishers():
+        parent = tracing.resample(parent)
+    return tracing.start_span(f"handle {envelope.type}", "CONSUMER", parent, {"code.function.name": method})
 
 
 def _log_handled(method: str, envelope: Envelope, receipt: inbox.Receipt) -> None:

@@ -53,7 +53,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
 
         from chassis.config import settings
         from chassis.db import startup_log
-        from chassis.observability import logs
+        from chassis.observability import logs, tracing
 
         module, _, name = path.partition(":")
         service = getattr(importlib.import_module(module), name)
@@ -70,13 +70,14 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
     )
     runner.add_service(service)
     stopping = _stop_on_signal(runner.stop)
-    runner.start()
-    try:
-        runner.wait()
-    except Exception:
-        # Nameko raises an error if the broker is down when it closes the connection. When we stop, this does no harm
-        if not stopping.is_set():
-            raise
+    with tracing.exporting(service.name):
+        runner.start()
+        try:
+            runner.wait()
+        except Exception:
+            # Nameko raises an error if the broker is down when it closes the connection. When we stop, this is harmless
+            if not stopping.is_set():
+                raise
 
 
 def offload(function: Callable[..., T], *arguments: Any) -> T:

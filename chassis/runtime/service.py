@@ -14,12 +14,13 @@ from nameko.extensions import DependencyProvider
 from chassis.config.settings import RpcSettings, Settings
 from chassis.db.database import Database
 from chassis.messaging import inbox, outbox
-from chassis.observability import metrics
+from chassis.observability import metrics, tracing
 from chassis.runtime import event_handlers, run
 from chassis.runtime.consumer import EventConsumer
 from chassis.runtime.event_handlers import EventConsumerProvider, on_event, on_event_batch
 from chassis.runtime.extensions import ServiceDatabase, check_writable
 from chassis.runtime.rpc import Rpc
+from chassis.runtime.rpc_spans import start_server_span
 from chassis.runtime.timer import timer
 from chassis.util import request_context
 from chassis.util.poll_intervals import scaled
@@ -66,26 +67,33 @@ class SettingsProvider(DependencyProvider):
 
 
 class CallRecorder(DependencyProvider):
-    """Takes over the ids of the caller's request for each RPC, and counts and times the call for the metrics."""
+    """Takes over the ids of the caller's request for each RPC, and records the call in the metrics and the trace."""
 
     def setup(self) -> None:
-        self._started: WeakKeyDictionary[Any, float] = WeakKeyDictionary()
+        self._started: WeakKeyDictionary[Any, tuple[float, tracing.Span]] = WeakKeyDictionary()
         for entrypoint in self.container.entrypoints:
             metrics.entrypoints.labels(self.container.service_name, entrypoint.method_name, _FAILED)
 
     def worker_setup(self, worker_ctx: Any) -> None:
         data = worker_ctx.data
         request_context.enter(*(data.get(name) for name in ("correlation_id", "traceparent", "address", "browser")))
-        self._started[worker_ctx] = time.perf_counter()
+        span = tracing.NO_SPAN
+        if isinstance(worker_ctx.entrypoint, Rpc):
+            method = worker_ctx.entrypoint.method_name
+            span = start_server_span(worker_ctx.service_name, method, data.get("traceparent"))
+            span.activate()
+        self._started[worker_ctx] = time.perf_counter(), span
 
     def worker_result(self, worker_ctx: Any, result: Any = None, exc_info: Any = None) -> None:
         labels = (worker_ctx.service_name, worker_ctx.entrypoint.method_name)
-        seconds = time.perf_counter() - self._started.pop(worker_ctx)
+        began, span = self._started.pop(worker_ctx)
+        seconds = time.perf_counter() - began
         metrics.entrypoints.labels(*labels, _outcome(exc_info)).inc()
         metrics.entrypoint_seconds.labels(*labels).observe(seconds)
         is_idle = labels[1].startswith("take_") and result == []  # other processes ask for work all the time
         if isinstance(worker_ctx.entrypoint, Rpc) and not is_idle:
             _log_call(labels[1], worker_ctx.args, seconds, exc_info and exc_info[1])
+        span.end(exc_info and exc_info[1])
 
 
 def _outcome(exc_info: Any) -> str:

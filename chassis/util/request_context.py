@@ -26,17 +26,21 @@ _TRACEPARENT = re.compile(r"00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a
 
 def enter(correlation: object, trace: object, ip: object = None, browser_id: object = None) -> None:
     """Take over the request ids that came with an RPC or an event. An id that is missing or malformed is replaced by a
-    new one."""
+    new one. The span id is a random one, until a real span begins (`chassis.observability.tracing`)."""
     client_ip.set(ip if isinstance(ip, str) and ip else None)
     browser.set(browser_id if isinstance(browser_id, str) and browser_id else None)
     correlation_id.set(correlation if isinstance(correlation, str) and correlation else secrets.token_hex(16))
     traceparent.set(next_traceparent(trace))
 
 
+def is_traceparent(header: object) -> bool:
+    return isinstance(header, str) and _TRACEPARENT.fullmatch(header) is not None
+
+
 def next_traceparent(parent: object) -> str:
     """Return the header `traceparent` for the next request: a new span in the trace of `parent`, or the first one of a
     new trace if `parent` is no valid header."""
-    if isinstance(parent, str) and _TRACEPARENT.fullmatch(parent):
+    if isinstance(parent, str) and is_traceparent(parent):
         version, trace_id, _, flags = parent.split("-")
     else:
         version, trace_id, flags = "00", secrets.token_hex(16), "01"

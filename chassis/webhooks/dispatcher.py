@@ -20,13 +20,13 @@ from typing import TypeVar
 import psycopg2.errors
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
-from chassis.observability import dependency_health, metrics
+from chassis.observability import dependency_health, metrics, tracing
 from chassis.util import clock, failpoints
 from chassis.util.async_wait import wait_with_timeout
 from chassis.util.poll_intervals import scaled
 from chassis.webhooks.queue_consumer import Received, WebhookConsumer, acknowledge
 from chassis.webhooks.retry_policy import Result
-from chassis.webhooks.sender import MAX_CONNECTIONS, UNREADABLE_SECRET, Request, Sender
+from chassis.webhooks.sender import MAX_CONNECTIONS, UNREADABLE_SECRET, Request, Sender, record_result
 from chassis.webhooks.store import Delivery, Endpoint, WebhookStore
 
 log = logging.getLogger(__name__)
@@ -130,13 +130,19 @@ class Dispatcher:
         del self._in_flight[task]
 
     async def _send(self, delivery: Delivery, endpoint: Endpoint) -> None:
-        if secrets := self._decrypt_secrets(endpoint):
-            request = Request(endpoint.url, secrets, delivery.event_id, delivery.replay, delivery.body, endpoint.owner)
-            result = await self._sender.send(request)
-        else:
-            result = Result(clock.now(), 0, error=UNREADABLE_SECRET)
+        with tracing.start_event_span("send webhook", "CLIENT", delivery.body) as span:
+            span.set_attributes({"onehall.owner": endpoint.owner, "onehall.attempt": delivery.attempts + 1})
+            result = await self._post(delivery, endpoint)
+            record_result(span, result)
         self._finished.append((delivery, result))
         self._woken.set()
+
+    async def _post(self, delivery: Delivery, endpoint: Endpoint) -> Result:
+        secrets = self._decrypt_secrets(endpoint)
+        if not secrets:
+            return Result(clock.now(), 0, error=UNREADABLE_SECRET)
+        request = Request(endpoint.url, secrets, delivery.event_id, delivery.replay, delivery.body, endpoint.owner)
+        return await self._sender.send(request)
 
     def _decrypt_secrets(self, endpoint: Endpoint) -> tuple[bytes, ...]:
         """Decrypt the secrets with which the requests to a webhook are signed, and return them. A secret that was

@@ -14,7 +14,7 @@ import psycopg2
 from chassis.config import settings
 from chassis.db import startup_log
 from chassis.db.postgres import error_code_of
-from chassis.observability import dependency_health, http_server, logs, metrics
+from chassis.observability import dependency_health, http_server, logs, metrics, tracing
 from chassis.util.async_wait import wait_with_timeout
 from chassis.webhooks import signing_secrets
 from chassis.webhooks.dispatcher import Dispatcher
@@ -134,4 +134,5 @@ def main() -> None:
     logs.configure(f"webhooks-{source}")
     configuration = settings.load(WebhookSettings)
     startup_log.record_start(WebhookSettings, source)
-    asyncio.run(run(source, settings.database_url(source), configuration))
+    with tracing.exporting(f"webhooks-{source}"):
+        asyncio.run(run(source, settings.database_url(source), configuration))

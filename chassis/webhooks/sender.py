@@ -18,6 +18,7 @@ import httpcore2
 from httpcore2 import AnyIOBackend, AsyncConnectionPool, AsyncNetworkBackend, AsyncNetworkStream
 from standardwebhooks import Webhook
 
+from chassis.observability import tracing
 from chassis.util import clock
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.retry_policy import RESOLVER_BUSY, Result
@@ -172,6 +173,13 @@ class Sender:
                 if received > MAX_RESPONSE_BYTES:
                     break
             return response.status, _retry_after(response.headers, at)
+
+
+def record_result(span: tracing.Span, result: Result) -> None:
+    """Add the result of a request to its span. The URL is left out, because it may contain a secret."""
+    span.set_attributes({"http.response.status_code": result.status_code})
+    if not result.is_success:
+        span.fail(result.error or str(result.status_code))
 
 
 def _retry_after(headers: Sequence[tuple[bytes, bytes]], now: datetime) -> float | None:

@@ -10,6 +10,8 @@ import secrets
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 
+from chassis.config.settings import variables_of
+from chassis.observability.tracing_settings import TracingSettings
 from cli.local import demo_switch, monitoring
 from cli.local.fakes import company_registry, evidence_registries, population_registry, seal_service, sms_provider
 from cli.local.state import State
@@ -77,10 +79,12 @@ NONE_IF_EMPTY = ("ONEHALL_SEAL_URL",)
 _PLACE_NAME = "zh-Hans=广安市广安区,zh-Hant=廣安市廣安區,en=Guang'an District"
 """The name of the place where the demo's halls and services are, in each language."""
 
+_WITHOUT_PREFIX = ("AMQP_URI", "AUTHLIB_INSECURE_TRANSPORT", *variables_of(TracingSettings))
+
 
 def is_ours(name: str) -> bool:
     """Return whether this environment variable belongs to the platform. Its value may be a secret."""
-    return name.startswith("ONEHALL_") or name in ("AMQP_URI", "AUTHLIB_INSECURE_TRANSPORT")
+    return name.startswith("ONEHALL_") or name in _WITHOUT_PREFIX
 
 
 def load_secrets(state: State) -> dict[str, str]:

@@ -7,6 +7,7 @@ from functools import cache
 
 from chassis.config import demo_mode
 from chassis.config.settings import ProcessSettings, variables_of
+from chassis.observability.tracing_settings import TracingSettings
 from chassis.relay.settings import RelaySettings
 from chassis.util import poll_intervals
 from chassis.webhooks.settings import WebhookSettings
@@ -44,7 +45,7 @@ an environment variable that allows plain HTTP, so it is in no class of settings
 def needs(process: Process) -> frozenset[str]:
     """Return the names of the environment variables that the process reads. They are taken from the class of its
     settings, because a separate list would soon be out of date."""
-    names = {*variables_of(settings_of(process)), demo_mode.VARIABLE}
+    names = {*variables_of(settings_of(process)), *variables_of(TracingSettings), demo_mode.VARIABLE}
     if process.name in OAUTH:
         names.add("AUTHLIB_INSECURE_TRANSPORT")
     # relays keep their intervals: if all of them polled the management plugin faster, it would keep the broker busy

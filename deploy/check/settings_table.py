@@ -17,6 +17,7 @@ from pydantic import SecretStr, TypeAdapter
 from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings
 
+from chassis.observability.tracing_settings import TracingSettings
 from cli.common.settings_and_databases import OperatorSettings
 from cli.local.process_environment import settings_of
 from onehall.contracts.topology import SERVICES, processes
@@ -72,7 +73,8 @@ def table() -> str:
     setting has no description, or two different ones."""
     readers: dict[str, list[str]] = {}
     fields: dict[str, dict[str, FieldInfo]] = {}
-    classes = [(process.name, settings_of(process)) for process in processes()]
+    classes: list[tuple[str, type[BaseSettings]]] = [(process.name, settings_of(process)) for process in processes()]
+    classes += [(process.name, TracingSettings) for process in processes()]
     for reader, settings in (*classes, *(("`onehall`", settings) for settings in COMMAND_LINE)):
         for name, field in settings_read_by(settings).items():
             readers.setdefault(name, []).append(reader)

@@ -13,6 +13,7 @@ from functools import cached_property
 from typing import Any
 
 from chassis.runtime.rpc_over_http import secret_of
+from chassis.runtime.rpc_spans import start_client_span
 from gateway.rpc.calls import Call, InternalError, result_of
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
@@ -43,7 +44,8 @@ class ExternalLoginClient:
         """Call a method of `logout-identity`, and return its response. If there is none, return an `outcome` that says
         why."""
         try:
-            response: dict[str, Any] = result_of(await self._direct.call(Call(PROCESS, method, args, kwargs)))
+            with start_client_span(PROCESS, method, "http"):
+                response: dict[str, Any] = result_of(await self._direct.call(Call(PROCESS, method, args, kwargs)))
         except NotFound:
             return {"outcome": "closed"}
         except (ServiceUnavailable, InternalError) as error:

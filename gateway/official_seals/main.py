@@ -7,7 +7,7 @@ import signal
 from contextlib import suppress
 
 from chassis.config.settings import load
-from chassis.observability import dependency_health, http_server, logs
+from chassis.observability import dependency_health, http_server, logs, tracing
 from gateway.files.store import FileStore
 from gateway.official_seals import http_service
 from gateway.official_seals.service import connector
@@ -40,4 +40,5 @@ async def run(settings: SealerSettings) -> None:
 
 def main() -> None:
     logs.configure("seals-cases")
-    asyncio.run(run(load(SealerSettings)))
+    with tracing.exporting("seals-cases"):
+        asyncio.run(run(load(SealerSettings)))

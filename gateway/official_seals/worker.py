@@ -13,7 +13,7 @@ import logging
 import time
 from typing import Any, Final
 
-from chassis.observability import counters, dependency_health
+from chassis.observability import counters, dependency_health, tracing
 from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
 from gateway import city, metrics
@@ -87,7 +87,12 @@ class Sealer:
         minutes."""
         try:
             try:
-                await (self._withdraw(task) if "withdrawn_for" in task else self._seal(task))
+                if "withdrawn_for" in task:
+                    with tracing.start_span("withdraw seal", "INTERNAL", None):
+                        await self._withdraw(task)
+                else:
+                    with tracing.start_span("seal result", "INTERNAL", None):
+                        await self._seal(task)
             except NoAnswer as error:
                 log.warning("the seal service gave no answer; trying again later: %s", error)
                 await self._postpone(task, None)

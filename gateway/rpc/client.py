@@ -11,6 +11,7 @@ from typing import Any, Protocol
 from aio_pika.abc import AbstractChannel
 from fastapi import Request
 
+from chassis.runtime.rpc_spans import start_client_span
 from gateway import metrics
 from gateway.http.head_requests import require_read_only
 from gateway.rpc.batching import RpcBatcher
@@ -91,7 +92,8 @@ class Rpc(Calls):
         began = time.perf_counter()
         outcome = "internal_error"
         try:
-            result = result_of(await transport.call(call))
+            with start_client_span(call.service, call.method, name):
+                result = result_of(await transport.call(call))
             outcome = "ok"
         except ConnectionLost:
             outcome = "connection_lost"

@@ -12,6 +12,7 @@ from starlette.datastructures import Headers, MutableHeaders
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from chassis.observability import tracing
 from chassis.util import request_context
 from gateway import metrics
 from gateway.auth.sessions import (
@@ -75,6 +76,8 @@ class RequestContextMiddleware:
                 response_headers["traceparent"] = request_context.traceparent.get() or ""
             await send(message)
 
+        span = _start_span(scope, headers, request_id)
+        span.activate()
         try:
             await self._app(scope, receive_noting, send_with_ids)
         finally:
@@ -84,6 +87,31 @@ class RequestContextMiddleware:
                 # this leaves out the time that a slow connection takes to send a photo, or to download a file
                 waited = max(0.0, (responded_at or ended) - received_at)
                 _count_action(scope, state.get("channel"), status, waited)
+            _end_span(span, scope, status)
+
+
+def _start_span(scope: Scope, headers: Headers, request_id: str) -> tracing.Span:
+    if not tracing.is_enabled():
+        return tracing.NO_SPAN
+    parent = headers.get("traceparent")
+    is_stream = scope["method"] == "GET" and headers.get("accept") == "text/event-stream"
+    if is_stream or scope["path"] in UNCOUNTED or scope["path"].startswith("/static/"):
+        return tracing.unrecorded_span(parent)
+    attributes = {"http.request.method": scope["method"], "onehall.correlation_id": request_id}
+    return tracing.start_span(scope["method"], "SERVER", tracing.resample(parent), attributes)
+
+
+def _end_span(span: tracing.Span, scope: Scope, status: int) -> None:
+    if span is tracing.NO_SPAN:
+        return
+    # only the route's template, because paths and queries contain case numbers and codes that give access
+    route = getattr(scope.get("route"), "path_format", None)
+    if route is not None:
+        span.rename(f"{scope['method']} {route}")
+    span.set_attributes({"http.route": route, "http.response.status_code": status})
+    if status >= 500:
+        span.fail(str(status))
+    span.end()
 
 
 def _count_action(scope: Scope, channel: str | None, status: int, seconds: float) -> None:

@@ -30,6 +30,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID, insert
 
 from chassis.db.database import Session, at_end
 from chassis.db.prepared_statements import Prepared
+from chassis.observability import tracing
 from chassis.util import request_context
 from onehall.contracts import security
 from services.notify import template_versions
@@ -109,6 +110,7 @@ deliveries = Table(
     Column("printed_at", DateTime(timezone=True)),
     Column("unanswered", Integer, nullable=False),  # attempts after which nobody knew whether it was sent
     Column("correlation_id", Text),  # of the request that caused the message
+    Column("traceparent", Text),
     Column("ticket", JSONB),
     Column("on_behalf_of", Text),
 )
@@ -194,11 +196,12 @@ _ADD_NOTIFICATION = Prepared(
         ON CONFLICT DO NOTHING
     )
     INSERT INTO deliveries (
-        id, event_id, event, recipient, channel, number, item, department, correlation_id, ticket, on_behalf_of
+        id, event_id, event, recipient, channel, number, item, department, correlation_id, ticket, on_behalf_of,
+        traceparent
     )
     SELECT gen_random_uuid(), CAST(:event_id AS uuid), :event,
         CASE WHEN channel = ANY (:by_hand) AND :on_behalf_of <> '' THEN :on_behalf_of ELSE :recipient END,
-        channel, :number, :item, :department, :correlation_id, CAST(:ticket AS jsonb), :on_behalf_of
+        channel, :number, :item, :department, :correlation_id, CAST(:ticket AS jsonb), :on_behalf_of, :traceparent
     FROM used WHERE channel <> 'inbox'
     ON CONFLICT DO NOTHING
     RETURNING channel
@@ -231,6 +234,7 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
         "is_by_letter": is_by_letter(notice.event),
         "wording": template_versions.version_in_use(notice.event),
         "correlation_id": request_context.correlation_id.get(),
+        "traceparent": tracing.current(),
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
     values = row | about | traits | {"channels": list(channels)}
@@ -250,7 +254,7 @@ def add_department_notification(session: Session, notice: Notice) -> None:
     """
     names = ("event_id", "event", "recipient", "number", "item")
     channel = preference_store.LISTED_CHAT if notice.event in IN_WORK_DIGEST else STAFF_ROBOTS
-    row = {name: getattr(notice, name) for name in names} | {"channel": channel}
+    row = {name: getattr(notice, name) for name in names} | {"channel": channel, "traceparent": tracing.current()}
     session.execute(insert(deliveries).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
 
 
@@ -303,7 +307,8 @@ def add_code(session: Session, event_id: str, event: str, challenge: str, channe
     """Add a pending delivery for a one-time code. Repeated events add nothing. A code is sent whatever the person's
     preferences are."""
     row = {"id": func.gen_random_uuid(), "event_id": event_id, "event": event, "recipient": challenge}
-    session.execute(insert(deliveries).values(row | {"channel": channel}).on_conflict_do_nothing())
+    row |= {"channel": channel, "traceparent": tracing.current()}
+    session.execute(insert(deliveries).values(row).on_conflict_do_nothing())
 
 
 def add_notice(session: Session, notice: Notice, change: str, alert: str, sends: Sequence[tuple[str, str]]) -> None:
@@ -318,7 +323,7 @@ def add_notice(session: Session, notice: Notice, change: str, alert: str, sends:
         row |= {"wording": template_versions.version_in_use(notice.event, change)}
         session.execute(insert(messages).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
     for channel, recipient in sends:
-        row = event | {"recipient": recipient, "channel": channel}
+        row = event | {"recipient": recipient, "channel": channel, "traceparent": tracing.current()}
         session.execute(insert(deliveries).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
 
 

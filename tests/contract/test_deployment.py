@@ -30,13 +30,14 @@ from supervisor.options import ServerOptions
 from chassis.broker_definitions import password_name
 from chassis.config.settings import load
 from chassis.diagnostics import process_status
+from chassis.observability.tracing_settings import TracingSettings
 from cli.commands.legacy_import import TakeOverSettings
 from cli.common.settings_and_databases import OperatorSettings
 from cli.local import broker
 from cli.local.console import Failure
 from cli.local.environment import is_ours, load_secrets
 from cli.local.platform import Platform
-from cli.local.process_environment import settings_of
+from cli.local.process_environment import needs, settings_of
 from cli.local.state import State, ports_for
 from cli.local.supervisor_config import Program, all_programs, supervisor_configuration
 from deploy.check import __main__ as deployment
@@ -198,6 +199,23 @@ def test_a_process_gets_all_required_settings(process: Process, place: str) -> N
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
 def test_compose_passes_every_setting_that_a_process_reads(process: Process) -> None:
     assert settings_read_by(settings_of(process)).keys() - compose_environment(process.name).keys() == set()
+
+
+@pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
+def test_the_settings_of_traces_reach_every_process(process: Process) -> None:
+    names = settings_read_by(TracingSettings).keys()
+    assert names <= needs(process)
+    assert names <= compose_environment(process.name).keys()
+    # an overlay adds them to the ConfigMap that has this one
+    assert "ONEHALL_BASE_URL" in kubernetes_environment(process.name)
+
+
+def test_the_policy_of_the_guide_lets_every_process_reach_the_collector() -> None:
+    (example,) = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/operate/run/traces.md").read_text(), re.DOTALL)
+    policy = yaml.safe_load(example)
+    kubernetes_validate.validate(policy, kubernetes.VERSION, strict=True)
+    chosen = kubernetes.selected(policy["spec"]["podSelector"], base())
+    assert {workload["metadata"]["name"] for workload in chosen} >= {process.name for process in processes()}
 
 
 def test_compose_mounts_own_files_for_every_process_with_a_setting_that_names_one() -> None:

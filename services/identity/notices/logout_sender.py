@@ -9,10 +9,11 @@ from functools import partial
 from typing import Protocol
 
 from chassis.db.database import Database, Session
+from chassis.observability import tracing
 from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock, failpoints
 from chassis.webhooks.retry_policy import Result
-from chassis.webhooks.sender import Message
+from chassis.webhooks.sender import Message, record_result
 from services.identity.notices import commands
 from services.identity.notices.commands import Attempt, LoadIssuer, LogoutMessage
 
@@ -44,7 +45,10 @@ class NoticeSender(DeliveryWorker[LogoutMessage, Result]):
         return message.owner
 
     async def send(self, message: LogoutMessage) -> Result:
-        return await self._sender.send(message)
+        with tracing.start_span("send logout notice", "CLIENT", None, {"onehall.owner": message.owner}) as span:
+            result = await self._sender.send(message)
+            record_result(span, result)
+        return result
 
     def take_due(self, session: Session, busy: Mapping[str, int], limit: int, now: datetime) -> list[LogoutMessage]:
         return commands.take_due(session, self._load_issuer, busy, limit, now)

@@ -9,7 +9,7 @@ from chassis.config import settings
 from chassis.db import startup_log
 from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
-from chassis.observability import logs
+from chassis.observability import logs, tracing
 from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from chassis.util import clock
 from chassis.webhooks.sender import Sender
@@ -60,4 +60,5 @@ def main() -> None:
     logs.configure("logout-identity")
     configuration = settings.load(NoticeSettings)
     startup_log.record_start(NoticeSettings, "identity")
-    asyncio.run(run(Database(settings.database_url("identity"), _CONNECTIONS), configuration))
+    with tracing.exporting("logout-identity"):
+        asyncio.run(run(Database(settings.database_url("identity"), _CONNECTIONS), configuration))

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from chassis.db.database import Database
 from chassis.runtime.rpc_over_http import MethodNotFound, reply_to_caller
+from chassis.runtime.rpc_spans import start_server_span
 from chassis.util import clock, request_context
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ServiceError
@@ -50,7 +51,8 @@ class GatewayRequests:
             request = json.loads(body)
             metadata = request.get("context") or {}
             request_context.enter(metadata.get("correlation_id"), metadata.get("traceparent"), metadata.get("address"))
-            result = self._find(method)(*request["args"], **request["kwargs"])
+            with start_server_span("logout-identity", method, metadata.get("traceparent")):
+                result = self._find(method)(*request["args"], **request["kwargs"])
         except ServiceError as error:
             return reply_to_caller(None, (type(error), error, None))
         except Exception as error:

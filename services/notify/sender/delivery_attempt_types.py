@@ -41,6 +41,7 @@ class Claim:
     - `unanswered`: the number of attempts after which the message may have been sent.
     - `codes_ahead`: for a text message, the challenges whose codes wait to be sent, to any phone.
     - `correlation_id`: the id of the request that caused the message.
+    - `traceparent`: the span in which the delivery was created, if traces are switched on.
     - `company_name`: the company as whose member the recipient gets it. `on_behalf_of` is its account.
     """
 
@@ -71,6 +72,7 @@ class Claim:
     ticket: TicketFacts | None = None
     company_name: str | None = None
     on_behalf_of: str | None = None
+    traceparent: str | None = None
 
     @property
     def delivery_type(self) -> DeliveryType:

@@ -9,7 +9,7 @@ from chassis.db import startup_log
 from chassis.db.database import Database
 from chassis.db.pg_listener import Listener
 from chassis.domain.city_replica import COPY
-from chassis.observability import logs
+from chassis.observability import logs, tracing
 from onehall.contracts import security
 from services.notify import city
 from services.notify.bounces.poller import BounceReader
@@ -96,4 +96,5 @@ def main() -> None:
     logs.configure("sender-notify")
     configuration = settings.load(SenderSettings)
     startup_log.record_start(SenderSettings, "notify")
-    asyncio.run(run(Database(settings.database_url("notify"), _CONNECTIONS), configuration))
+    with tracing.exporting("sender-notify"):
+        asyncio.run(run(Database(settings.database_url("notify"), _CONNECTIONS), configuration))

@@ -51,7 +51,8 @@ _CLAIM = Prepared(
     FROM due LEFT JOIN preferences AS p ON p.subject = due.recipient WHERE d.id = due.id
     RETURNING CAST(d.id AS text) AS id, d.event, d.recipient, d.channel, d.number, d.item, d.attempts, d.created_at,
         d.department, d.text_version, d.locked_until, d.reference, due.is_unclear, d.unanswered, d.on_behalf_of,
-        d.correlation_id, d.ticket, (SELECT name FROM company_names WHERE company = d.on_behalf_of) AS company_name,
+        d.correlation_id, d.traceparent, d.ticket,
+        (SELECT name FROM company_names WHERE company = d.on_behalf_of) AS company_name,
         p.locale, p.quiet_hours || jsonb_build_object('zone', p.time_zone) AS quiet, p.time_zone AS zone,
         (
             SELECT m.at FROM messages AS m

@@ -23,7 +23,7 @@ from datetime import datetime
 from functools import partial
 
 from chassis.db.database import Database, Session
-from chassis.observability import statusz
+from chassis.observability import statusz, tracing
 from chassis.runtime.delivery_worker import POLL_SECONDS, SECONDS_EACH, DeliveryWorker
 from chassis.util import clock, failpoints, request_context
 from services.notify import metrics
@@ -96,6 +96,23 @@ class Attempt:
 
 
 NEEDLESS = Attempt(Outcome(FAILED, error=EXPIRED), is_needless=True)
+
+
+def _record_attempt(span: tracing.Span, claim: Claim, attempt: Attempt) -> None:
+    # not the outcome's error, which may quote what a provider has said about an address
+    outcome = metric_label_of(attempt.outcome)
+    span.set_attributes(
+        {
+            "onehall.event": claim.event,
+            "onehall.attempt": claim.attempts,
+            "onehall.provider": attempt.outcome.provider,
+            "onehall.outcome": outcome,
+        }
+    )
+    if outcome == FAILED:
+        span.fail(FAILED)
+    elif attempt.unavailable and not attempt.outcome.provider:
+        span.fail("unavailable")
 
 
 class DeliverySender(DeliveryWorker[Claim, Attempt]):
@@ -240,9 +257,14 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
 
     async def send(self, message: Claim) -> Attempt:
         # each message has a task of its own, so this is set for this message only
-        request_context.enter(message.correlation_id, None)
+        request_context.enter(message.correlation_id, message.traceparent)
         failpoints.reach("notify.claimed")
-        claim = message
+        with tracing.start_span(f"send {message.delivery_type.channel}", "CLIENT", message.traceparent) as span:
+            attempt = await self._attempt(message)
+            _record_attempt(span, message, attempt)
+        return attempt
+
+    async def _attempt(self, claim: Claim) -> Attempt:
         try:
             return await self._deliver(claim, self._contents[claim.delivery_type.kind])
         except NobodyThere:

@@ -17,6 +17,7 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.observability import tracing
 from chassis.util import readable_codes, request_context
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_record import Opinion
@@ -74,13 +75,13 @@ def with_new_request_ids() -> Iterator[None]:
     """Give events and log entries that are written inside this `with` block new request ids.
 
     The ids of the present request must not be used, because the gateway's log has them next to the number of the case.
+    No process records spans for these events.
     """
     correlation = request_context.correlation_id.set(secrets.token_hex(16))
-    trace = request_context.traceparent.set(request_context.next_traceparent(None))
     try:
-        yield
+        with tracing.unrecorded_span(None):
+            yield
     finally:
-        request_context.traceparent.reset(trace)
         request_context.correlation_id.reset(correlation)
 
 

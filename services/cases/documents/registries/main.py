@@ -9,7 +9,7 @@ from chassis.config import settings
 from chassis.db import startup_log
 from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
-from chassis.observability import dependency_health, logs
+from chassis.observability import dependency_health, logs, tracing
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM
 from services.cases.catalogue.cache import LiveCatalogue
@@ -49,4 +49,5 @@ def main() -> None:
     logs.configure("registries-cases")
     configuration = settings.load(RegistrySettings)
     startup_log.record_start(RegistrySettings, "cases")
-    asyncio.run(run(Database(settings.database_url("cases"), _CONNECTIONS), configuration))
+    with tracing.exporting("registries-cases"):
+        asyncio.run(run(Database(settings.database_url("cases"), _CONNECTIONS), configuration))

@@ -10,7 +10,7 @@ from functools import partial
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Database, Session
-from chassis.observability import dependency_health
+from chassis.observability import dependency_health, tracing
 from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock, failpoints
 from services.cases.catalogue.evidence_kinds import Kind
@@ -52,6 +52,13 @@ class RegistryWorker(DeliveryWorker[ClaimedQuestion, Answer | NoAnswer]):
         return message.registry.name
 
     async def send(self, message: ClaimedQuestion) -> Answer | NoAnswer:
+        with tracing.start_span("ask register", "CLIENT", None, {"onehall.register": message.registry.name}) as span:
+            answer = await self._ask(message)
+            if isinstance(answer, NoAnswer):
+                span.fail(answer.word)
+        return answer
+
+    async def _ask(self, message: ClaimedQuestion) -> Answer | NoAnswer:
         dependency = dependency_health.register(message.registry.name)
         try:
             with dependency_health.timed(dependency, NoAnswer):

@@ -24,6 +24,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.events import RatingReminded
 from services.rating.encounters import case_rating_commands
+from tests.support.fakes.trace_collector import collecting
 from tests.support.servers.processes import SLOW, running, wait_until
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -205,6 +206,18 @@ def test_an_event_continues_the_trace_in_which_it_was_scheduled(rating_database,
     [envelope] = emitted(rating_database, key)
     assert envelope.correlationid == "the-request"
     assert envelope.traceparent.split("-")[1] == TRACE.split("-")[1]
+
+
+def test_with_traces_on_an_event_begins_a_trace_that_names_its_request(rating_database, name, schedule):
+    [key] = keys(1)
+    request_context.enter("the-request", TRACE)
+    schedule(key)
+    with collecting() as collector, collector.exporting():
+        job_scheduler.run_due(rating_database, "rating", name, emit, NOW)
+    created, run = collector.spans
+    assert (run.name, run.parent, run.attributes) == (f"run {name}", "", {"onehall.correlation_id": "the-request"})
+    [envelope] = emitted(rating_database, key)
+    assert (envelope.traceparent, created.parent) == (f"00-{run.trace}-{created.id}-01", run.id)
 
 
 @pytest.mark.slow

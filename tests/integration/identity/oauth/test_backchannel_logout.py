@@ -22,6 +22,7 @@ from services.identity.core.tables import browser_sessions
 from services.identity.notices.commands import LEASE, MAX_PER_CLIENT
 from services.identity.notices.logout_sender import NoticeSender
 from services.identity.oauth.logout_token import EVENT
+from tests.support.fakes.trace_collector import collecting
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY, claims_of, header_of, race
 from tests.support.servers.processes import SLOW, Failpoint, kill, running, wait_until
 
@@ -342,3 +343,13 @@ def test_the_process_notifies_a_client_over_tls_also_after_it_was_killed(webhook
         process.terminate()
         assert process.wait(SLOW) == 0
     assert len(endpoint.received) == 2
+
+
+def test_a_notice_has_a_span_without_its_url_and_its_token(driver):
+    client, _ = add_notified_client(driver)
+    sign_out(driver)
+    with collecting() as collector, collector.exporting():
+        send(driver, Recorder(**{client.id: 503}))
+    (span,) = (span for span in collector.spans if span.attributes.get("onehall.owner") == client.id)
+    assert (span.name, span.has_failed) == ("send logout notice", True)
+    assert span.attributes == {"onehall.owner": client.id, "http.response.status_code": 503, "error.type": "503"}

@@ -36,6 +36,7 @@ from tests.support.cases.registries import (  # noqa: F401 - fixtures
     local_registers,
 )
 from tests.support.cases.transactions import opened
+from tests.support.fakes.trace_collector import collecting
 
 KEYS = {"birth_certificate_number": "Z510000001", "mother_id_number": MOTHER}
 FILLED = {
@@ -325,3 +326,10 @@ def test_a_drafts_page_and_its_list_agree_on_a_departments_fetched_document(hall
     family.fetched().decide("use")
     listed = hall.call("list_documents", {"draft": family.key})
     assert listed["fetched"] == family.do(draft_queries.get_draft)["documents"]["fetched"] == [DOCUMENT]
+
+
+def test_a_question_to_a_register_has_a_span_that_names_only_the_register(family):
+    with collecting() as collector, collector.exporting():
+        family.fetched()
+    (span,) = (span for span in collector.spans if span.name == "ask register")
+    assert (list(span.attributes), span.has_failed) == (["onehall.register"], False)
