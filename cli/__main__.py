@@ -6,63 +6,115 @@ from __future__ import annotations
 import sys
 from importlib import import_module
 from importlib.util import find_spec
+from typing import NamedTuple, NoReturn, cast
 
 import click
 
 from chassis.runtime.run import ignore_import_warnings
 from chassis.util.startup_tuning import fast_imports
-from cli.common.outage_messages import is_of_another_release, unavailable
-from onehall.contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
 from onehall.contracts.installed import require_one_package
 from onehall.contracts.release import describe
 
 FAILED = 2
 LOCAL = "cli.local.__main__"
 """The module with the commands that run a platform on this machine. They need packages that production does without."""
-MODULES = {
-    **dict.fromkeys(("run", "up", "down", "status", "backup", "restore", "restart"), LOCAL),
-    "agreement": "cli.commands.subscriptions_and_agreements",
-    "audit": "cli.commands.audit_log",
-    "bundle": "cli.offline.command",
-    "case": "cli.commands.cases",
-    "catalogue": "cli.commands.catalogue.command",
-    "changes": "cli.commands.change_log",
-    "city": "cli.commands.city",
-    "client": "cli.commands.clients",
-    "delivery": "cli.commands.notification_deliveries",
-    "demo": "cli.demo.command",
-    "doctor": "cli.doctor.command",
-    "events": "cli.commands.events",
-    "init": "cli.commands.init",
-    "key": "cli.commands.keys",
-    "offline": "cli.offline.command",
-    "partner": "cli.commands.partners",
-    "registry": "cli.commands.registries",
-    "size": "cli.sizing.command",
-    "source": "cli.commands.evidence_sources",
-    "subscription": "cli.commands.subscriptions_and_agreements",
-    "upgrade": "cli.commands.upgrade",
-    "upstream": "cli.commands.external_logins",
-    "user": "cli.commands.users",
+_SUBSCRIPTIONS = "cli.commands.subscriptions_and_agreements"
+
+
+class Entry(NamedTuple):
+    """Where a command is, and the first sentence of its help. The sentence is repeated here, because importing all
+    commands for `onehall --help` would take seconds."""
+
+    module: str
+    summary: str
+
+
+TASKS = {
+    "Run a platform on this machine": {
+        "up": Entry(LOCAL, "Start the platform in the background."),
+        "run": Entry(LOCAL, "Start the platform in this terminal."),
+        "status": Entry(LOCAL, "Show each process, its port and its health."),
+        "restart": Entry(LOCAL, "Restart the process NAME with all its replicas."),
+        "down": Entry(LOCAL, "Stop the platform and all its processes."),
+        "backup": Entry(LOCAL, "Copy the running platform into a new folder."),
+        "restore": Entry(LOCAL, "Replace this platform's data by a backup."),
+        "demo": Entry("cli.demo.command", "The demo of a local platform: its accounts, and its stories."),
+    },
+    "Find and fix problems": {
+        "doctor": Entry("cli.doctor.command", "Show what is wrong with the platform, and what to do."),
+        "changes": Entry("cli.commands.change_log", "List recent changes, newest first."),
+        "case": Entry("cli.commands.cases", "One case: its events and its messages."),
+        "events": Entry("cli.commands.events", "Events that wait or failed, and sending events again."),
+        "delivery": Entry(
+            "cli.commands.notification_deliveries", "Messages to people: what was sent, and what failed."
+        ),
+    },
+    "Set up your city": {
+        "init": Entry("cli.commands.init", "Prepare a new platform, and invite its first operator."),
+        "city": Entry("cli.commands.city", "The city's regions, departments, offices, halls and staff."),
+        "catalogue": Entry(
+            "cli.commands.catalogue.command", "Copy, import, publish, check and withdraw service items."
+        ),
+    },
+    "Manage accounts and security": {
+        "user": Entry("cli.commands.users", "Accounts of citizens and staff."),
+        "upstream": Entry("cli.commands.external_logins", "External logins, such as the province's."),
+        "audit": Entry("cli.commands.audit_log", "The access log (audit log): who accessed citizens' data."),
+        "key": Entry("cli.commands.keys", "The keys that sign tokens and encrypt data."),
+    },
+    "Connect other systems": {
+        "client": Entry("cli.commands.clients", "OAuth clients: applications that can sign in to the platform."),
+        "subscription": Entry(_SUBSCRIPTIONS, "Subscriptions of departments and organisations."),
+        "agreement": Entry(_SUBSCRIPTIONS, "Who may get events about the cases of others."),
+        "registry": Entry("cli.commands.registries", "Registers that answer requests for evidence."),
+        "source": Entry("cli.commands.evidence_sources", "Agreements with outside organisations that give evidence."),
+        "partner": Entry("cli.commands.partners", "Agreements with organisations that file for people."),
+    },
+    "Install and upgrade": {
+        "size": Entry("cli.sizing.command", "Say which machines a platform for so many people needs."),
+        "offline": Entry("cli.offline.command", "Write all that a machine without the internet needs."),
+        "bundle": Entry("cli.offline.command", "Another name for `offline`."),
+        "upgrade": Entry("cli.commands.upgrade", "Finish an upgrade."),
+    },
 }
+COMMANDS = {name: entry for entries in TASKS.values() for name, entry in entries.items()}
 
 
 class Commands(click.Group):
     """The subcommands of `onehall`. The module of a subcommand is imported lazily, because some load slowly."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
-        return [name for name, module in MODULES.items() if module != LOCAL or _can_run_here()]
+        return [name for name, entry in COMMANDS.items() if entry.module != LOCAL or _can_run_here()]
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        if cmd_name not in MODULES:
+        if cmd_name not in COMMANDS:
             return None
-        if MODULES[cmd_name] == LOCAL and not _can_run_here():
+        module = COMMANDS[cmd_name].module
+        if module == LOCAL and not _can_run_here():
             raise click.ClickException(
                 f"`{cmd_name}` is for a platform on this machine, and needs more packages: pip install 'onehall[local]'"
             )
         with fast_imports(freezes=False):
-            command: click.Command = getattr(import_module(MODULES[cmd_name]), cmd_name)
+            command: click.Command = getattr(import_module(module), cmd_name)
+        _keep_summaries_whole(command)
         return command
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        available = self.list_commands(ctx)
+        width = max(map(len, available))
+        for task, entries in TASKS.items():
+            with formatter.section(task):
+                formatter.write_dl(
+                    [(name.ljust(width), entry.summary) for name, entry in entries.items() if name in available]
+                )
+
+
+def _keep_summaries_whole(command: click.Command) -> None:
+    """Click cuts a summary that it takes from the help to one line, but wraps one that is set."""
+    command.short_help = command.get_short_help_str(limit=sys.maxsize)
+    if isinstance(command, click.Group):
+        for subcommand in command.commands.values():
+            _keep_summaries_whole(subcommand)
 
 
 def _can_run_here() -> bool:
@@ -75,7 +127,7 @@ def onehall() -> None:
     """Run a OneHall platform: its accounts, clients, service items, events and messages, and the demo.
 
     The settings in the environment say which platform. Without ONEHALL_ENVIRONMENT it is the local one of this
-    checkout.
+    checkout. `onehall COMMAND --help` explains a command.
     """
 
 
@@ -84,76 +136,37 @@ def main() -> None:
     ignore_import_warnings()
     try:
         onehall(prog_name="onehall", standalone_mode=False)
+    except click.exceptions.NoArgsIsHelpError as error:
+        error.show()
+        sys.exit(FAILED)
+    except click.NoSuchCommand as error:
+        _fail(_describe_unknown_command(error))
     except click.ClickException as error:
         _fail(error.format_message())
     except (click.Abort, KeyboardInterrupt):
         _fail("stopped")
-    except ServiceError as error:
-        _fail(_error_message(error))
     except Exception as error:
-        if not is_of_another_release(error):
+        # imported here, because it loads the database's driver, which the help does not need
+        from cli.common.error_messages import describe_error
+
+        message = describe_error(error)
+        if message is None:
             raise
-        _fail(
-            "the database belongs to another release than this command: run `python -m chassis.migrate`"
-            " (docs/operate/install/upgrade.md)"
-        )
+        _fail(message)
 
 
-def _fail(message: str) -> None:
+def _describe_unknown_command(error: click.NoSuchCommand) -> str:
+    from cli.common.suggestions import did_you_mean  # the help does not need this either
+
+    context = cast(click.Context, error.ctx)
+    known = cast(click.Group, context.command).list_commands(context)
+    advice = did_you_mean(error.command_name, known, f"`{context.command_path} --help` lists the commands")
+    return f"there is no command {error.command_name}{advice}"
+
+
+def _fail(message: str) -> NoReturn:
     click.echo("onehall: " + " ".join(message.split()), err=True)
     sys.exit(FAILED)
-
-
-def _error_message(error: ServiceError) -> str:
-    match error:
-        case InvalidInput():
-            return "; ".join(_validation_message(error_detail) for error_detail in error.faults)
-        case NotFound():
-            return f"there is no such {error.args[0]}: {error.args[1]}"
-        case UsernameTaken():
-            return f"the user name {error.args[0]} is taken"
-        case ServiceUnavailable():
-            return unavailable(error)
-    return f"{type(error).__name__}: {' '.join(map(str, error.args))}"
-
-
-_RULES = {
-    "known": "choose one of: {value}",
-    "notSubscribable": "choose one of: {value}",
-    "matchesNothing": "no service item has all these values together; each of them alone exists",
-    "future": "{value} is in the past",
-    "alone": "nobody can have the role {value} and another role",
-    "needsRole": "this needs one of these roles: {value}",
-    "has": "the account does not have the role {value}",
-    "required": "this is missing",
-    "oneCase": "this is the number of several cases; give the number of one of them",
-    "owner": "{value} cannot be used: write small letters, digits and -, and not the name of a department",
-    "address": "{value} cannot be used: the address needs https and a host, may have a path, and has no user name",
-    "no-such-item": "there is no service item {value}",
-    "unique": "this is already taken",
-    "exists": "there is no {value}",
-    "enum": "{value} is unknown, or cannot be used with the rest",
-    "not": "{value} cannot be used here",
-    "format": "the format is wrong ({value})",
-    "pattern": "this does not match {value}",
-    "characters": "this contains characters that cannot be stored",
-    "minItems": "give at least {value}",
-    "minLength": "use at least {value} characters",
-    "maxLength": "use at most {value} characters",
-    "minimum": "the lowest possible value is {value}",
-    "maximum": "the highest possible value is {value}",
-    "formatMinimum": "the first possible day is {value}",
-    "password": "this is too easy to guess: many people use it, or it contains the person's own data",
-}
-
-
-def _validation_message(error_detail: Fault) -> str:
-    value = error_detail["value"]
-    shown = ", ".join(map(str, value)) if isinstance(value, list) else value
-    rule = _RULES.get(error_detail["rule"], "{value} breaks the rule {rule}").format(
-        value=shown, rule=error_detail["rule"]
-    )
-    return f"{error_detail['pointer'].removeprefix('/')}: {rule}"
 
 
 if __name__ == "__main__":

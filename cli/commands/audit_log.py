@@ -3,8 +3,8 @@ nobody has changed or removed any."""
 
 from __future__ import annotations
 
-import json
 import sys
+from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 
 import click
@@ -12,9 +12,19 @@ import click
 from cli.common import existence_checks
 from cli.common.identity_context import cipher, identity_call
 from cli.common.settings_and_databases import identity_database
+from cli.common.suggestions import Choice
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    time_column,
+    wants_table,
+    with_json_lines,
+)
 from onehall.contracts import access
 from services.identity.core.audit_log import cli_listing, hash_chain
 from services.identity.core.audit_log.domain import Cut, Link
+from services.identity.people.staff import queries
 
 BROKEN = 1
 
@@ -68,10 +78,11 @@ _DATE = click.DateTime(["%Y-%m-%d"])
 @click.option("--account", help="Only looks at the data of this person: a user name or a subject.")
 @click.option("--viewer", help="Only looks by this viewer: a user name, a subject, a client's id, or os:LOGIN.")
 @click.option("--department", help="Only looks by people of this department.")
-@click.option("--what", type=click.Choice(access.WHATS), help="Only looks at this kind of data.")
+@click.option("--what", type=Choice(access.WHATS), help="Only looks at this kind of data.")
 @click.option("--staff", is_flag=True, help="Only changes of staff accounts (the same as --what staff).")
 @click.option("--since", type=_DATE, help="The first day (UTC).")
 @click.option("--until", type=_DATE, help="The last day (UTC).")
+@with_json_lines
 def list_(
     account: str | None,
     viewer: str | None,
@@ -80,10 +91,11 @@ def list_(
     staff: bool,
     since: datetime | None,
     until: datetime | None,
+    as_json: bool,
 ) -> None:
-    """List entries of the access log, oldest first. Each is one line of JSON.
+    """List entries of the access log, oldest first.
 
-    The log also records that you have read it.
+    The log also records that you have read it. A pipe gets JSON lines, which have more details.
     """
     filters = cli_listing.Filters(
         account=account,
@@ -93,10 +105,31 @@ def list_(
         since=since.replace(tzinfo=UTC) if since else None,
         before=until.replace(tzinfo=UTC) + timedelta(days=1) if until else None,
     )
+    columns = _make_columns() if wants_table(as_json) else ()
+    print_list(_list_entries(filters), columns, as_json=as_json, empty="No entry matches.")
+
+
+def _make_columns() -> tuple[Column, ...]:
+    """Staff are shown by their user names, which `onehall user list` has, too. Citizens stay subjects."""
+    with identity_database().transaction() as session:
+        staff = {member["subject"]: member["username"] for member in queries.list_members(session) if member["roles"]}
+    return (
+        time_column("TIME", "at"),
+        Column("VIEWER", lambda entry: staff.get(entry["viewer"], entry["viewer"])),
+        Column("WHAT", "what"),
+        Column("ACCOUNT", lambda entry: staff.get(entry["account"], entry["account"])),
+        Column("CASE", "number"),
+        Column("PURPOSE", "purpose", is_optional=True),
+        Column("ROLE", "role", is_optional=True),
+        Column("DETAIL", "detail", wraps=True),
+    )
+
+
+def _list_entries(filters: cli_listing.Filters) -> Iterator[Record]:
     is_any = False
     for entry in cli_listing.list_entries(identity_call(), filters):
         is_any = True
-        click.echo(json.dumps(entry, ensure_ascii=False))
-    if department and not is_any:
+        yield entry
+    if filters.department and not is_any:
         with identity_database().transaction() as session:
-            existence_checks.require_department(session, department)
+            existence_checks.require_department(session, filters.department)

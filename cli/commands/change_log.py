@@ -18,10 +18,18 @@ from chassis.diagnostics import parallel_checks
 from chassis.diagnostics.findings import Line, State
 from cli.common.output import print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database, database_of, identity_database
+from cli.common.tables import (
+    Column,
+    Record,
+    print_table,
+    time_column,
+    wants_table,
+)
 from onehall.contracts import topology
 from onehall.contracts.errors import ServiceUnavailable
 
 _SPANS = {"m": "minutes", "h": "hours", "d": "days"}
+_COLUMNS = (time_column("TIME", "at"), Column("BY", "by"), Column("CHANGE", "change", wraps=True))
 
 # changes of staff accounts come from the access log, which has each person's current and previous roles
 _STAFF = text(
@@ -85,8 +93,16 @@ def changes(since: datetime, as_json: bool) -> None:
         else:
             unseen.append(Line(State.UNSEEN, what, "could not be checked", next="onehall doctor"))
     lines.sort(key=lambda line: line.at or since, reverse=True)
+    if lines and wants_table(as_json):
+        print_table(map(_to_record, lines), _COLUMNS, empty="")
+        print_and_exit(unseen, as_json=False)
     nothing = [] if lines or unseen else [Line(State.WELL, "nothing", f"was changed since {since:%Y-%m-%d %H:%M} UTC")]
     print_and_exit([*unseen, *lines, *nothing], as_json=as_json)
+
+
+def _to_record(line: Line) -> Record:
+    change = line.says.removesuffix(f" by {line.more['by']}")
+    return {"at": line.at and line.at.isoformat(), "by": line.more["by"], "change": f"{line.what}: {change}"}
 
 
 def _staff(since: datetime) -> list[Line]:

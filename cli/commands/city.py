@@ -17,7 +17,7 @@ from services.cases.city import places_file_transfer
 
 @click.group()
 def city() -> None:
-    """Import and export regions, departments, offices, halls and staff."""
+    """The city's regions, departments, offices, halls and staff."""
 
 
 city.add_command(city_workbook.template)

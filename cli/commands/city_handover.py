@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterable
 from typing import TypeVar
 
 import click
@@ -10,6 +11,8 @@ import click
 from chassis.domain import directory_errors
 from cli.common import city_context
 from cli.common.i18n import current_language
+from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import did_you_mean
 from gateway.city_workbook.impact_report import describe_impact
 from gateway.i18n import CATALOGUES
 from onehall.contracts.city import (
@@ -25,6 +28,7 @@ from onehall.contracts.city import (
 )
 from onehall.contracts.errors import TextChanged
 from onehall.contracts.fuzzy_lookup import Spellings
+from services.cases.catalogue import cache
 from services.cases.city import commands, queries
 
 _Entry = TypeVar("_Entry", Department, Region)
@@ -81,9 +85,8 @@ def _find(entries: list[_Entry], spelling: str, option: str) -> _Entry:
     spellings = Spellings(entries)
     if found := spellings.find(spelling):
         return found
-    near = spellings.nearest(spelling)
-    hint = f"did you mean {near['name']['zh-Hans']} ({near['code']})?" if near else "see /operator/city"
-    raise click.BadParameter(f"the directory has no {spelling!r}; {hint}", param_hint=option)
+    advice = did_you_mean(spelling, spellings, "see /operator/city")
+    raise click.BadParameter(f"the directory has no {spelling!r}{advice}", param_hint=option)
 
 
 def _change(source: CitySource, change: DirectoryChange, *, dry_run: bool, yes: bool) -> None:
@@ -107,5 +110,13 @@ def _send(source: CitySource, change: DirectoryChange, *, dry_run: bool) -> Chan
     except TextChanged as error:
         raise click.ClickException(CATALOGUES[language]("workbook.cli-changed-meanwhile")) from error
     if errors := result["errors"]:
-        raise click.ClickException("\n".join(directory_errors.message(error, language) for error in errors))
+        message = "\n".join(directory_errors.message(error, language) for error in errors)
+        if advice := _suggest_items(change.get("move", {})):
+            message = message.rstrip(".。") + advice
+        raise click.ClickException(message)
     return result
+
+
+def _suggest_items(codes: Iterable[str]) -> str:
+    known = Spellings({"code": item.code} for item in cache.published(cases_database()).all())
+    return "".join(did_you_mean(code, known) for code in codes)

@@ -10,13 +10,15 @@ from pathlib import Path
 from typing import Any
 
 import click
+from sqlalchemy import select
 
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
+from cli.common.suggestions import Choice, suggesting
 from onehall.contracts.actors import CHANNELS
 from services.identity import commands
-from services.identity.core import encryption
+from services.identity.core import encryption, tables
 from services.identity.core.clients.domain import (
     AUTH_METHODS,
     AUTHORIZATION_CODE,
@@ -51,7 +53,7 @@ _SUBJECT_TYPE = "public: all clients get the same id of a person. pairwise: this
 def _with_protocol_options(command: Callable[..., Any]) -> Callable[..., Any]:
     """Add the options that say how the platform's OpenID provider serves this client, such as the algorithm of its ID
     tokens."""
-    algorithm = click.Choice(SIGNING_ALGORITHMS)
+    algorithm = Choice(SIGNING_ALGORITHMS)
     for option in (
         click.option("--require-par", is_flag=True, help="It must use pushed authorization requests (RFC 9126)."),
         click.option(
@@ -62,7 +64,7 @@ def _with_protocol_options(command: Callable[..., Any]) -> Callable[..., Any]:
         ),
         click.option("--userinfo-alg", type=algorithm, help="For answers of userinfo. Without it they are plain JSON."),
         click.option(
-            "--subject-type", type=click.Choice(SUBJECT_TYPES), default="public", show_default=True, help=_SUBJECT_TYPE
+            "--subject-type", type=Choice(SUBJECT_TYPES), default="public", show_default=True, help=_SUBJECT_TYPE
         ),
         click.option("--sector", metavar="NAME", help="Clients with the same sector get the same pairwise subject."),
         click.option("--access-token-seconds", type=int, help="Lifetime, in place of the platform's own."),
@@ -85,15 +87,15 @@ def _require_not_empty(_context: click.Context, _option: click.Parameter, text: 
 @click.argument("client_id", metavar="ID")
 @click.option("--secret", callback=_require_not_empty, help="The client's secret. Without it, a new one is created.")
 @click.option("--public", is_flag=True, help="For a program that cannot keep a secret, such as an app or a web page.")
-@click.option("--auth-method", type=click.Choice(AUTH_METHODS), help="Allow only this way to sign in as the client.")
+@click.option("--auth-method", type=Choice(AUTH_METHODS), help="Allow only this way to sign in as the client.")
 @click.option("--jwks", "keys_file", type=_FILE, metavar="FILE", help="Its public keys (JWKS), for private_key_jwt.")
 @click.option("--redirect-uri", "redirect_uris", metavar="U", multiple=True, help="May be repeated.")
 @click.option("--post-logout-uri", "post_logout_uris", metavar="U", multiple=True, help="May be repeated.")
-@click.option("--grant", "grants", type=click.Choice(GRANTS), multiple=True, help="May be repeated.")
+@click.option("--grant", "grants", type=Choice(GRANTS), multiple=True, help="May be repeated.")
 @click.option("--scope", default="openid", show_default=True, help=f"One or more of: {' '.join(SCOPES)}.")
 @click.option("--first-party", is_flag=True, help="A program of the platform itself: people are not asked to agree.")
 @click.option("--name", help="The name that people read when they are asked to agree.")
-@click.option("--channel", type=click.Choice(CHANNELS), default="web", show_default=True)
+@click.option("--channel", type=Choice(CHANNELS), default="web", show_default=True)
 @click.option("--department", help="The department that the program works for.")
 @click.option("--hall", help="The hall whose region the department's program serves. Without it, it serves all.")
 @click.option("--organisation", help="The organisation outside government that the program works for.")
@@ -114,7 +116,7 @@ def add(
     fields["jwks"] = _read_keys(keys_file) if keys_file else None
     new = _client(client_id, secret, methods, ends_at=_end_of(until) if until else None, **fields)
     warn_of_unlisted([new.department], [new.hall])
-    with identity_database().transaction() as session:
+    with suggesting(lambda: SCOPES, *new.scopes), identity_database().transaction() as session:
         commands.add_client(session, new)
         note_change(session, "client", client_id, "added")
     click.echo(json.dumps(_printable(new, secret), ensure_ascii=False, indent=2))
@@ -186,7 +188,11 @@ def _end_of(day: datetime) -> datetime:
 def grant(client_id: str, scope: str, hall: str | None) -> None:
     """Give the client ID more scopes, and print all that it has then."""
     warn_of_unlisted(halls=[hall])
-    with identity_database().transaction() as session:
+    with (
+        suggesting(lambda: SCOPES, *scope.split()),
+        suggesting(_list_ids, client_id),
+        identity_database().transaction() as session,
+    ):
         granted = commands.grant_to_client(session, client_id, scope.split(), hall)
         note_change(session, "client", client_id, f"granted {scope}{f' at {hall}' if hall else ''}")
     click.echo(f"{client_id} may have {' '.join(granted.scopes)}")
@@ -199,7 +205,7 @@ def disable(client_id: str) -> None:
 
     Access tokens for the API that it already has stay valid until they expire, for ten minutes at most.
     """
-    with identity_database().transaction() as session:
+    with suggesting(_list_ids, client_id), identity_database().transaction() as session:
         commands.disable_client(session, client_id)
         note_change(session, "client", client_id, "disabled")
     click.echo(f"{client_id} is disabled")
@@ -210,10 +216,15 @@ def disable(client_id: str) -> None:
 @click.option("--until", type=_DATE, help="A new last day (UTC). Without it, the old one stays.")
 def enable(client_id: str, until: datetime | None) -> None:
     """Let the client ID get tokens again."""
-    with identity_database().transaction() as session:
+    with suggesting(_list_ids, client_id), identity_database().transaction() as session:
         commands.enable_client(session, client_id, _end_of(until) if until else None, datetime.now(UTC))
         note_change(session, "client", client_id, f"enabled{f' until {until:%Y-%m-%d}' if until else ''}")
     click.echo(f"{client_id} is enabled")
+
+
+def _list_ids() -> list[str]:
+    with identity_database().transaction() as session:
+        return list(session.execute(select(tables.clients.c.id)).scalars())
 
 
 @client.command("registration-token")

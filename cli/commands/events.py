@@ -19,12 +19,36 @@ from chassis.messaging.inbox import PredecessorMissing
 from cli.commands import queues, replays
 from cli.common import existence_checks
 from cli.common.settings_and_databases import broker_uri
+from cli.common.suggestions import did_you_mean
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    time_column,
+    to_tab_separated,
+    with_json_lines,
+)
 from onehall.contracts import topology, typed
 from onehall.contracts.errors import NotFound
 from onehall.contracts.events import EVENTS
 
 _TYPES = frozenset(event.type for event in EVENTS)
 _TIME = click.DateTime(["%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S"])
+_DEAD_COLUMNS = (
+    Column("QUEUE", "queue"),
+    time_column("TIME", "time", is_optional=True),
+    Column("TYPE", lambda letter: letter["type"] or f"unreadable ({letter['bytes']} bytes)"),
+    Column("SUBJECT", "subject"),
+    Column("SEQUENCE", "sequence", is_optional=True),
+    Column("ID", "id"),
+)
+_PARKED_COLUMNS = (
+    Column("SUBSCRIBER", "subscriber"),
+    Column("SOURCE", "source"),
+    Column("SUBJECT", "subject"),
+    Column("SEQUENCE", "sequence"),
+    time_column("SINCE", "parked_at"),
+)
 
 
 @click.group()
@@ -53,9 +77,11 @@ def filter_options(command: Callable[..., None]) -> Callable[..., None]:
         **more: Any,
     ) -> None:
         if subscriber is not None and not _queues(subscriber):
-            raise click.BadParameter(f"there is no subscriber {subscriber}", param_hint="--subscriber")
+            raise replays.unknown_subscriber(subscriber, _queues(None))
         if type_ is not None and type_ not in _TYPES:
-            raise click.BadParameter(f"there is no event type {type_}", param_hint="--type")
+            raise click.BadParameter(
+                f"there is no event type {type_}{did_you_mean(type_, _TYPES)}", param_hint="--type"
+            )
         filters = Filter(event_id, type_, subject and typed.case_number(subject, "/case"), _utc(since), _utc(until))
         command(subscriber=subscriber, filters=filters, **more)
 
@@ -64,13 +90,14 @@ def filter_options(command: Callable[..., None]) -> Callable[..., None]:
 
 @events.command("list-dead")
 @filter_options
-def list_dead(subscriber: str | None, filters: Filter) -> None:
+@with_json_lines
+def list_dead(subscriber: str | None, filters: Filter, as_json: bool) -> None:
     """List dead letters: events that could not be handled.
 
-    Each line has: queue, time, type, subject, sequence, id.
+    A pipe gets lines with tabs: queue, time, type, subject, sequence, id.
     """
-    for letter, _ in _take_matching(subscriber, filters):
-        click.echo(_line(letter))
+    letters = (_to_record(letter) for letter, _ in _take_matching(subscriber, filters))
+    print_list(letters, _DEAD_COLUMNS, as_json=as_json, empty="No dead letters were found.", piped=_line)
 
 
 @events.command()
@@ -113,19 +140,25 @@ events.add_command(replays.list_replays)
 
 
 @events.command("list-parked")
-def list_parked() -> None:
+@with_json_lines
+def list_parked(as_json: bool) -> None:
     """List events that wait for an earlier event of their case.
 
-    Each line has: subscriber, source, subject, sequence, waiting since.
+    A pipe gets lines with tabs: subscriber, source, subject, sequence, waiting since.
     """
+    empty = "No event waits for an earlier one."
+    print_list(_list_parked(), _PARKED_COLUMNS, as_json=as_json, empty=empty, piped=to_tab_separated)
+
+
+def _list_parked() -> Iterator[Record]:
     settings.load_local_environment()
     for service in topology.SUBSCRIPTIONS:
         with Database(settings.database_url(service), pool_size=1).transaction() as session:
             rows = session.execute(
                 text("SELECT source, subject, sequence, parked_at FROM inbox_parked ORDER BY source, subject, sequence")
             )
-            for source, subject, sequence, parked_at in rows:
-                click.echo(f"{service}\t{source}\t{subject}\t{sequence}\t{parked_at:%Y-%m-%dT%H:%M:%SZ}")
+            for row in rows:
+                yield {"subscriber": service, **row._asdict(), "parked_at": f"{row.parked_at:%Y-%m-%dT%H:%M:%SZ}"}
 
 
 def _each(subscriber: str | None, filters: Filter, done: str, act: Callable[[DeadLetter, DeadLetters], None]) -> None:
@@ -186,14 +219,25 @@ def _require_choice(subscriber: str | None, filters: Filter, everything: bool) -
         raise click.UsageError("say which events: --subscriber, --type, --case, --id, --since, --until, or --all")
 
 
-def _line(letter: DeadLetter) -> str:
+def _to_record(letter: DeadLetter) -> Record:
     envelope = letter.envelope
     if envelope is None:
-        return f"{letter.queue.name}\tunreadable\t{len(letter.body)} bytes"
-    payload = json.loads(letter.body)
-    return "\t".join(
-        (letter.queue.name, payload["time"], envelope.type, envelope.subject, str(envelope.sequence), envelope.id)
-    )
+        unknown = dict.fromkeys(("time", "type", "subject", "sequence", "id"))
+        return {"queue": letter.queue.name, **unknown, "bytes": len(letter.body)}
+    return {
+        "queue": letter.queue.name,
+        "time": json.loads(letter.body)["time"],
+        "type": envelope.type,
+        "subject": envelope.subject,
+        "sequence": envelope.sequence,
+        "id": envelope.id,
+    }
+
+
+def _line(letter: Record) -> str:
+    if letter["type"] is None:
+        return f"{letter['queue']}\tunreadable\t{letter['bytes']} bytes"
+    return to_tab_separated(letter)
 
 
 def _utc(time: datetime | None) -> datetime | None:

@@ -9,8 +9,16 @@ from datetime import UTC, datetime
 import click
 
 from cli.commands.subscriptions_and_agreements import end_of
+from cli.common.agreement_columns import STATE_COLUMNS
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import suggesting
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    with_json_lines,
+)
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.documents.evidence_sources import agreement_commands, store
 from services.cases.documents.evidence_sources.agreements import Agreement, Terms
@@ -56,7 +64,11 @@ def agree(
     terms = Terms(dict(map(_document, documents)), items, starts_at, ends_at)
     database = cases_database()
     known = agreement_commands.known_in(LiveCatalogue().current(database))
-    with database.transaction() as session:
+    with (
+        suggesting(lambda: known.items, *items),
+        suggesting(lambda: known.documents, *terms.documents),
+        database.transaction() as session,
+    ):
         try:
             made = agreement_commands.add_agreement(session, known, name, reference, terms, datetime.now(UTC))
         except agreement_commands.ReferenceTaken as error:
@@ -65,12 +77,37 @@ def agree(
     _print(made)
 
 
+def _describe_documents(agreement: Record) -> str:
+    """Write them as --document takes them."""
+    documents = agreement["documents"].items()
+    return " ".join(f"{kind}:{','.join(fields)}" if fields else kind for kind, fields in documents)
+
+
+_COLUMNS = (
+    Column("SOURCE", "source"),
+    Column("REFERENCE", "reference"),
+    Column("DOCUMENTS", _describe_documents, wraps=True),
+    Column("ITEMS", "items", wraps=True, is_optional=True),
+    *STATE_COLUMNS,
+)
+
+
 @source.command("list")
-def list_agreements() -> None:
-    """List all agreements, also ended ones. Each is one line of JSON."""
+@with_json_lines
+def list_agreements(as_json: bool) -> None:
+    """List all agreements, also ended ones. A pipe gets JSON lines."""
+    print_list(
+        _load_agreements(), _COLUMNS, as_json=as_json, empty="There are no agreements. `onehall source agree` adds one."
+    )
+
+
+def _load_agreements() -> list[Record]:
     with cases_database().transaction() as session:
-        for each in store.list_agreements(session):
-            click.echo(json.dumps(agreement_commands.view(each), ensure_ascii=False))
+        return [agreement_commands.view(agreement) for agreement in store.list_agreements(session)]
+
+
+def _list_names() -> list[str]:
+    return [f"{agreement['source']}/{agreement['reference']}" for agreement in _load_agreements()]
 
 
 @source.command()
@@ -79,7 +116,7 @@ def list_agreements() -> None:
 @click.option("--until", "ends_at", callback=end_of, required=True, help="The new last day, or a time (UTC).")
 def extend(name: str, reference: str, ends_at: datetime) -> None:
     """Change the last day of an agreement."""
-    with cases_database().transaction() as session:
+    with suggesting(_list_names, f"{name}/{reference}"), cases_database().transaction() as session:
         extended = agreement_commands.extend_agreement(session, name, reference, ends_at, datetime.now(UTC))
         note_change(session, "source", f"{name}/{reference}", f"extended until {ends_at:%Y-%m-%d}")
     _print(extended)
@@ -90,7 +127,7 @@ def extend(name: str, reference: str, ends_at: datetime) -> None:
 @click.option("--reference", required=True)
 def end(name: str, reference: str) -> None:
     """End an agreement now. Later answers of NAME under it are refused."""
-    with cases_database().transaction() as session:
+    with suggesting(_list_names, f"{name}/{reference}"), cases_database().transaction() as session:
         agreement_commands.end_agreement(session, name, reference, datetime.now(UTC))
         note_change(session, "source", f"{name}/{reference}", "ended")
     click.echo("ended")

@@ -11,9 +11,18 @@ from typing import Any
 
 import click
 
-from cli.commands.staff_role_mapping import staff
+from cli.commands.staff_role_mapping import list_upstream_names, staff
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.key_value_options import pairs
+from cli.common.suggestions import Choice, suggesting
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    time_column,
+    wants_table,
+    with_json_lines,
+)
 from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors import sign_in_methods
 from services.identity.authentication.upstreams import commands, store, trial_sign_in
@@ -29,11 +38,22 @@ _ADVICE = {
     "secret": "Compare our id and secret with those that are registered there.",
     "issuer": "Give the issuer exactly as it says, with or without the last slash.",
 }
+_COLUMNS = (
+    Column("NAME", "name"),
+    Column("KIND", "kind"),
+    Column("LABEL", lambda upstream: upstream["label"]["zh-Hans"], wraps=True),
+    Column("OPEN", "is_open"),
+    Column("PEOPLE", "links"),
+    time_column("ADDED", "added_at"),
+)
 
 
 @click.group()
 def upstream() -> None:
-    """External logins with which people sign in here, such as the province's."""
+    """External logins, such as the province's.
+
+    People sign in here with the accounts that they have there.
+    """
 
 
 upstream.add_command(staff)
@@ -41,7 +61,7 @@ upstream.add_command(staff)
 
 @upstream.command()
 @click.argument("name")
-@click.option("--kind", type=click.Choice(sorted(KINDS)), help="The default for a new upstream is openid.")
+@click.option("--kind", type=Choice(sorted(KINDS)), help="The default for a new upstream is openid.")
 @click.option("--issuer", help="The address of an OpenID provider. The same as --set issuer=URL.")
 @click.option("--label", multiple=True, callback=pairs, metavar="LANGUAGE=TEXT", help="Its name on the button.")
 @click.option("--set", "given", multiple=True, callback=pairs, metavar="FIELD=VALUE", help="A setting of its kind.")
@@ -68,7 +88,8 @@ def add(
     with explaining_key_errors(), identity_call().transaction() as tx:
         known = store.get(tx.session, name)
         chosen = KINDS[kind or (known.kind if known else "openid")]
-        proposal = commands.propose(tx, chosen, name, label, given, unset)
+        with suggesting(lambda: chosen.options.model_fields, *given, *unset):
+            proposal = commands.propose(tx, chosen, name, label, given, unset)
     _check(chosen, proposal.options)
     with explaining_key_errors(), identity_call().transaction() as tx:
         saved = commands.add_upstream(tx, chosen, name, label, given, unset)
@@ -126,7 +147,7 @@ def _print(shown: dict[str, Any]) -> None:
 @click.argument("name")
 def show(name: str) -> None:
     """Print the labels and settings of the upstream NAME as JSON, without its secrets."""
-    with explaining_key_errors(), identity_call().transaction() as tx:
+    with suggesting(list_upstream_names, name), explaining_key_errors(), identity_call().transaction() as tx:
         row = store.get(tx.session, name)
         if row is None:
             raise NotFound("upstream", name)
@@ -162,20 +183,26 @@ def close(name: str) -> None:
 
 
 def _set_open(name: str, *, is_open: bool) -> None:
-    with identity_call().transaction() as tx:
+    with suggesting(list_upstream_names, name), identity_call().transaction() as tx:
         commands.set_open(tx, name, is_open=is_open)
         note_change(tx.session, "upstream", name, "opened" if is_open else "closed")
 
 
 @upstream.command("list")
-def list_upstreams() -> None:
-    """List all upstreams, and how many people are linked with each. Each is one line of JSON."""
+@with_json_lines
+def list_upstreams(as_json: bool) -> None:
+    """List all upstreams, and how many people are linked with each. A pipe gets JSON lines."""
+    empty = "There are no external logins. `onehall upstream add` adds one."
+    print_list(_load_upstreams(), _COLUMNS, as_json=as_json, empty=empty)
+
+
+def _load_upstreams() -> Iterator[Record]:
     with identity_call().transaction() as tx:
         links = store.count_links(tx.session)
         for row in store.list_all(tx.session):
             shown: dict[str, Any] = {"name": row.name, "kind": row.kind, "label": row.label, "source": row.source}
             shown |= {"is_open": row.is_open, "links": links.get(row.name, 0), "added_at": row.added_at.isoformat()}
-            click.echo(json.dumps(shown, ensure_ascii=False))
+            yield shown
 
 
 @upstream.command()
@@ -205,17 +232,43 @@ def remove(name: str, yes: bool, keep_roles: bool) -> None:
 
 
 @upstream.command()
-def kinds() -> None:
+@with_json_lines
+def kinds(as_json: bool) -> None:
     """List the kinds of upstreams with their settings."""
+    columns = (Column("SETTING", "setting"), Column("MEANING", _describe, wraps=True))
     for kind in KINDS.values():
-        click.echo(kind.name)
-        for field, described in kind.options.model_fields.items():
-            default = "required" if described.is_required() else f"default: {described.default or 'none'}"
-            click.echo(f"  {field}: {described.description} ({default})")
-    click.echo(f"Each needs a --label for {', '.join(LOCALES)}.")
+        if wants_table(as_json):
+            click.echo(f"--kind {kind.name}")
+        elif not as_json:
+            click.echo(kind.name)
+        print_list(_list_settings(kind), columns, as_json=as_json, empty="It has no settings.", piped=_to_line)
+        if wants_table(as_json):
+            click.echo()
+    if not as_json:
+        click.echo(f"Each needs a --label for {', '.join(LOCALES)}.")
+
+
+def _to_line(setting: Record) -> str:
+    return f"  {setting['setting']}: {_describe(setting)}"
+
+
+def _describe(setting: Record) -> str:
+    default = "required" if setting["is_required"] else f"default: {setting['default'] or 'none'}"
+    return f"{setting['description']} ({default})"
+
+
+def _list_settings(kind: Kind) -> Iterator[Record]:
+    for name, field in kind.options.model_fields.items():
+        yield {
+            "kind": kind.name,
+            "setting": name,
+            "description": field.description,
+            "is_required": field.is_required(),
+            "default": None if field.is_required() or not field.default else str(field.default),
+        }
 
 
 def _count_locked_out(name: str) -> int:
     """Return how many people can sign in only with this upstream. Raise `NotFound`."""
-    with identity_call().transaction() as tx:
+    with suggesting(list_upstream_names, name), identity_call().transaction() as tx:
         return sign_in_methods.count_locked_out(tx, name)

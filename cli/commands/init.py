@@ -12,11 +12,12 @@ from services.identity.people.initial_setup import commands
 
 @click.command()
 def init() -> None:
-    """Prepare a new platform, and print a link that creates its first operator.
+    """Prepare a new platform, and invite its first operator.
 
-    The link works once, for 24 hours. Whoever opens it chooses a user name and a password, and gets a checklist of what
-    comes next. If you run this again, you get a new link, and the earlier one stops working. There is no link if the
-    platform has an operator. The platform's own clients are created or updated, as by `onehall client platform`.
+    This prints a link, which works once, for 24 hours. Whoever opens it chooses a user name and a password, and gets a
+    checklist of what comes next. If you run this again, you get a new link, and the earlier one stops working. There is
+    no link if the platform has an operator. The platform's own clients are created or updated, as by `onehall client
+    platform`.
     """
     settings = operator_settings()
     if settings.web_client_secret is None:

@@ -27,6 +27,12 @@ from cli.common.identity_context import (
     vault,
 )
 from cli.common.settings_and_databases import cases_database, identity_database
+from cli.common.tables import (
+    Column,
+    print_table,
+    time_column,
+    wants_table,
+)
 from services.cases import encrypted_columns as cases_columns
 from services.cases.catalogue.cache import load
 from services.cases.core.duplicate_claims.commands import backfill_hashes
@@ -40,20 +46,33 @@ from services.identity.oauth.signing_keys import StoredKey
 from services.identity.people.persons import key_rotation as persons
 from services.notify.channels.web_push_request import new_key, public_key_of
 
+_COLUMNS = (
+    Column("KID", "kid"),
+    Column("ALG", "alg"),
+    Column("STATE", "state"),
+    time_column("FROM", "signs_from"),
+    time_column("UNTIL", "signs_until", is_optional=True),
+    time_column("PUBLISHED UNTIL", "published_until", is_optional=True),
+)
+
 
 @click.group()
 def key() -> None:
-    """The keys that sign tokens."""
+    """The keys that sign tokens and encrypt data."""
 
 
 @key.command("list")
-def list_() -> None:
-    """Print all published keys as JSON. It says from when until when each one signs."""
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON array, for programs.")
+def list_(as_json: bool) -> None:
+    """List all published keys, and from when until when each one signs. A pipe gets JSON."""
     now = datetime.now(UTC)
     with identity_database().transaction() as session:
         stored = signing_keys.list_keys(session)
     shown = [_shown(each, stored, now) for each in stored if not signing_keys.is_expired(each, stored, now)]
-    click.echo(json.dumps(shown, indent=2))
+    if wants_table(as_json):
+        print_table(shown, _COLUMNS, empty="There are no keys yet. `identity` creates them when it starts.")
+    else:
+        click.echo(json.dumps(shown, indent=2))
 
 
 def _shown(stored_key: StoredKey, stored: list[StoredKey], now: datetime) -> dict[str, Any]:

@@ -14,6 +14,14 @@ from chassis.db.database import Database, Session
 from cli.common import existence_checks
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import identity_database
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    time_column,
+    to_tab_separated,
+    with_json_lines,
+)
 from onehall.contracts import access, typed
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OPERATOR
@@ -22,6 +30,17 @@ from services.identity.core.audit_log.domain import administrative_access
 from services.identity.people.staff.store import find_subject
 from services.notify import delivery_tracking
 from services.notify.delivery_tracking import Filters
+
+_COLUMNS = (
+    Column("ID", "id"),
+    time_column("TIME", "created_at", is_optional=True),
+    Column("CHANNEL", "channel", is_optional=True),
+    Column("EVENT", "event"),
+    Column("CASE", "number"),
+    Column("STATUS", "status"),
+    Column("ATTEMPTS", "attempts", is_optional=True),
+    Column("REASON", "reason", wraps=True),
+)
 
 
 @click.group()
@@ -33,10 +52,11 @@ def delivery() -> None:
 @click.option("--case", "number", help="Messages about this case.")
 @click.option("--account", help="Messages to this account: a user name or a subject.")
 @click.option("--failed", is_flag=True, help="Only messages that could not be sent.")
-def list_(number: str | None, account: str | None, failed: bool) -> None:
+@with_json_lines
+def list_(number: str | None, account: str | None, failed: bool, as_json: bool) -> None:
     """List messages, newest first. With --account, the person sees in their access log that you viewed them.
 
-    Each line has: id, time, channel, event, case, status, attempts, reason.
+    A pipe gets lines with tabs: id, time, channel, event, case, status, attempts, reason.
 
     `sent` means that a provider has accepted the message, `delivered` that the provider has reported its arrival. At
     most 500 messages are listed.
@@ -50,10 +70,20 @@ def list_(number: str | None, account: str | None, failed: bool) -> None:
         _require_known(filters, account)
     if filters.recipient:
         _log_access(filters.recipient)
-    for row in rows:
-        fields = (row.id, f"{row.created_at:%Y-%m-%dT%H:%M:%SZ}", row.channel, row.event, row.number or "-")
-        outcome = (row.status, str(row.attempts), delivery_tracking.reason_of(row.last_error) or "-")
-        click.echo("\t".join((*fields, *outcome)))
+    print_list(map(_to_record, rows), _COLUMNS, as_json=as_json, empty="No message matches.", piped=to_tab_separated)
+
+
+def _to_record(row: Any) -> Record:
+    return {
+        "id": row.id,
+        "created_at": f"{row.created_at:%Y-%m-%dT%H:%M:%SZ}",
+        "channel": row.channel,
+        "event": row.event,
+        "number": row.number or None,
+        "status": row.status,
+        "attempts": row.attempts,
+        "reason": delivery_tracking.reason_of(row.last_error) or None,
+    }
 
 
 @delivery.command()

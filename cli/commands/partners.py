@@ -9,12 +9,28 @@ from datetime import UTC, datetime
 import click
 
 from cli.commands.subscriptions_and_agreements import end_of
+from cli.common.agreement_columns import STATE_COLUMNS
 from cli.common.identity_context import note_change
 from cli.common.key_value_options import pairs
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import suggesting
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    with_json_lines,
+)
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.core.partners import commands, domain, store
 from services.cases.core.partners.domain import FilingAgreement
+
+_COLUMNS = (
+    Column("PARTNER", "partner"),
+    Column("REFERENCE", "reference"),
+    Column("NAME", lambda agreement: agreement["name"]["zh-Hans"], wraps=True, is_optional=True),
+    Column("ITEMS", "items", wraps=True),
+    *STATE_COLUMNS,
+)
 
 
 @click.group()
@@ -42,7 +58,7 @@ def agree(organisation: str, reference: str, name: dict[str, str], items: tuple[
     agreed = FilingAgreement(organisation, reference, name, tuple(dict.fromkeys(items)), ends_at)
     database = cases_database()
     catalogue = LiveCatalogue().current(database)
-    with database.transaction() as session:
+    with suggesting(lambda: [item.code for item in catalogue.all()], *items), database.transaction() as session:
         try:
             made = commands.add_agreement(session, catalogue, agreed, datetime.now(UTC))
         except commands.ReferenceTaken as error:
@@ -53,11 +69,24 @@ def agree(organisation: str, reference: str, name: dict[str, str], items: tuple[
 
 
 @partner.command("list")
-def list_agreements() -> None:
-    """List all agreements, also ended ones. Each is one line of JSON."""
+@with_json_lines
+def list_agreements(as_json: bool) -> None:
+    """List all agreements, also ended ones. A pipe gets JSON lines."""
+    print_list(
+        _load_agreements(),
+        _COLUMNS,
+        as_json=as_json,
+        empty="There are no agreements. `onehall partner agree` adds one.",
+    )
+
+
+def _load_agreements() -> list[Record]:
     with cases_database().transaction() as session:
-        for each in store.list_all(session):
-            click.echo(json.dumps(domain.view(each), ensure_ascii=False))
+        return [domain.view(agreement) for agreement in store.list_all(session)]
+
+
+def _list_names() -> list[str]:
+    return [f"{agreement['partner']}/{agreement['reference']}" for agreement in _load_agreements()]
 
 
 @partner.command()
@@ -66,7 +95,7 @@ def list_agreements() -> None:
 @click.option("--until", "ends_at", callback=end_of, required=True, help="The new last day, or a time (UTC).")
 def extend(organisation: str, reference: str, ends_at: datetime) -> None:
     """Change the last day of an agreement."""
-    with cases_database().transaction() as session:
+    with suggesting(_list_names, f"{organisation}/{reference}"), cases_database().transaction() as session:
         extended = commands.extend_agreement(session, organisation, reference, ends_at, datetime.now(UTC))
         note_change(session, "partner", f"{organisation}/{reference}", f"extended until {ends_at:%Y-%m-%d}")
     _print(extended)
@@ -81,7 +110,7 @@ def end(organisation: str, reference: str) -> None:
     ORGANISATION can still follow the cases that it has filed, and hand in what is missing. To end this, too, disable
     its client.
     """
-    with cases_database().transaction() as session:
+    with suggesting(_list_names, f"{organisation}/{reference}"), cases_database().transaction() as session:
         commands.end_agreement(session, organisation, reference, datetime.now(UTC))
         note_change(session, "partner", f"{organisation}/{reference}", "ended")
     click.echo("ended")

@@ -6,6 +6,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+from collections.abc import Iterator
 from dataclasses import asdict
 from datetime import UTC, datetime
 from typing import Any
@@ -17,6 +18,13 @@ from chassis.db.database import Session
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import did_you_mean, suggesting
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    with_json_lines,
+)
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.links import store as links
 from services.cases.catalogue.registry_kinds import is_single, list_holder_keys
@@ -25,6 +33,28 @@ from services.cases.documents.evidence_sources.domain import Registry
 from services.cases.documents.evidence_sources.type_sources import TypeSettings
 from services.cases.documents.registries.adapter import NoAnswer, open_registry
 from services.cases.documents.registries.settings import RegistrySettings
+
+
+def _describe_state(register: Record) -> str:
+    if register["ended_at"]:
+        return "ended"
+    return f"failing ({register['failures']} in a row)" if register["failures"] else "active"
+
+
+_COLUMNS = (
+    Column("NAME", "name"),
+    Column("OWNER", "owner"),
+    Column("STATE", _describe_state),
+    Column("URL", "url", is_optional=True),
+    Column("KINDS", "kinds", wraps=True),
+)
+_TYPE_COLUMNS = (
+    Column("TYPE", "type"),
+    Column("NAME", "name"),
+    Column("FOR REGISTERS", "for_registers"),
+    Column("NATIONAL CODE", "national_code", is_optional=True),
+    Column("ANSWERED BY", "department"),
+)
 
 
 @click.group()
@@ -52,19 +82,30 @@ def add(name: str, owner: str, url: str, client_id: str, kinds: tuple[str, ...],
     known = agreement_commands.known_in(LiveCatalogue().current(database))
     plain = os.environ.get("ONEHALL_ENVIRONMENT") == "local"
     described: dict[str, Any] = {"owner": owner, "url": url, "client_id": client_id, "kinds": kinds, "plain": plain}
-    with database.transaction() as session:
+    with suggesting(lambda: known.documents, *kinds), database.transaction() as session:
         made = commands.add_registry(session, known, name, **described, is_library=is_library, now=datetime.now(UTC))
         note_change(session, "registry", name, "added or changed")
     click.echo(json.dumps(_view(made), ensure_ascii=False, indent=2))
 
 
 @registry.command("list")
-def list_registries() -> None:
-    """List all registers, also ended ones. Each is one line of JSON."""
+@with_json_lines
+def list_registries(as_json: bool) -> None:
+    """List all registers, also ended ones. A pipe gets JSON lines."""
+    empty = "There are no registers. `onehall registry add` adds one."
+    print_list(_load_registries(), _COLUMNS, as_json=as_json, empty=empty)
+
+
+def _load_registries() -> Iterator[Record]:
     with cases_database().transaction() as session:
-        for row in store.list_registries(session):
-            times = {name: value.isoformat() if value else None for name, value in _times(row).items()}
-            click.echo(json.dumps(dict(row._mapping) | times, ensure_ascii=False))
+        rows = store.list_registries(session)
+    for row in rows:
+        times = {name: value.isoformat() if value else None for name, value in _times(row).items()}
+        yield dict(row._mapping) | times
+
+
+def _list_names() -> list[str]:
+    return [register["name"] for register in _load_registries()]
 
 
 @registry.command()
@@ -77,7 +118,7 @@ def check(name: str) -> None:
     with cases_database().transaction() as session:
         described = store.get_registry(session, name)
     if described is None:
-        raise click.ClickException(f"there is no register {name}")
+        raise click.ClickException(f"there is no register {name}{did_you_mean(name, _list_names())}")
     secret = settings.load(RegistrySettings).secret_of.get(name)
     if secret is None:
         raise click.ClickException(f"ONEHALL_EVIDENCE_SECRETS has no secret for {name}")
@@ -92,21 +133,24 @@ def check(name: str) -> None:
 @click.argument("name")
 def end(name: str) -> None:
     """Stop asking the register NAME."""
-    with cases_database().transaction() as session:
+    with suggesting(_list_names, name), cases_database().transaction() as session:
         commands.end_registry(session, name, datetime.now(UTC))
         note_change(session, "registry", name, "ended")
     click.echo("ended")
 
 
 @registry.command("types")
-def list_types() -> None:
-    """List the document types that can be fetched by their holder's number. Each is one line of JSON."""
+@with_json_lines
+def list_types(as_json: bool) -> None:
+    """List the document types that can be fetched by their holder's number. A pipe gets JSON lines."""
     with cases_database().transaction() as session:
         types = _load_types(session)
         known = type_sources.load_settings(session)
-    for code, name in types.items():
-        row = {"type": code, "name": name, "for_registers": is_single(code)} | asdict(known.get(code, TypeSettings()))
-        click.echo(json.dumps(row, ensure_ascii=False))
+    rows = [
+        {"type": code, "name": name, "for_registers": is_single(code)} | asdict(known.get(code, TypeSettings()))
+        for code, name in types.items()
+    ]
+    print_list(rows, _TYPE_COLUMNS, as_json=as_json, empty="No document type can be fetched.")
 
 
 @registry.command("type")
@@ -117,9 +161,11 @@ def change_type(code: str, national_code: str | None, answered_by: str | None) -
     """Say how the document type CODE is fetched. An empty value removes a setting."""
     database = cases_database()
     departments = agreement_commands.known_in(LiveCatalogue().current(database)).departments
-    with database.transaction() as session:
-        if code not in _load_types(session):
-            raise click.ClickException(f"there is no type {code}: see `onehall registry types`")
+    with suggesting(lambda: departments, answered_by or ""), database.transaction() as session:
+        types = _load_types(session)
+        if code not in types:
+            advice = did_you_mean(code, types, "see `onehall registry types`")
+            raise click.ClickException(f"there is no type {code}{advice}")
         type_sources.change_settings(session, code, TypeSettings(national_code, answered_by), departments)
         note_change(session, "registry", code, "added or changed")
         saved = type_sources.load_settings(session)[code]

@@ -3,6 +3,7 @@ list-replays`."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 
 import click
@@ -11,6 +12,15 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from chassis.messaging import replays, subscriptions
+from cli.common.suggestions import did_you_mean
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    time_column,
+    to_tab_separated,
+    with_json_lines,
+)
 from onehall.contracts import topology
 
 BEGINNING = "beginning"
@@ -18,6 +28,17 @@ _DIGITS = 18
 _LIST = text(
     "SELECT id::text, queue, is_repeat, position, coalesce(until, :last), requested_at, reason FROM replays"
     " WHERE finished_at IS NULL ORDER BY requested_at, id"
+)
+_REQUESTED_COLUMNS = (Column("QUEUE", "queue"), Column("FROM", "from"), Column("UNTIL", "until"), Column("ID", "id"))
+_RUNNING_COLUMNS = (
+    Column("SOURCE", "source", is_optional=True),
+    Column("QUEUE", "queue"),
+    Column("KIND", "kind"),
+    Column("POSITION", "position"),
+    Column("UNTIL", "until"),
+    time_column("SINCE", "requested_at", is_optional=True),
+    Column("REASON", "reason", wraps=True, is_optional=True),
+    Column("ID", "id", is_optional=True),
 )
 
 
@@ -43,7 +64,8 @@ def parse_position(_: click.Context, parameter: click.Parameter, value: str | No
 )
 @click.option("--from", "first", callback=parse_position, default=BEGINNING, show_default=True, help="The first event.")
 @click.option("--until", "last", callback=parse_position, help="The last event. Without it, the newest.")
-def replay(subscriber: str, first: int | datetime, last: int | datetime | None) -> None:
+@with_json_lines
+def replay(subscriber: str, first: int | datetime, last: int | datetime | None, as_json: bool) -> None:
     """Send past events to a subscriber again. New events arrive as usual.
 
     --from and --until take a position (list-replays shows some), a time (UTC), or `beginning`. The event at the
@@ -52,37 +74,63 @@ def replay(subscriber: str, first: int | datetime, last: int | datetime | None) 
     events that they have handled already. For them, this does nothing unless an operator has deleted rows of their
     inbox.
     """
+    requested = _request_replays(subscriber, first, last)
+    print_list(requested, _REQUESTED_COLUMNS, as_json=as_json, empty="", piped=to_tab_separated)
+
+
+def unknown_subscriber(subscriber: str, queues: Iterable[topology.Queue]) -> click.BadParameter:
+    known = [name for queue in queues for name in (queue.name, queue.name.split(".")[0])]
+    advice = did_you_mean(subscriber, known, "`onehall events queues` lists the queues")
+    return click.BadParameter(f"there is no subscriber {subscriber}{advice}", param_hint="--subscriber")
+
+
+def _request_replays(subscriber: str, first: int | datetime, last: int | datetime | None) -> Iterator[Record]:
     settings.load_local_environment()
-    found, empty = 0, []
+    found, empty, known = 0, [], []
     for source in topology.publishers():
         with Database(settings.database_url(source), pool_size=1).transaction() as session:
             for queue in _queues(source, session):
+                known.append(queue)
                 if subscriber in (queue.name, queue.name.split(".")[0]):
                     found += 1
-                    if not _request_replay(session, queue, first, last):
+                    if requested := _request_replay(session, queue, first, last):
+                        yield requested
+                    else:
                         empty.append(f"{source} ends at position {replays.last_position(session)}")
     if not found:
-        raise click.BadParameter(f"there is no subscriber {subscriber}", param_hint="--subscriber")
+        raise unknown_subscriber(subscriber, known)
     if len(empty) == found:
         raise click.ClickException(f"there are no events in this range: the history of {', that of '.join(empty)}")
 
 
 @click.command("list-replays")
-def list_replays() -> None:
+@with_json_lines
+def list_replays(as_json: bool) -> None:
     """List replays that are not finished.
 
-    Each line has: source, queue, kind, position, end, time, reason, id. The kind `live` sends past events, and then the
-    queue gets all new ones. The kind `again` sends a range of events that somebody asked for.
+    The kind `live` sends past events, and then the queue gets all new ones. The kind `again` sends a range of events
+    that somebody asked for. A pipe gets lines with tabs: source, queue, kind, position, end, time, reason, id.
     """
+    empty = "No replay is running."
+    print_list(_list_running(), _RUNNING_COLUMNS, as_json=as_json, empty=empty, piped=to_tab_separated)
+
+
+def _list_running() -> Iterator[Record]:
     settings.load_local_environment()
     for source in topology.publishers():
         with Database(settings.database_url(source), pool_size=1).transaction() as session:
             last = replays.last_position(session)
             for id_, queue, is_repeat, position, until, requested_at, reason in session.execute(_LIST, {"last": last}):
-                kind = "again" if is_repeat else "live"
-                click.echo(
-                    f"{source}\t{queue}\t{kind}\t{position}\t{until}\t{requested_at:%Y-%m-%dT%H:%M:%SZ}\t{reason}\t{id_}"
-                )
+                yield {
+                    "source": source,
+                    "queue": queue,
+                    "kind": "again" if is_repeat else "live",
+                    "position": position,
+                    "until": until,
+                    "requested_at": f"{requested_at:%Y-%m-%dT%H:%M:%SZ}",
+                    "reason": reason,
+                    "id": id_,
+                }
 
 
 def _queues(source: str, session: Session) -> list[topology.Queue]:
@@ -92,8 +140,8 @@ def _queues(source: str, session: Session) -> list[topology.Queue]:
 
 def _request_replay(
     session: Session, queue: topology.Queue, first: int | datetime, last: int | datetime | None
-) -> bool:
-    """Request that past events are sent to the queue again. Return False if the service that publishes to this queue
+) -> Record | None:
+    """Request that past events are sent to the queue again. Return None if the service that publishes to this queue
     has no events in the range.
 
     A subscriber may have queues from several services, and each service numbers its events itself. So a range can have
@@ -104,12 +152,11 @@ def _request_replay(
     until = newest if last is None else last if isinstance(last, int) else replays.position_before(session, last)
     after, until = max(after, 0), min(until, newest)
     if until <= after:
-        return False
+        return None
     retained_from = replays.retained_from(session)
     if after < retained_from:
         click.echo(
             f"the history of {queue.source} begins after position {retained_from}: older events are not kept", err=True
         )
     id_ = replays.repeat(session, queue, after, until, "asked for by an operator")
-    click.echo(f"{queue.name}\t{after + 1}\t{until}\t{id_}")
-    return True
+    return {"queue": queue.name, "from": after + 1, "until": until, "id": str(id_)}

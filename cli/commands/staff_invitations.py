@@ -11,6 +11,7 @@ import click
 from cli.common import existence_checks
 from cli.common.identity_context import identity_call, vault
 from cli.common.settings_and_databases import operator_settings
+from cli.common.suggestions import Choice
 from onehall.contracts.errors import NotFound
 from onehall.contracts.responses.staff_invitations import MAX_SLIPS, Slip
 from services.identity.core.accounts.domain import LOCALES
@@ -43,7 +44,7 @@ def invite(username: str) -> None:
 @click.argument("file", type=click.Path(dir_okay=False, writable=True, path_type=Path))
 @click.option("--department", help="Only staff of this department.")
 @click.option("--user", "username", help="Only this person.")
-@click.option("--language", type=click.Choice(LOCALES), default=LOCALES[0], show_default=True)
+@click.option("--language", type=Choice(LOCALES), default=LOCALES[0], show_default=True)
 def print_invitations(file: Path, department: str | None, username: str | None, language: str) -> None:
     """Write the invitations that were not accepted yet to the PDF FILE, to be printed and cut apart.
 

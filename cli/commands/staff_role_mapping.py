@@ -13,6 +13,8 @@ import click
 from chassis.util import yaml_files
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
+from cli.common.suggestions import did_you_mean, suggesting
+from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.base import HasDepartments, ListsStaff, NotSignedIn
 from services.identity.authentication.upstreams.http_client import open_client
 from services.identity.core.accounts.roles import Post
@@ -42,7 +44,7 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
 
     rules = _read(file) if file else _current_rules(calls, name)
     warn_of_unlisted([post.department for _, post in rules.posts], [post.hall for _, post in rules.posts])
-    with explaining_key_errors():
+    with suggesting(list_upstream_names, name), explaining_key_errors():
         found, has_list = asyncio.run(_find(calls, name, rules))
         for line in _report_lines(name, found, rules):
             click.echo(line)
@@ -57,6 +59,11 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
     click.echo("All of this counts now.")
 
 
+def list_upstream_names() -> list[str]:
+    with identity_call().transaction() as tx:
+        return [upstream.name for upstream in store.list_all(tx.session)]
+
+
 def _read(file: Path) -> Rules:
     try:
         return read_rules(yaml_files.read(file))
@@ -68,7 +75,8 @@ def _current_rules(calls: Calls, name: str) -> Rules:
     with calls().transaction() as tx:
         office = role_mapping_store.get(tx.session, name)
     if office is None:
-        raise click.ClickException(f"{name} gives nobody a role yet: name a file that says which group gives which")
+        message = f"{name} gives nobody a role yet: name a file that says which group gives which"
+        raise click.ClickException(message + did_you_mean(name, list_upstream_names()))
     return office.rules
 
 

@@ -4,15 +4,27 @@ the cases of others, and subscriptions say who gets which events."""
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import click
 
+from cli.common.agreement_columns import STATE_COLUMNS
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import suggesting
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    with_json_lines,
+)
+from onehall.contracts.filters import ANY, TYPES
 from services.cases.catalogue.cache import LiveCatalogue
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.integrations.subscriptions import commands, domain, queries
 
 _FORMATS = ("%Y-%m-%d", "%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S")
@@ -24,6 +36,34 @@ def end_of(context: click.Context, option: click.Parameter, text: str) -> dateti
     time: datetime = click.DateTime(_FORMATS)(text, option, context)
     is_day = "T" not in text
     return time.replace(tzinfo=UTC) + timedelta(days=is_day)
+
+
+def _describe_filter(record: Record) -> str:
+    """Name only the parts that leave something out."""
+    parts = [f"{part}: {', '.join(values)}" for part, values in record["filter"].items() if values != [ANY]]
+    return "; ".join(parts) or "all"
+
+
+def _describe_status(subscription: Record) -> str:
+    reason = subscription["end_reason"]
+    return f"{subscription['status']} ({reason})" if reason else str(subscription["status"])
+
+
+_AGREEMENT_COLUMNS = (
+    Column("GRANTEE", "grantee"),
+    Column("REFERENCE", "reference"),
+    Column("EVENTS", _describe_filter, wraps=True),
+    *STATE_COLUMNS,
+)
+_SUBSCRIPTION_COLUMNS = (
+    Column("OWNER", "owner"),
+    Column("NAME", "name"),
+    Column("DELIVERY", "delivery", is_optional=True),
+    Column("STATUS", _describe_status, wraps=True),
+    Column("WAITING", "waiting"),
+    Column("DEAD", "dead"),
+    Column("EVENTS", _describe_filter, wraps=True),
+)
 
 
 @click.group()
@@ -56,7 +96,8 @@ def add(grantee: str, reference: str, until: datetime, **parts: tuple[str, ...])
     now = datetime.now(UTC)
     database = cases_database()
     catalogue = LiveCatalogue().current(database)
-    with database.transaction() as session:
+    typed = [value for values in agreed.values() for value in values]
+    with suggesting(partial(_list_filter_values, catalogue), *typed), database.transaction() as session:
         try:
             made = commands.add_agreement(session, catalogue, grantee, reference, agreed, until, now)
         except domain.ReferenceTaken as error:
@@ -67,11 +108,31 @@ def add(grantee: str, reference: str, until: datetime, **parts: tuple[str, ...])
     click.echo(json.dumps(made, ensure_ascii=False, indent=2))
 
 
+def _list_filter_values(catalogue: Catalogue) -> Iterator[str]:
+    yield from TYPES
+    for item in catalogue.all():
+        yield from (item.code, item.department, item.kind)
+
+
 @agreement.command("list")
-def list_agreements() -> None:
-    """List all agreements, also ended ones. Each is one line of JSON."""
+@with_json_lines
+def list_agreements(as_json: bool) -> None:
+    """List all agreements, also ended ones. A pipe gets JSON lines."""
+    print_list(
+        _load_agreements(),
+        _AGREEMENT_COLUMNS,
+        as_json=as_json,
+        empty="There are no agreements. `onehall agreement add` adds one.",
+    )
+
+
+def _load_agreements() -> list[dict[str, Any]]:
     with cases_database().transaction() as session:
-        _print_lines(queries.list_agreements(session))
+        return queries.list_agreements(session)
+
+
+def _list_agreement_names() -> list[str]:
+    return [f"{agreement['grantee']}/{agreement['reference']}" for agreement in _load_agreements()]
 
 
 @agreement.command()
@@ -80,7 +141,7 @@ def list_agreements() -> None:
 @click.option("--until", callback=end_of, required=True, help="The new last day, or a time (UTC).")
 def extend(grantee: str, reference: str, until: datetime) -> None:
     """Change the last day of an agreement and its subscriptions."""
-    with cases_database().transaction() as session:
+    with suggesting(_list_agreement_names, f"{grantee}/{reference}"), cases_database().transaction() as session:
         extended = commands.extend_agreement(session, grantee, reference, until, datetime.now(UTC))
         note_change(session, "agreement", f"{grantee}/{reference}", f"extended until {until:%Y-%m-%d}")
     click.echo(json.dumps(extended, ensure_ascii=False, indent=2))
@@ -91,7 +152,7 @@ def extend(grantee: str, reference: str, until: datetime) -> None:
 @click.option("--reference", required=True)
 def end_agreement(grantee: str, reference: str) -> None:
     """End an agreement now, and all subscriptions under it."""
-    with cases_database().transaction() as session:
+    with suggesting(_list_agreement_names, f"{grantee}/{reference}"), cases_database().transaction() as session:
         ended = commands.end_agreement(session, grantee, reference)
         note_change(session, "agreement", f"{grantee}/{reference}", "ended")
     click.echo(f"ended, with {ended} subscriptions")
@@ -103,10 +164,19 @@ def subscription() -> None:
 
 
 @subscription.command("list")
-def list_subscriptions() -> None:
-    """List subscriptions. Each is one line of JSON."""
+@with_json_lines
+def list_subscriptions(as_json: bool) -> None:
+    """List subscriptions. A pipe gets JSON lines, which also have the queue or the URL."""
+    print_list(_load_subscriptions(), _SUBSCRIPTION_COLUMNS, as_json=as_json, empty="There are no subscriptions.")
+
+
+def _load_subscriptions() -> list[dict[str, Any]]:
     with cases_database().transaction() as session:
-        _print_lines(queries.list_all(session))
+        return queries.list_all(session)
+
+
+def _list_subscription_names() -> list[str]:
+    return [f"{subscription['owner']}/{subscription['name']}" for subscription in _load_subscriptions()]
 
 
 @subscription.command("end")
@@ -117,12 +187,7 @@ def end_subscription(owner: str, name: str) -> None:
 
     The owner sees that an operator has ended it.
     """
-    with cases_database().transaction() as session:
+    with suggesting(_list_subscription_names, f"{owner}/{name}"), cases_database().transaction() as session:
         commands.end_subscription_of(session, owner, name)
         note_change(session, "subscription", f"{owner}/{name}", "ended")
     click.echo("ended")
-
-
-def _print_lines(rows: list[dict[str, Any]]) -> None:
-    for row in rows:
-        click.echo(json.dumps(row, ensure_ascii=False))

@@ -17,6 +17,13 @@ from cli.common import existence_checks
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import identity_call, user_name_of
 from cli.common.settings_and_databases import identity_database, operator_settings
+from cli.common.suggestions import Choice
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    with_json_lines,
+)
 from onehall.contracts.actors import STAFF_ROLES
 from onehall.contracts.encodings import decode
 from services.identity.core import account_creation
@@ -26,7 +33,7 @@ from services.identity.core.identifiers.domain import Particulars
 from services.identity.people.staff import commands as staff
 from services.identity.people.staff import onboarding, queries, sign_in_diagnosis
 
-_ROLE = click.Choice(STAFF_ROLES)
+_ROLE = Choice(STAFF_ROLES)
 
 
 @click.group()
@@ -109,21 +116,38 @@ def _ask_password() -> str:
     return password
 
 
+def _describe_state(member: Record) -> str:
+    if member["disabled_at"]:
+        return "disabled"
+    if member["paused_roles"]:
+        return f"paused: {', '.join(member['paused_roles'])}"
+    return "invited" if member["is_invited"] else "active"
+
+
+_COLUMNS = (
+    Column("USER NAME", "username"),
+    Column("NAME", "name", wraps=True),
+    Column("ROLES", "roles", wraps=True),
+    Column("DEPARTMENT", "department"),
+    Column("HALL", "hall", is_optional=True),
+    Column("STATE", _describe_state, wraps=True),
+)
+
+
 @user.command("list")
 @click.option("--role", type=_ROLE, help="Only accounts with this role.")
 @click.option("--department", help="Only accounts of this department.")
-def list_(role: str | None, department: str | None) -> None:
+@with_json_lines
+def list_(role: str | None, department: str | None, as_json: bool) -> None:
     """List staff accounts and disabled accounts.
 
-    They are sorted by user name. Each is one line of JSON.
+    They are sorted by user name. A pipe gets JSON lines.
     """
     with identity_database().transaction() as session:
-        is_any = False
-        for member in queries.list_members(session, role=role, department=department):
-            is_any = True
-            click.echo(json.dumps(member, ensure_ascii=False))
-        if department and not is_any:
+        if department:
             existence_checks.require_department(session, department)
+        members = queries.list_members(session, role=role, department=department)
+        print_list(members, _COLUMNS, as_json=as_json, empty="No account matches.")
 
 
 @user.command()

@@ -8,6 +8,7 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from cli.common.settings_and_databases import cases_database, identity_database
+from cli.common.suggestions import suggesting
 from onehall.contracts import topology
 from onehall.contracts.errors import NotFound
 from services.identity.core import store
@@ -15,6 +16,10 @@ from services.identity.core import store
 _HAS_CASE = text("SELECT EXISTS (SELECT FROM cases WHERE number = :subject)")
 _HAS_ACCOUNT = text("SELECT EXISTS (SELECT FROM accounts WHERE subject = :subject)")
 _HAS_EVENT = text("SELECT EXISTS (SELECT FROM outbox WHERE subject = :subject)")
+_DEPARTMENTS = text(
+    "SELECT department FROM accounts WHERE department IS NOT NULL"
+    " UNION SELECT department FROM clients WHERE department IS NOT NULL"
+)
 
 
 def require_case(number: str) -> None:
@@ -46,4 +51,5 @@ def require_department(session: Session, name: str) -> None:
     """Raise `NotFound` if there is no such department. A department exists if somebody works for it or it has a
     client."""
     if not store.is_department(session, name):
-        raise NotFound("department", name)
+        with suggesting(lambda: session.execute(_DEPARTMENTS).scalars(), name):
+            raise NotFound("department", name)

@@ -3,6 +3,7 @@ prints the emails that were sent."""
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -12,6 +13,10 @@ from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
 from chassis.util.state_folder import state_folder
 from cli.common.settings_and_databases import operator_settings
+from cli.common.tables import (
+    to_json_line,
+    with_json_lines,
+)
 from cli.demo import production_guard
 from cli.demo.mailbox import SUBFOLDERS, Mailbox
 from services.identity.demo import ACCOUNTS
@@ -109,7 +114,8 @@ def play(is_meant: bool) -> None:
 @click.argument(
     "folder", type=click.Path(exists=True, file_okay=False, path_type=Path), default=lambda: state_folder() / "mail"
 )
-def mails(folder: Path) -> None:
+@with_json_lines
+def mails(folder: Path, as_json: bool) -> None:
     """Print the emails that a local platform has stored in FOLDER, oldest first.
 
     A local platform sends no email to anybody. Without FOLDER, it is that of this machine's platform. In Compose's
@@ -118,7 +124,10 @@ def mails(folder: Path) -> None:
     if missing := [subfolder for subfolder in SUBFOLDERS if not (folder / subfolder).is_dir()]:
         raise click.ClickException(f"{folder} is not a folder of emails: it has no folder `{missing[0]}`")
     for mail in Mailbox(folder).read():
-        click.echo(f"To: {mail.to}\nSubject: {mail.subject}\n\n{mail.text}\n{'-' * 40}")
+        if as_json:
+            click.echo(to_json_line(asdict(mail)))
+        else:
+            click.echo(f"To: {mail.to}\nSubject: {mail.subject}\n\n{mail.text}\n{'-' * 40}")
 
 
 def _local_base() -> str:

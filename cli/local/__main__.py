@@ -19,12 +19,17 @@ import click
 
 from chassis.util.state_folder import state_folder
 from cli.common.i18n import translate
+from cli.common.suggestions import find_meant
+from cli.common.tables import (
+    wants_table,
+    with_json_lines,
+)
 from cli.local.backup import SECRETS, back_up, restore_backup
 from cli.local.console import Failure
 from cli.local.crash_watch import watch
 from cli.local.platform import Platform
 from cli.local.state import ROOT, State, replicas_in
-from cli.local.status import for_case_systems, for_departments, notes, startup_summary, table
+from cli.local.status import for_case_systems, for_departments, notes, print_processes, startup_summary
 from onehall.contracts.topology import process_of
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -136,19 +141,19 @@ def down(platform: Platform) -> None:
 
 
 @_of_platform
-def status(platform: Platform) -> None:
+@with_json_lines
+def status(platform: Platform, as_json: bool) -> None:
     """Show each process, its port and its health.
 
     The exit code is 0 if all are healthy, otherwise 1.
     """
     if not platform.is_running():
         raise Failure("not running; `make up` or `onehall up` starts it")
-    rows, healthy = table(platform)
-    print_line(rows)
+    healthy = print_processes(platform, as_json=as_json)
     for note in notes(platform):
         # print the notes to standard error, because scripts read the table from standard output
         click.echo(note, err=True)
-    if sys.stdout.isatty() and platform.is_demo:
+    if wants_table(as_json) and platform.is_demo:
         # print this only for people at a terminal, because scripts read the table
         print_line(f"\n{for_departments(platform)}{for_case_systems()}")
     sys.exit(0 if healthy else 1)
@@ -167,8 +172,10 @@ def restart(platform: Platform, name: str) -> None:
     try:
         platform.restart(process)
     except LookupError:
-        known = ", ".join(dict.fromkeys(program.process for program in platform.programs))
-        raise Failure("there is no process {name}; choose one of: {known}", name=name, known=known) from None
+        known = list(dict.fromkeys(program.process for program in platform.programs))
+        if meant := find_meant(name, known):
+            raise Failure("there is no process {name}; did you mean {meant}?", name=name, meant=meant) from None
+        raise Failure("there is no process {name}; choose one of: {known}", name=name, known=", ".join(known)) from None
     print_line(translate("{name} is running again").format(name=process))
 
 

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from chassis.diagnostics.next_steps import command_here
 from cli.common.i18n import display_width, translate
+from cli.common.tables import Column, Record, print_list, wants_table
 from cli.local import restarts
 from cli.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
@@ -129,16 +130,37 @@ def _often(count: int) -> str:
     return "once" if count == 1 else f"{count} times"
 
 
-def table(platform: Platform) -> tuple[str, bool]:
-    """Return a table with the state of each process, and whether all processes are healthy."""
+def print_processes(platform: Platform, *, as_json: bool) -> bool:
+    """Print the state of each process. Return whether all are healthy."""
     states = platform.states()
-    rows = [f"{'process':<18}{'state':<10}{'pid':>8}{'port':>7}  health"]
-    all_healthy = True
-    for program in platform.programs:
-        info = states[program.name]
-        healthy = platform.is_ready(program)
-        all_healthy = all_healthy and healthy
-        pid = info["pid"] or "-"
-        health = "healthy" if healthy else f"NOT HEALTHY, read {platform.log_of(program)}"
-        rows.append(f"{program.name:<18}{info['statename'].lower():<10}{pid:>8}{program.port:>7}  {health}")
-    return "\n".join(rows), all_healthy
+    processes = [
+        {
+            "process": program.name,
+            "state": states[program.name]["statename"].lower(),
+            "pid": states[program.name]["pid"] or None,
+            "port": program.port,
+            "is_healthy": platform.is_ready(program),
+            "log": str(platform.log_of(program)),
+        }
+        for program in platform.programs
+    ]
+    columns = (
+        Column("PROCESS", "process"),
+        Column("STATE", "state"),
+        Column("PID", "pid"),
+        Column("PORT", "port"),
+        Column("HEALTH", _describe_health, wraps=True),
+    )
+    if not as_json and not wants_table(as_json):
+        print(f"{'process':<18}{'state':<10}{'pid':>8}{'port':>7}  health", flush=True)
+    print_list(processes, columns, as_json=as_json, empty="", piped=_to_line)
+    return all(process["is_healthy"] for process in processes)
+
+
+def _describe_health(process: Record) -> str:
+    return "healthy" if process["is_healthy"] else f"NOT HEALTHY, read {process['log']}"
+
+
+def _to_line(process: Record) -> str:
+    pid = process["pid"] or "-"
+    return f"{process['process']:<18}{process['state']:<10}{pid:>8}{process['port']:>7}  {_describe_health(process)}"

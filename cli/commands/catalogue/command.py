@@ -18,6 +18,7 @@ from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import current_language
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import Choice
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import (
     backward_compatibility,
@@ -43,7 +44,7 @@ from services.cases.item_editing.linking import commands as linking
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 _LANGUAGE = click.option(
-    "--language", type=click.Choice(LANGUAGES), default=current_language, help="Of the errors; by default that of LANG."
+    "--language", type=Choice(LANGUAGES), default=current_language, help="Of the errors; by default that of LANG."
 )
 
 

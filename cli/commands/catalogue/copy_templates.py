@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
-from difflib import get_close_matches
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -18,6 +17,13 @@ from cli.common import city_context
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import did_you_mean
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    with_json_lines,
+)
 from onehall.contracts import region_code, typed
 from onehall.contracts.city import Directory, office_code
 from onehall.contracts.fuzzy_lookup import Spellings
@@ -39,14 +45,35 @@ class _City(NamedTuple):
     in_use: Directory
 
 
+_COLUMNS = (
+    Column("CODE", "code"),
+    Column("NAME", lambda template: template["name"]["zh-Hans"]),
+    Column("IN ENGLISH", lambda template: template["name"]["en"] + _describe_parts(template), wraps=True),
+)
+
+
 @click.command("templates")
-def list_templates() -> None:
+@with_json_lines
+def list_templates(as_json: bool) -> None:
     """List the service items that `copy` can make."""
+    print_list(_load_templates(), _COLUMNS, as_json=as_json, empty="There are no templates.", piped=_to_line)
+
+
+def _load_templates() -> Iterator[Record]:
     for item in yaml_loader.shipped().all():
-        parts = f" (parts: {', '.join(part.item for part in item.parts)})" if item.is_joint else ""
-        click.echo(f"{item.code:<22} {item.name['zh-Hans']} / {item.name['en']}{parts}")
+        parts = [part.item for part in item.parts] if item.is_joint else []
+        yield {"code": item.code, "name": dict(item.name), "parts": parts}
     for code, name in short_templates.names().items():
-        click.echo(f"{code:<22} {name['zh-Hans']} / {name['en']}")
+        yield {"code": code, "name": dict(name), "parts": []}
+
+
+def _describe_parts(template: Record) -> str:
+    return f" (parts: {', '.join(template['parts'])})" if template["parts"] else ""
+
+
+def _to_line(template: Record) -> str:
+    name = template["name"]
+    return f"{template['code']:<22} {name['zh-Hans']} / {name['en']}{_describe_parts(template)}"
 
 
 @click.command("copy")
@@ -152,9 +179,9 @@ def _code_of(code: str) -> str:
     names = {item.code: item.name for item in yaml_loader.shipped().all()} | short_templates.names()
     known = {spelling: each for each, name in names.items() for spelling in (each, *name.values())}
     if code not in known:
-        near = get_close_matches(code, known, n=1)
-        hint = f"did you mean {known[near[0]]}?" if near else "`onehall catalogue templates` lists them"
-        raise click.BadParameter(f"there is no template {code}; {hint}", param_hint="TEMPLATE")
+        entries = Spellings({"code": template, "name": name} for template, name in names.items())
+        advice = did_you_mean(code, entries, "`onehall catalogue templates` lists them")
+        raise click.BadParameter(f"there is no template {code}{advice}", param_hint="TEMPLATE")
     return known[code]
 
 
@@ -184,9 +211,8 @@ def _region(city: _City, spelling: str) -> Named:
 
 def _require_open(found: Mapping[str, Any] | None, entries: Spellings[Any], spelling: str, option: str) -> Named:
     if found is None:
-        near = entries.nearest(spelling)
-        hint = f"did you mean {near['name']['zh-Hans']} ({near['code']})?" if near else "add it at /operator/city"
-        raise click.BadParameter(f"the directory has no {spelling!r}; {hint}", param_hint=option)
+        advice = did_you_mean(spelling, entries, "add it at /operator/city")
+        raise click.BadParameter(f"the directory has no {spelling!r}{advice}", param_hint=option)
     if found.get("closed"):
         raise click.BadParameter(f"{found['name']['zh-Hans']} is closed in the directory", param_hint=option)
     return Named(found["code"], found["name"])

@@ -16,12 +16,27 @@ from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
+from cli.common.tables import (
+    Column,
+    print_table,
+    wants_table,
+)
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links
 from services.cases.item_editing.linking import commands
 from services.cases.item_editing.linking.commands import Decision
 from services.cases.item_editing.linking.materials import load_materials
 from services.cases.item_editing.linking.rows import Row, list_rows
+
+_COLUMNS = (
+    Column("MATERIAL", lambda entry: entry["names"][0], wraps=True),
+    Column("DOCUMENT TYPES", "types", wraps=True),
+    Column("HOLDER", "holder", is_optional=True),
+    Column("SURE", "is_sure"),
+    Column("CONFIRMED", "is_confirmed"),
+    Column("USES", "materials", is_optional=True),
+    Column("EXCEPTIONS", lambda entry: len(entry["exceptions"]) or None),
+)
 
 
 @click.command("links")
@@ -55,6 +70,8 @@ def link_documents(
         _save(commands.accept_sure(rows))
     elif as_json:
         click.echo(json.dumps(_group_by_name(rows, links), ensure_ascii=False, indent=2).encode())
+    elif wants_table(as_json):
+        print_table(_group_by_name(rows, links), _COLUMNS, empty="No imported service has materials.")
     else:
         click.echo(write_sheet(rows, links), nl=False)
 

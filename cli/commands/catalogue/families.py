@@ -13,16 +13,33 @@ from cli.common.catalogue_messages import refuse
 from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database
+from cli.common.tables import (
+    Column,
+    Record,
+    print_list,
+    wants_table,
+    with_json_lines,
+)
 from services.cases.catalogue.links import store
+from services.cases.catalogue.links.model import Links
 from services.cases.item_editing.linking.family_commands import FamilyDecision, accept_proposed, save_families
-from services.cases.item_editing.linking.family_rows import list_family_rows, load_services
+from services.cases.item_editing.linking.family_rows import FamilyRow, list_family_rows, load_services, name_type
+
+_COLUMNS = (
+    Column("SERVICE", "name", wraps=True),
+    Column("DOCUMENT TYPE", "type"),
+    Column("EFFECTS", lambda family: sorted({entry["effect"] for entry in family["effects"]}), wraps=True),
+    Column("STATE", "state"),
+    Column("DEPARTMENT", "department", is_optional=True),
+)
 
 
 @click.command("families")
 @click.argument("file", required=False, type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option("--confirm", "type_name", metavar="NAME", help="Confirm the proposals for this one document type.")
 @click.option("--add-type", "new_types", metavar="NAME", multiple=True, help="A new document type that FILE uses.")
-def link_families(file: Path | None, type_name: str | None, new_types: tuple[str, ...]) -> None:
+@with_json_lines
+def link_families(file: Path | None, type_name: str | None, new_types: tuple[str, ...], as_json: bool) -> None:
     """Say what results do: families > families.csv, edit it, families families.csv
 
     The sheet has each service with its proposal. In the column 确认, write 是 to confirm the row, or 撤销 to take it
@@ -30,6 +47,8 @@ def link_families(file: Path | None, type_name: str | None, new_types: tuple[str
     """
     if (file and type_name) or (new_types and file is None):
         raise click.UsageError(translate("use either FILE or --confirm; --add-type needs FILE"))
+    if as_json and (file or type_name):
+        raise click.UsageError(translate("--json only lists: leave out FILE and --confirm"))
     with cases_database().transaction() as session:
         links = store.load(session)
         services = load_services(session)
@@ -41,12 +60,26 @@ def link_families(file: Path | None, type_name: str | None, new_types: tuple[str
         if reader.errors:
             refuse((f"{file}:{line}: {reason}" for line, reason in reader.errors), "changed")
         _save(decisions)
+    elif type_name is None and (as_json or wants_table(as_json)):
+        families = (_to_record(row, links) for row in rows)
+        print_list(families, _COLUMNS, as_json=as_json, empty="There are no imported services.")
     elif type_name is None:
         click.echo(write_sheet(rows, links), nl=False)
     elif decisions := accept_proposed(rows, links, type_name):
         _save(decisions)
     else:
         refuse([translate("nothing is proposed for {name}; see the sheet").format(name=type_name)], "changed")
+
+
+def _to_record(row: FamilyRow, links: Links) -> Record:
+    return {
+        "name": row.first.name,
+        "type": name_type(row, links) or None,
+        "effects": [{"situation": code or None, "effect": effect} for code, effect in dict(row.link.effects).items()],
+        "state": row.state,
+        "department": row.first.department,
+        "items": [service.code for service in row.services],
+    }
 
 
 def _save(decisions: list[FamilyDecision]) -> None:

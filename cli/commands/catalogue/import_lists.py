@@ -17,6 +17,13 @@ from cli.commands.catalogue.import_report import translate
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.suggestions import Choice
+from cli.common.tables import (
+    Column,
+    print_list,
+    wants_table,
+    with_json_lines,
+)
 from onehall.contracts import typed
 from onehall.contracts.city import ListEntry
 from services.cases.catalogue import option_list_store
@@ -32,20 +39,36 @@ _HEADINGS: Final = {
     "code": ("代码", "编码", "code"),
 }
 _ROWS_WITH_TITLES: Final = 10
+_LIST_COLUMNS: Final = (Column("CODE", "code"), Column("ENTRIES", "entries"))
+_ENTRY_COLUMNS: Final = (
+    Column("CODE", "code"),
+    Column("NAME", lambda entry: entry["name"]["zh-Hans"]),
+    Column("IN ENGLISH", lambda entry: entry["name"].get("en"), wraps=True),
+)
 
 
 @click.command("lists")
 @click.argument("code", required=False)
-def show_lists(code: str | None) -> None:
-    """Name the shared lists, or print one as CSV to edit and import."""
+@with_json_lines
+def show_lists(code: str | None, as_json: bool) -> None:
+    """List the shared lists, or the entries of one.
+
+    A file gets the entries as CSV, to edit and import: lists banks > banks.csv
+    """
     with cases_database().transaction() as session:
         shared_option_lists.use(option_list_store.load(session))
     if code is None:
-        click.echo(
-            "\n".join(f"{each:<22} {len(shared_option_lists.get(each)):,}" for each in shared_option_lists.codes())
-        )
+        lists = [{"code": name, "entries": len(shared_option_lists.get(name))} for name in shared_option_lists.codes()]
+        piped = "{code:<22} {entries:,}".format_map
+        print_list(lists, _LIST_COLUMNS, as_json=as_json, empty="There are no shared lists.", piped=piped)
         return
-    click.Choice(shared_option_lists.codes()).convert(code, None, None)
+    Choice(shared_option_lists.codes()).convert(code, None, None)
+    if as_json or wants_table(as_json):
+        entries = [
+            {"code": entry.get("code"), "name": entry["name"]} for entry in shared_option_lists.get(code).entries
+        ]
+        print_list(entries, _ENTRY_COLUMNS, as_json=as_json, empty="This list has no entries.")
+        return
     rows = ([*map(each["name"].get, LANGUAGES), each.get("code")] for each in shared_option_lists.get(code).entries)
     header = [spellings[0] for spellings in _HEADINGS.values()]
     click.echo(csv_writer.write_file([header, *map(_without_derived, rows)]), nl=False)

@@ -18,6 +18,7 @@ from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database, identity_database
+from cli.common.suggestions import did_you_mean
 from onehall.contracts.actors import Actor
 from onehall.contracts.city import Directory
 from onehall.contracts.errors import ServiceUnavailable
@@ -129,9 +130,8 @@ def _department(directory: Directory, spelling: str) -> str:
     departments = Departments(directory)
     if spelling.strip() and (found := departments.spellings.find(spelling) or departments.find(spelling)):
         return found["code"]
-    near = departments.spellings.nearest(spelling)
-    hint = f"did you mean {near['name']['zh-Hans']} ({near['code']})?" if near else "see /operator/city"
-    raise click.BadParameter(f"the directory has no {spelling!r}; {hint}", param_hint="--department")
+    advice = did_you_mean(spelling, departments.spellings, "see /operator/city")
+    raise click.BadParameter(f"the directory has no {spelling!r}{advice}", param_hint="--department")
 
 
 def _possible(rows: Sequence[DepartmentItem], states: Sequence[str], undone: str | None) -> list[str]:

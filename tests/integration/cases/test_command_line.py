@@ -10,7 +10,7 @@ import pytest
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.integrations.subscriptions import commands
-from tests.support.servers.command_line import call_command
+from tests.support.servers.command_line import call_command, read_table
 
 CATALOGUE = shipped()
 
@@ -123,3 +123,24 @@ def test_duplicate_and_unknown_agreement_references_are_refused(run, hospital):
     assert "another name" in err
     assert run("agreement", "add", "a.b", *terms)[0] == 2
     assert run("agreement", "end", hospital, "--reference", "S")[0] == 2
+
+
+def test_a_terminal_gets_tables_and_json_is_what_a_pipe_gets(run, hospital, subscribe):
+    run("agreement", "add", hospital, "--reference", "R 1", "--until", "2099-01-01", "--item", "birth-registration")
+    subscribe("births")
+    [agreement] = [row for row in read_table(run("agreement", "list", is_terminal=True)[1]) if hospital in row.values()]
+    assert (agreement["REFERENCE"], agreement["STATE"]) == ("R 1", "active")
+    assert (agreement["EVENTS"], agreement["EXPIRES (UTC)"]) == ("items: birth-registration", "2099-01-02 00:00")
+    [listed] = [row for row in read_table(run("subscription", "list", is_terminal=True)[1]) if hospital in row.values()]
+    assert (listed["NAME"], listed["STATUS"]) == ("births", "starting")
+    assert run("agreement", "list", "--json", is_terminal=True) == run("agreement", "list")
+
+
+def test_mistyped_codes_get_suggestions(run, hospital, subscribe):
+    add = ("agreement", "add", hospital, "--reference", "R-2026", "--until", "2099-01-01", "--item")
+    assert run(*add, "elderly-crad")[2].endswith("; did you mean elderly-card?\n")
+    run(*add, "*")
+    subscribe("births")
+    assert run("agreement", "end", hospital, "--reference", "R2026")[2].endswith(f"did you mean {hospital}/R-2026?\n")
+    refusal = f"onehall: there is no such subscription: {hospital}/birth; did you mean {hospital}/births?\n"
+    assert run("subscription", "end", hospital, "birth") == (2, "", refusal)

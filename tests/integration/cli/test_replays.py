@@ -6,7 +6,7 @@ import pytest
 
 from onehall.contracts import topology
 from tests.support.messaging.subscriptions import Subscription
-from tests.support.servers.command_line import call_command
+from tests.support.servers.command_line import call_command, read_table
 from tests.support.servers.processes import running, wait_until
 
 RELAY = ["chassis.relay", "cases"]
@@ -38,6 +38,8 @@ def test_a_range_is_replayed_to_a_subscriber_and_listed_until_done(servers, subs
     assert out == f"{subscription.queue.name}\t{first}\t{last}\t{replay}\n"
     listed = run("list-replays")[1]
     assert f"cases\t{subscription.queue.name}\tagain\t{first - 1}\t{last}\t" in listed
+    [row] = [row for row in read_table(run("list-replays", is_terminal=True)[1]) if row["ID"] == replay]
+    assert (row["QUEUE"], row["UNTIL"]) == (subscription.queue.name, str(last))
     with running(RELAY, servers.environment):
         wait_until("they are heard again", lambda: subscription.take() == filed + filed[2:4])
         wait_until("it is listed no more", lambda: replay not in run("list-replays")[1])
@@ -65,6 +67,7 @@ def test_a_source_without_events_in_the_range_does_not_block_the_others(servers,
     ("arguments", "reason"),
     [
         (("--subscriber", "nobody"), "no subscriber nobody"),
+        (("--subscriber", "notfy.cases"), "no subscriber notfy.cases; did you mean notify.cases?"),
         (("--subscriber", "rating", "--from", "yesterday"), "yesterday is not a position, a time"),
         (
             ("--subscriber", "rating", "--from", "999999999"),

@@ -29,7 +29,7 @@ from services.identity.people.account_recovery import password_reset
 from tests.support.gateway.city import make_city, named
 from tests.support.identity.commands import run
 from tests.support.identity.oauth_driver import BASE, CLIENT_KEY, COOKIE_KEY, Driver
-from tests.support.servers.command_line import open_pipe, standard_input
+from tests.support.servers.command_line import open_pipe, read_table, standard_input
 
 __all__ = ("run",)
 
@@ -99,7 +99,9 @@ def test_client_validation_errors_are_readable(run, new_id):
     run(*add_client_args(new_id))
     assert run(*add_client_args(new_id))[2] == "onehall: id: this is already taken\n"
     assert run("client", "add", f"{new_id}-2")[2] == "onehall: redirect_uris: give at least 1\n"
-    assert run("client", "disable", f"{new_id}-2")[2] == f"onehall: id: there is no {new_id}-2\n"
+    assert (
+        run("client", "disable", f"{new_id}-2")[2] == f"onehall: id: there is no {new_id}-2; did you mean {new_id}?\n"
+    )
 
 
 def add_client_args(client_id, *more):
@@ -482,3 +484,24 @@ def test_staff_are_invited_again_and_their_slip_is_written(run, new_id, tmp_path
     printed = PdfReader(file).pages[0].extract_text().replace("\u200b", "")
     assert all(part in printed for part in ("临江政务", "王五", "市民中心", second.rpartition("/")[2]))
     assert file.stat().st_mode & 0o077 == 0
+
+
+def test_staff_and_the_access_log_are_tables_in_a_terminal(run, new_id):
+    department = f"office-{new_id}"
+    run("user", "add", new_id, "--invite", "--name", "王小明", "--role", "officer", "--department", department)
+    assert read_table(run("user", "list", "--department", department, is_terminal=True)[1]) == [
+        {"USER NAME": new_id, "NAME": "王小明", "ROLES": "officer", "DEPARTMENT": department, "STATE": "invited"}
+    ]
+    [entry] = read_table(run("audit", "list", "--account", new_id, "--staff", is_terminal=True)[1])
+    assert (entry["WHAT"], entry["ACCOUNT"]) == ("staff", new_id)
+    nobody = run("user", "list", "--department", department, "--role", "clerk", is_terminal=True)
+    assert nobody == (0, "No account matches.\n", "")
+
+
+def test_codes_are_suggested_but_never_user_names(run, new_id):
+    department = f"office-{new_id}"
+    run("user", "add", new_id, "--invite", "--role", "officer", "--department", department)
+    for command in ("user", "audit"):
+        code, output, errors = run(command, "list", "--department", f"{department}x", is_terminal=True)
+        assert (code, output, errors.endswith(f"; did you mean {department}?\n")) == (2, "", True)
+    assert run("user", "show", f"{new_id}x") == (2, "", f"onehall: there is no such account: {new_id}x\n")

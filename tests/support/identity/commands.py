@@ -19,8 +19,8 @@ def run(identity_database_url):
         "ONEHALL_COOKIE_KEY": COOKIE_KEY,
     }
 
-    def run(*arguments, **more):
+    def run(*arguments, is_terminal=False, **more):
         environment.update({f"ONEHALL_{name.upper()}": value for name, value in more.items()})
-        return call_command(environment, *arguments)
+        return call_command(environment, *arguments, is_terminal=is_terminal)
 
     return run

@@ -4,22 +4,27 @@ than most of its commands."""
 from __future__ import annotations
 
 import io
+import re
 import sys
 from collections.abc import Mapping
 from contextlib import redirect_stderr, redirect_stdout
 
+import click
 import pytest
 
 from cli.__main__ import main
 from cli.common.settings_and_databases import operator_settings
 
 
-def call_command(environment: Mapping[str, str], *arguments: str) -> tuple[int, str, str]:
+def call_command(environment: Mapping[str, str], *arguments: str, is_terminal: bool = False) -> tuple[int, str, str]:
     """Run `onehall` with these arguments and environment variables. Return its exit code, its output and its errors."""
     code, output, errors = 0, _stream(), _stream()
     with pytest.MonkeyPatch.context() as patch, redirect_stdout(output), redirect_stderr(errors):
         for name, value in environment.items():
             patch.setenv(name, value)
+        if is_terminal:
+            patch.setattr(output, "isatty", lambda: True)
+            patch.setenv("COLUMNS", "250")
         patch.setattr(sys, "argv", ["onehall", *arguments])
         operator_settings.cache_clear()
         try:
@@ -38,6 +43,12 @@ def run_command(environment: Mapping[str, str], *arguments: str) -> str:
     code, output, errors = call_command(environment, *arguments)
     assert code == 0, errors
     return output
+
+
+def read_table(output: str) -> list[dict[str, str]]:
+    """Return the rows of a table that a command has printed with `is_terminal`, each with its cells by heading."""
+    headings, *rows = (re.split(r" {2,}", line) for line in click.unstyle(output).splitlines())
+    return [dict(zip(headings, row, strict=False)) for row in rows]
 
 
 def standard_input(text: str, encoding: str = "utf-8") -> io.TextIOWrapper:

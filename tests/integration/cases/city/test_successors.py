@@ -188,6 +188,8 @@ def test_a_service_moves_with_its_own_cases_by_command_or_by_list(town):
     visit = town.file_case(town.visits)
     town.act(meal, "claim", officer(town.old))
     assert rules(town.change(move={"no-such": town.new, town.meals: "nobody"})) == ["line-item", "unknown-department"]
+    mistyped = call_command(town.environment, "city", "move", f"{town.meals}x", "--to", "社会事务局")
+    assert mistyped[2].endswith(f"; did you mean {town.meals}?\n")
     assert "open cases 1" in town.run("city", "move", town.meals, "--to", "社会事务局", "--dry-run")
     assert town.worklist(town.new) == set()
 

@@ -22,7 +22,7 @@ from onehall.contracts import topology
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseClosed
 from tests.support.rating.queues import QUEUE
-from tests.support.servers.command_line import run_command
+from tests.support.servers.command_line import call_command, read_table, run_command
 from tests.support.servers.processes import SLOW, kill, wait_until
 
 pytestmark = pytest.mark.slow
@@ -107,7 +107,7 @@ def event(subject, sequence, trace_id):
 
 
 def test_a_dead_letter_blocks_its_case_in_every_replica_until_redriven_or_discarded(
-    replicas, channel, effects, onehall
+    servers, replicas, channel, effects, onehall
 ):
     trace_id = uuid.uuid4().hex
     good = [f"told-good-{uuid.uuid4().hex}" for _ in range(4)]
@@ -130,6 +130,11 @@ def test_a_dead_letter_blocks_its_case_in_every_replica_until_redriven_or_discar
         (redriven, "2"),
         (discarded, "2"),
     }
+    letters = [json.loads(line) for [line] in onehall("list-dead", "--subscriber", "rating", "--json")]
+    assert {(letter["subject"], letter["sequence"]) for letter in letters} == {(redriven, 2), (discarded, 2)}
+    for command in ("list-dead", "list-parked"):
+        table = read_table(call_command(servers.environment, "events", command, is_terminal=True)[1])
+        assert {redriven, discarded} <= {row["SUBJECT"] for row in table}
     parked = {(line[2], line[3]) for line in onehall("list-parked")}
     assert {(subject, sequence) for subject in (redriven, discarded) for sequence in ("3", "4")} <= parked
     wait_until("the metric tells", lambda: replicas.parked() >= 4)

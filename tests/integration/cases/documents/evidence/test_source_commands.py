@@ -11,7 +11,7 @@ import pytest
 
 from cli.local.fakes.evidence_registries import HOSPITAL_SECRET
 from cli.local.fakes.population_registry import Register, make_server
-from tests.support.servers.command_line import call_command
+from tests.support.servers.command_line import call_command, read_table
 from tests.support.servers.processes import SLOW
 
 KIND = "birth-medical-certificate"
@@ -113,3 +113,16 @@ def test_an_agreement_with_an_unknown_field_or_item_or_a_past_date_is_refused(ru
     )
     assert code == 2
     assert message in error
+
+
+def test_registers_and_agreements_are_tables_and_their_names_are_suggested(run, hospital):
+    run("registry", "add", hospital, "--owner", hospital, "--url", "https://r.example", "--kind", KIND)
+    terms = ("--reference", "R", "--until", "2099-01-01", "--document", f"{KIND}:child_name", "--item")
+    assert run("source", "agree", hospital, *terms, "birth-registraton")[2].endswith("mean birth-registration?\n")
+    run("source", "agree", hospital, *terms, "birth-registration")
+    [register] = [row for row in read_table(run("registry", "list", is_terminal=True)[1]) if hospital in row.values()]
+    assert (register["STATE"], register["URL"]) == ("active", "https://r.example")
+    [agreed] = [row for row in read_table(run("source", "list", is_terminal=True)[1]) if hospital in row.values()]
+    assert (agreed["DOCUMENTS"], agreed["STATE"]) == (f"{KIND}:child_name", "active")
+    assert run("registry", "end", f"{hospital}x")[2].endswith(f"; did you mean {hospital}?\n")
+    assert run("source", "end", f"{hospital}x", "--reference", "R")[2].endswith(f"; did you mean {hospital}/R?\n")

@@ -88,6 +88,12 @@ def test_trailing_slash_mismatch_reports_the_providers_issuer(provider, command)
     assert command("upstream", "show", "slash")[::2] == (2, "onehall: there is no such upstream: slash\n")
 
 
+@pytest.mark.parametrize("name", ["show", "try", "open", "close", "remove", "staff"])
+def test_a_mistyped_name_gets_a_suggestion(provider, command, name):
+    code, _, errors = command("upstream", name, f"{provider.name}x")
+    assert (code, errors.endswith(f"; did you mean {provider.name}?\n")) == (2, True)
+
+
 def test_plain_text_settings_are_saved_and_shown(provider, command):
     command("upstream", "add", provider.name, "--set", "acr_values=2", "--set", "are_addresses_checked=false")
     settings = shown(command, provider.name)["settings"]
