@@ -1,5 +1,5 @@
 // Follows the link that asks `rating` about a case, and shows the page to which it leads. If that fails, the link stays.
-(async () => {
+void (async () => {
   const TIMEOUT = 15000;
   const link = document.getElementById("ask-rating");
   if (!link) return;
