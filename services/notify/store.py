@@ -306,9 +306,10 @@ def forget(session: Session, recipient: str) -> None:
 def add_code(session: Session, event_id: str, event: str, challenge: str, channel: str) -> None:
     """Add a pending delivery for a one-time code. Repeated events add nothing. A code is sent whatever the person's
     preferences are."""
-    row = {"id": func.gen_random_uuid(), "event_id": event_id, "event": event, "recipient": challenge}
-    row |= {"channel": channel, "traceparent": tracing.current()}
-    session.execute(insert(deliveries).values(row).on_conflict_do_nothing())
+    row = {"event_id": event_id, "event": event, "recipient": challenge, "traceparent": tracing.current()}
+    session.execute(
+        insert(deliveries).values(id=func.gen_random_uuid(), channel=channel, **row).on_conflict_do_nothing()
+    )
 
 
 def add_notice(session: Session, notice: Notice, change: str, alert: str, sends: Sequence[tuple[str, str]]) -> None:
