@@ -41,6 +41,7 @@ from gateway.http.routing import MergeSlashesMiddleware, RouteIndex, with_prefix
 from gateway.inbound import sms_callbacks, wechat_chat
 from gateway.live_updates.broker_listener import consume_forever
 from gateway.live_updates.listeners import Listeners
+from gateway.monitoring.poller import Poller
 from gateway.pages.archive.pdf_content import describe_pdfs
 from gateway.pages.auth import oauth_endpoints
 from gateway.pages.cases.worklist import COUNTS_SECONDS
@@ -171,6 +172,7 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.web_sessions = WebSessions(rpc, tokens)
     app.state.visits = Visits(rpc, tokens)
     app.state.listeners = Listeners()
+    app.state.poller = Poller(rpc, settings.prometheus_url or None)
     app.state.reported_names = TimedCache[None](NAME_TTL_SECONDS, 10_000)
     app.state.work_counts = TimedCache[dict[str, int]](COUNTS_SECONDS, 1_000)
     app.state.published = TimedCache[dict[str, Any]](oauth_endpoints.TTL_SECONDS, 4)

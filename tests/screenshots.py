@@ -15,7 +15,9 @@ from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from cli.demo.stories import ITEM
+from cli.local.platform import Platform
 from services.identity.demo import PARTICULARS
+from tests.chaos.support.faults import stopped
 from tests.support.browsers.kiosks import at_kiosk
 from tests.support.browsers.shared_browser import ARGUMENTS, CHROMIUM
 from tests.support.checks.accessibility import PHONE, WIDE
@@ -63,6 +65,7 @@ SCREENSHOTS = (
     Screenshot("item-editor", f"/department/items/{ITEM}/questions", "editor", language="zh-Hans"),
 )
 
+PLATFORM_PAGE = Screenshot("platform", "/operator/platform", "operator")
 FOUR_CHANNELS = "four-channels"
 COLLAGE_STYLE = """
     body { display: inline-grid; grid-template-columns: auto auto; gap: 20px 32px; margin: 0; padding: 24px 32px 32px;
@@ -100,6 +103,23 @@ def take_four_channels(browser: Browser, base: str, number: str) -> None:
 def _capture(page: Page) -> bytes:
     page.wait_for_load_state("networkidle")
     return page.screenshot()
+
+
+def take_platform_page(browser: Browser, platform: Platform) -> None:
+    """Take the Platform page during an outage, which shows more of it than a healthy platform does."""
+    people = People(platform)
+    people.sign_in("citizen")
+    with (
+        _visiting(browser, platform.environment["ONEHALL_BASE_URL"], PLATFORM_PAGE) as page,
+        stopped(platform, "broker"),
+    ):
+        page.goto(PLATFORM_PAGE.path)
+        sign_in(page, "operator")
+        for _ in range(4):
+            people.file_until_answered()
+        page.locator('[data-connection="published-cases"] [data-backlog="4"]').wait_for()
+        _save(page.screenshot(), FOLDER / f"{PLATFORM_PAGE.name}.png")
+    people.leave()
 
 
 def take(browser: Browser, base: str, numbers: dict[str, str], names: Collection[str]) -> None:
@@ -170,7 +190,7 @@ def fill_lists(people: People) -> None:
 
 
 def main() -> None:
-    known = [FOUR_CHANNELS, *(picture.name for picture in SCREENSHOTS)]
+    known = [FOUR_CHANNELS, PLATFORM_PAGE.name, *(picture.name for picture in SCREENSHOTS)]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", default=known, help=f"only these pictures: {', '.join(known)}")
     names = parser.parse_args().names
@@ -188,6 +208,8 @@ def main() -> None:
         run_command(platform.environment, "demo", "year")
         browser = driver.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
         take(browser, platform.environment["ONEHALL_BASE_URL"], numbers, names)
+        if PLATFORM_PAGE.name in names:
+            take_platform_page(browser, platform)
         browser.close()
 
 

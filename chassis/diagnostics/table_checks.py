@@ -65,7 +65,7 @@ class Inspection:
     that citizens need, and starts nothing after `RPC_SECONDS`. Raise `NotPermitted` unless an operator calls."""
 
     def __init__(self, database: Database, actor: Actor) -> None:
-        if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
+        if not actor.is_operator:
             raise NotPermitted("list_findings")
         self._database = database
         self._deadline = time.monotonic() + RPC_SECONDS

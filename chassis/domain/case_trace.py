@@ -81,7 +81,7 @@ class Observations:
 
 
 def require_operator(actor: Actor) -> None:
-    if not actor.has_role("operator") or actor.is_for_another:
+    if not actor.is_operator:
         raise NotPermitted("follow_case")
 
 

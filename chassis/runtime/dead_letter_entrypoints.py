@@ -30,7 +30,6 @@ class DeadLetterEntrypoints(Service):
 
     def _require_queue(self, session: Session, name: str) -> topology.Queue:
         """Return the queue, if the caller is an operator and the queue is one of this service's."""
-        actor = self.actor
-        if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
+        if not self.actor.is_operator:
             raise NotPermitted("dead_letters")
         return dead_letter_repair.require_queue(session, self.name, name)

@@ -22,6 +22,7 @@ import hashlib
 import json
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 from cryptography.exceptions import InvalidTag
@@ -205,6 +206,8 @@ class Visitor:
     """Up to 20 companies that have invited the visitor, and then all to which they belong."""
     is_verified: bool | None = None
     """Whether the visitor's identity is verified, or `None` if that is unknown."""
+    token_expires_at: datetime | None = None
+    """When the access token of a web session expires, unless `identity` renews it."""
 
     @property
     def memberships(self) -> list[dict[str, Any]]:
@@ -292,6 +295,7 @@ class WebSessions:
             known=tuple(session["family"]),
             companies=tuple(session["companies"]),
             is_verified=session["is_verified"],
+            token_expires_at=datetime.fromisoformat(session["expires_at"]),
         )
 
     async def acting(self, secret: str, mandate: str) -> ActiveMandate:

@@ -7,7 +7,11 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Final
 
+from starlette.responses import StreamingResponse
+from starlette.types import Receive, Scope, Send
+
 from chassis.util.poll_intervals import scaled
+from gateway.http.uvicorn_protocol import ENDLESS
 from gateway.live_updates.listeners import Listener
 from onehall.contracts.errors import ServiceError
 
@@ -18,6 +22,26 @@ that proxies do not close the connection."""
 HEARTBEAT: Final = b":\n\n"
 SESSION_ENDED: Final = b"event: over\ndata: over\n\n"
 """The event that notifies a page that its session has ended, so that it does not reconnect."""
+
+MEDIA_TYPE: Final = "text/event-stream"
+HEADERS: Final = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
+"""Headers that make proxies pass each event on at once, and compress nothing. The second header is for nginx."""
+
+
+class EventStream(StreamingResponse):
+    """The endless response with the events for one open page. `end` is called when it ends, for whatever reason."""
+
+    def __init__(self, events: AsyncIterator[bytes], end: Callable[[], None] = lambda: None) -> None:
+        super().__init__(events, headers=HEADERS, media_type=MEDIA_TYPE)
+        self._end = end
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        # the server must not wait for this endless response when it stops
+        scope[ENDLESS] = True
+        try:
+            await super().__call__(scope, receive, send)
+        finally:
+            self._end()
 
 
 async def event_stream(

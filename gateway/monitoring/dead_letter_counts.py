@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from chassis.diagnostics.process_status import ProcessStatus, parse_time
-from chassis.observability import statusz
+from chassis.diagnostics.process_status import ProcessStatus
+from chassis.util import clock
+from gateway.monitoring.traffic import Poll
 from onehall.contracts import topology
 
 ALL_SUBSCRIPTIONS = f"{topology.SUBSCRIPTION_PREFIX}*"
@@ -22,7 +23,7 @@ _PUBLISHER_OF_QUEUE = {
 
 @dataclass(frozen=True, slots=True)
 class DeadLetterCount:
-    """`dead` and `counted_at` are None if no relay reports them."""
+    """`dead` and `counted_at` are None if no relay has counted them recently."""
 
     queue: str
     dead: int | None = None
@@ -45,16 +46,17 @@ def find_publisher(queue: str) -> str | None:
     return _PUBLISHER_OF_QUEUE.get(queue)
 
 
-def count_dead_letters(statuses: Iterable[ProcessStatus]) -> list[DeadLetterCount]:
+def count_dead_letters(statuses: Sequence[ProcessStatus]) -> list[DeadLetterCount]:
     """Return a count for every queue: first those with dead letters, then the unknown ones, then the empty ones."""
     counts = {queue: DeadLetterCount(queue) for queue in (*_PUBLISHER_OF_QUEUE, ALL_SUBSCRIPTIONS)}
-    for process in statuses:
-        for reported in (process.status or {}).get(statusz.QUEUES, ()):
-            name = reported["queue"]
-            # Version skew with 0.6: its relays do not say when they have counted
-            counts[name] = DeadLetterCount(name, reported["dead"], parse_time(reported.get("at")))
-            if find_publisher(name) == topology.SUBSCRIBABLE:
-                counts.pop(ALL_SUBSCRIPTIONS, None)
+    poll = Poll(clock.now(), statuses)
+    for name in poll.queues:
+        measured = poll.backlogs.get(name)
+        counts[name] = (
+            DeadLetterCount(name, measured.dead, poll.at - measured.age) if measured else DeadLetterCount(name)
+        )
+        if find_publisher(name) == topology.SUBSCRIBABLE:
+            counts.pop(ALL_SUBSCRIPTIONS, None)
     return sorted(
         counts.values(), key=lambda count: (not count.dead, count.dead == 0, count.is_subscription, count.queue)
     )

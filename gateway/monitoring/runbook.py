@@ -14,6 +14,7 @@ _FIRST_MINUTE: Final = "in-the-first-minute"
 """The entry for findings that have none of their own. Their own text says what to do."""
 
 _ENTRY_BY_CODE: Final = {
+    "alerts-unseen": "AlertingWorks",
     "alerts-untold": "AlertingWorks",
     "calendar-ends": "CalendarEnds",
     "certificate-ended": "CertificateEnds",

@@ -25,7 +25,7 @@ from aio_pika.abc import AbstractChannel, AbstractConnection
 from aiormq import Channel, spec
 from aiormq.abc import DeliveredMessage
 
-from chassis.observability import dependency_health
+from chassis.observability import dependency_health, statusz
 from gateway.rpc.broker_probe import CONFIRM_SECONDS, POLL_SECONDS, Blocked, BrokerProbe
 from gateway.rpc.calls import Call, ConnectionLost
 from onehall.contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
@@ -45,6 +45,8 @@ SILENCE_SECONDS = 1.0
 """If calls wait for replies, and the broker has accepted nothing for this time, the gateway probes whether it still
 does. The replies may be stuck."""
 FIRST_BACKOFF, MAX_BACKOFF = 0.2, 3.0
+VERSION_ENTRY = "broker_version"
+"""The entry at `/statusz` with the version of RabbitMQ at the last connection."""
 
 # aiormq raises RuntimeError for a connection that closes while it is used; TimeoutError is an OSError
 _FAILURES = (OSError, aio_pika.exceptions.AMQPError, RuntimeError)
@@ -251,6 +253,8 @@ class Broker:
         plain = cast("Channel", await channel.get_underlay_channel())
         await plain.basic_consume(replies.name, self._on_reply, no_ack=True)
         log.info("connected to the broker")
+        version = str(plain.connection.server_properties.get("version", ""))
+        statusz.add_entry(VERSION_ENTRY, lambda: version)
         return plain, await BrokerProbe.prepare(connection, channel, replies)
 
     async def _close(self) -> None:

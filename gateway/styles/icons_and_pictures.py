@@ -9,9 +9,11 @@ from typing import Final
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 ICONS: Final = (
+    "activity",
     "arrow-down",
     "arrow-right",
     "arrow-up",
+    "arrows-exchange",
     "bell",
     "blockquote",
     "bulb",
@@ -23,7 +25,10 @@ ICONS: Final = (
     "clock",
     "coin-yuan",
     "confetti",
+    "device-desktop",
+    "device-mobile",
     "devices",
+    "door-enter",
     "download",
     "edit",
     "eye",
@@ -56,6 +61,7 @@ ICONS: Final = (
     "user-check",
     "user-x",
     "users",
+    "world",
 )
 """The icons for actions, links and good wishes. They come from the npm package `@tabler/icons`."""
 THEME_ICONS: Final = {

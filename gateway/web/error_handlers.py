@@ -33,6 +33,7 @@ from gateway.problems import (
 from gateway.rpc.calls import InternalError
 from gateway.web import form_recovery
 from gateway.web.kiosk_redirects import sign_in_for
+from gateway.web.layout.navigation import PLATFORM
 from gateway.web.link_owners import Principal, list_principals
 from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
@@ -43,6 +44,7 @@ from onehall.contracts.errors import (
     NotFound,
     NotPermitted,
     ServiceError,
+    ServiceUnavailable,
     SessionEnded,
     StepUpRequired,
 )
@@ -191,11 +193,20 @@ async def on_error(request: Request, error: Exception) -> Response:
     problem = problems.problem_of(error)
     if problem is INTERNAL:
         log.error("%s %s: %s", request.method, loggable_path(request.scope), error, exc_info=error)
+    if _is_operator_without_identity(request, error):
+        return Page(request, None).render("shared/errors/identity_down.html", problem.status)
     extensions = problems.extensions_of(error, catalogue_for(request))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
     return error_response(
         request, problem, problems.headers_of(error, problem), page, await list_principals(page), **extensions
     )
+
+
+def _is_operator_without_identity(request: Request, error: Exception) -> bool:
+    """Whether the Platform page cannot open because `identity` is down. Operators need the cause, citizens do not."""
+    is_identity_down = isinstance(error, ServiceUnavailable) and error.args[:1] == ("identity",)
+    is_platform = request.url.path.startswith(PLATFORM) or request.url.path.rstrip("/") == "/operator"
+    return is_identity_down and is_platform and request.method == "GET" and wants_page(request)
 
 
 async def _redirect_to_verification(request: Request) -> Response:

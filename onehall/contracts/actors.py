@@ -207,6 +207,11 @@ class Actor:
         return self.act is not None or self.mandate is not None
 
     @property
+    def is_operator(self) -> bool:
+        """Whether this is an operator in person: no client with that role, and nobody who acts for an operator."""
+        return self.has_role("operator") and not self.is_for_another and self.subject != self.client
+
+    @property
     def is_company(self) -> bool:
         """Whether the request is made for a company, by a member or by a clerk."""
         return is_company(self.subject)

@@ -23,7 +23,7 @@ from services.cases.core.base import CATALOGUE, CITY, CasesBase
 @contextmanager
 def _editing(service: CasesBase) -> Iterator[Editing]:
     actor, settings = service.actor, service.settings
-    if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
+    if not actor.is_operator:
         raise NotPermitted("edit_city")
     catalogue = service.catalogue
     known = calendars.published(settings.calendar_file)

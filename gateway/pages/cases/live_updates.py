@@ -3,17 +3,14 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Callable
 from functools import partial
 from typing import Annotated, Final
 
 from fastapi import APIRouter, Query
-from starlette.responses import Response, StreamingResponse
-from starlette.types import Receive, Scope, Send
+from starlette.responses import Response
 
-from gateway.http.uvicorn_protocol import ENDLESS
 from gateway.live_updates.listeners import Listeners, TooManyListeners
-from gateway.live_updates.streams import SESSION_ENDED, event_stream
+from gateway.live_updates.streams import MEDIA_TYPE, SESSION_ENDED, EventStream, event_stream
 from gateway.rpc_methods import cases
 from gateway.web.page import MandateChanged, Page, PollingPage, get_polling_page
 from onehall.contracts.errors import ServiceError
@@ -24,28 +21,7 @@ CHANNELS: Final = ("web", "app", "visit")
 """The channels in which open pages learn of changes. The kiosk is left out: people do not stay there, and the next
 person must not learn anything."""
 
-MEDIA_TYPE: Final = "text/event-stream"
-HEADERS: Final = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
-"""Headers that make proxies pass each event on at once, and compress nothing. The second header is for nginx."""
-
 _MAX_VERSION: Final = 2**31
-
-
-class _EventStream(StreamingResponse):
-    """The endless response with the events for one open page. When it ends, for whatever reason, the page is no longer
-    counted as open."""
-
-    def __init__(self, events: AsyncIterator[bytes], end: Callable[[], None]) -> None:
-        super().__init__(events, headers=HEADERS, media_type=MEDIA_TYPE)
-        self._end = end
-
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        # the server must not wait for this endless response when it stops
-        scope[ENDLESS] = True
-        try:
-            await super().__call__(scope, receive, send)
-        finally:
-            self._end()
 
 
 @router.get("/{number:code}/news")
@@ -71,7 +47,7 @@ async def stream_updates(
         listeners.remove(listener)
         raise
     events = event_stream(listener, lambda: page.call(cases.get_version, number), partial(_is_still_authorized, page))
-    return _EventStream(events, partial(listeners.remove, listener))
+    return EventStream(events, partial(listeners.remove, listener))
 
 
 async def _is_still_authorized(page: Page) -> bool:

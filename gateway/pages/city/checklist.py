@@ -13,6 +13,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway import city
 from gateway.city import CurrentCity
 from gateway.rpc_methods import cases, identity
+from gateway.web.layout.navigation import PLATFORM
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.launch_readiness import CatalogueReadiness, StaffReadiness
@@ -22,7 +23,6 @@ log = logging.getLogger(__name__)
 router = APIRouter(prefix="/operator")
 
 CHECKLIST: Final = "/operator/checklist"
-STAFF: Final = "/operator/staff"
 _NEEDED: Final = ("name", "privacy_controller", "privacy_contact")
 _ADVISED: Final = ("logo", "icp_number", "owner", "privacy_notice")
 """A platform in a closed network has no ICP number, so these settings do not keep it from being ready."""
@@ -85,13 +85,13 @@ class Checklist:
 async def go_to_start(page: ThisPage) -> Response:
     """Redirect to the checklist while something on it is open. The demo needs none of it."""
     if page.request.app.state.settings.is_demo or not page.signed_in.actor.has_role("operator"):
-        return RedirectResponse(STAFF, 303)
+        return RedirectResponse(PLATFORM, 303)
     try:
         is_ready = (await _load(page)).is_ready
     except Exception as error:  # operators must get to work even if a service fails
-        log.info("the checklist cannot be read (%s), so the operator gets the list of staff", type(error).__name__)
+        log.info("the checklist cannot be read (%s), so the operator gets the Platform page", type(error).__name__)
         is_ready = True
-    return RedirectResponse(STAFF if is_ready else CHECKLIST, 303)
+    return RedirectResponse(PLATFORM if is_ready else CHECKLIST, 303)
 
 
 @router.get("/checklist")

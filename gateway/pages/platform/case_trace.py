@@ -15,14 +15,14 @@ from urllib.parse import urlencode
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.diagnostics import process_status
 from chassis.domain.case_trace import MAX_EVENTS, QueueCount, read_counts, require_operator
 from chassis.domain.responses.case_trace import InboxProgress
+from gateway.pages.platform.access import get_statuses
 from gateway.pages.platform.case_trace_view import Replies, TraceView
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases, notify, rating
 from gateway.web.case_number_input import CaseNumberQuery, read_number
-from gateway.web.page import ThisPage
+from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 from onehall.contracts.typed import is_case_number
 
@@ -50,7 +50,7 @@ async def follow_case(page: ThisPage, number: CaseNumberQuery = "") -> Response:
         events, messages, counts = await asyncio.gather(
             _ask(page.call(cases.get_case_events, number)),
             _ask(page.call(notify.get_case_messages, number)),
-            _poll_counts(),
+            _poll_counts(page),
         )
     except NotFound:
         return page.render(_TEMPLATE, 404, number=number, error=page.translate("trace.not-found"), trace=None)
@@ -94,9 +94,5 @@ async def _ask(call: Awaitable[Reply]) -> Reply | None:
         return None
 
 
-async def _poll_counts() -> dict[str, QueueCount]:
-    try:
-        reports = await asyncio.to_thread(process_status.poll_all, timeout_seconds=1.5)
-    except process_status.ProcessesNotFound:
-        return {}
-    return read_counts(report.status for report in reports)
+async def _poll_counts(page: Page) -> dict[str, QueueCount]:
+    return read_counts(process.status for process in await get_statuses(page))

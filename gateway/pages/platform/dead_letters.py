@@ -6,7 +6,6 @@ buttons save a request for the relay, and the page reloads until the relay has c
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Awaitable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -15,15 +14,14 @@ from urllib.parse import urlencode
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from chassis.diagnostics import process_status
-from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus
 from chassis.messaging.dead_letter_responses import QueueDeadLetters
 from chassis.util import clock
 from gateway.monitoring.dead_letter_counts import ALL_SUBSCRIPTIONS, DeadLetterCount, count_dead_letters, find_publisher
+from gateway.pages.platform.access import get_statuses, require_operator
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases, identity, rating
 from gateway.web.page import Page, ThisPage, text_in
-from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable
+from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 HERE = "/operator/platform/dead-letters"
 router = APIRouter(prefix=HERE)
@@ -80,8 +78,7 @@ class OpenedQueue:
 
 @router.get("")
 async def show_dead_letters(page: ThisPage, queue: str = "") -> Response:
-    _require_operator(page)
-    counts = count_dead_letters(await _poll_statuses(page))
+    counts = count_dead_letters(await get_statuses(page))
     opened = await _open_queue(page, queue, counts) if queue else None
     others = [count for count in counts if count.queue != queue]
     now = clock.now()
@@ -100,7 +97,7 @@ async def show_dead_letters(page: ThisPage, queue: str = "") -> Response:
 @router.post("/list")
 async def request_listing(page: ThisPage) -> Response:
     queue = text_in(await page.form(), "queue")
-    _require_operator(page)
+    require_operator(page)
     service = _SERVICES[_require_publisher(queue)]
     return await _submit(queue, page.call(service.request_dead_letter_listing, queue))
 
@@ -108,7 +105,7 @@ async def request_listing(page: ThisPage) -> Response:
 @router.post("/redrive")
 async def redrive(page: ThisPage) -> Response:
     posted = await page.form()
-    _require_operator(page)
+    require_operator(page)
     queue = text_in(posted, "queue")
     event = text_in(posted, "event") if "event" in posted else None
     service = _SERVICES[_require_publisher(queue)]
@@ -139,21 +136,8 @@ async def _open_queue(page: Page, queue: str, counts: Sequence[DeadLetterCount])
     return OpenedQueue(count, publisher, stored, warning)
 
 
-async def _poll_statuses(page: Page) -> Sequence[ProcessStatus]:
-    try:
-        return await asyncio.to_thread(process_status.poll_all, timeout_seconds=1.5)
-    except ProcessesNotFound:
-        return []
-
-
 def _require_publisher(queue: str) -> str:
     publisher = find_publisher(queue)
     if publisher is None:
         raise NotFound("queue")
     return publisher
-
-
-def _require_operator(page: Page) -> None:
-    """The services check this, too. But the counts come from no service."""
-    if not page.actor.has_role("operator"):
-        raise NotPermitted("dead_letters")

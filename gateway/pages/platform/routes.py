@@ -2,6 +2,6 @@
 
 from fastapi import APIRouter
 
-from gateway.pages.platform import case_trace, dead_letters, runbook
+from gateway.pages.platform import case_trace, dead_letters, overview, runbook
 
-ROUTERS: tuple[APIRouter, ...] = (case_trace.router, dead_letters.router, runbook.router)
+ROUTERS: tuple[APIRouter, ...] = (overview.router, case_trace.router, dead_letters.router, runbook.router)

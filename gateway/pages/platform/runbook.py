@@ -8,15 +8,14 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.monitoring import runbook, runbook_html
+from gateway.pages.platform.access import require_operator
 from gateway.web.page import ThisPage
-from onehall.contracts.errors import NotPermitted
 
 router = APIRouter()
 
 
 @router.get(runbook.PATH)
 async def show_runbook(page: ThisPage) -> Response:
-    if "operator" not in page.signed_in.actor.roles:
-        raise NotPermitted
+    require_operator(page)
     rendered = await asyncio.to_thread(runbook_html.render, page.translate.language)
     return page.render("platform/runbook.html", runbook=rendered)

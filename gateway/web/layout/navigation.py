@@ -13,6 +13,7 @@ from onehall.contracts.city import Hall
 
 COUNTER: Final = "/hall/"
 QUEUE: Final = "/hall/queue"
+PLATFORM: Final = "/operator/platform"
 GUIDE: Final = "/help/staff"
 _AT_CASES: Final = frozenset({"clerk", "officer"})
 
@@ -43,6 +44,7 @@ _WORK: Final = (
     ({"supervisor"}, Link("department", "/department/archive", "archive.page-title", "download")),
     ({"officer"}, Link("department", "/work/systems", "workplace.systems", "plug")),
     ({"officer"}, Link("department", "/department/", "subscriptions.title", "rss")),
+    ({"operator"}, Link("platform", PLATFORM, "platform.title", "activity")),
     ({"operator"}, Link("platform", "/operator/staff", "operator.title", "users")),
     ({"operator"}, Link("platform", "/operator/city", "city.title", "map-pin")),
     ({"operator"}, Link("platform", "/operator/imports", "guide-import.title", "upload")),
@@ -59,7 +61,7 @@ roles. Somebody who is both officer and clerk begins with the worklist, because 
 def start_of(actor: Actor, *, has_hall: bool) -> str:
     """Return the page that people see first after signing in, if they have not asked for another one."""
     if actor.has_role("operator"):
-        # this path decides between the checklist and their first work page
+        # this path decides between the checklist and the Platform page
         return "/operator/"
     return next((link.path for link in work_of(frozenset(actor.roles), has_hall=has_hall)), "/")
 

@@ -22,6 +22,7 @@ from chassis.domain.responses.documents import DocumentsView
 from chassis.webhooks.ssrf_guard import HostNotFound
 from gateway.app import create_app
 from gateway.http.head_requests import require_read_only
+from gateway.monitoring.poller import Poller
 from gateway.rpc.calls import Call, Calls
 from gateway.settings import GatewaySettings
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
@@ -154,6 +155,7 @@ SESSION_DEFAULTS: dict[str, Any] = {
     "age": None,
     "family": [],
     "companies": [],
+    "expires_at": "2026-11-01T02:03:04+00:00",
 }
 
 
@@ -280,6 +282,10 @@ NO_CASES: dict[str, Any] = {"items": [], "has_more": False}
 ACCOUNT = {"name": "张三", "is_name_confirmed": True, "documents": [["id_number", ID_NUMBER]]}
 """The response of `identity.get_known_facts` about a person."""
 DEFAULTS: dict[str, Any] = {
+    "identity.list_findings": {"findings": [], "logins_added_at": {}, "posts": [], "can_verify_online": False},
+    "cases.list_findings": {"findings": []},
+    "notify.list_findings": {"findings": []},
+    "rating.list_findings": {"findings": [], "has_places_file": False},
     "identity.list_mandates": {"received": [], "given": []},
     "identity.get_staff_names": {},
     "cases.get_city": None,
@@ -375,6 +381,8 @@ def make_gateway_client(rpc: FakeRpc, **settings: Any) -> GatewayClient:
     app = create_app(made, rpc)  # type: ignore[arg-type]
     app.state.endpoints = WebhookUrlChecker(resolve, made.webhook_networks, plain_at_loopback=not made.is_production)
     app.state.push_services = WebhookUrlChecker(resolve, ())
+    # it must not find a platform that runs beside the tests
+    app.state.poller = Poller(rpc, None, poll_processes=list)
     return GatewayClient(app, made.base_url)
 
 
@@ -415,7 +423,6 @@ def web_session(**claims: Any) -> dict[str, Any]:
     return SESSION_DEFAULTS | {
         "client": "web",
         "access_token": make_token(client_id="web", channel="web", **claims),
-        "expires_at": "2026-11-01T02:03:04+00:00",
         "subject": "sub-1",
         "name": "张三",
         "roles": claims.get("roles", []),

@@ -12,11 +12,15 @@ from typing import get_args
 import pytest
 import yaml
 
+from chassis.diagnostics.findings import State
 from chassis.webhooks.sender import ERRORS
 from gateway.api.authentication import SCOPES
 from gateway.api.documents.evidence_schemas import CheckOutcome, EvidenceStatus
 from gateway.exports import cases_xlsx
 from gateway.i18n import CATALOGUES, DEFAULT, LANGUAGES, preferred
+from gateway.monitoring import diagram
+from gateway.monitoring.capabilities import CAPABILITIES
+from gateway.monitoring.health import Health
 from gateway.pages.account.mandates import FLASH_CODES
 from gateway.pages.account.notification_preferences import ZONES
 from gateway.pages.account.sessions import APP, OTHERS, SESSION
@@ -127,6 +131,7 @@ KEY_PREFIXES = (
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
     "key-figure.", "trend.", "sheet-name.", "alert.",
     *(f"trace.{family}-" for family in ("advice", "open", "problem", "state", "verdict")), "trace-",
+    "platform-health.", "platform-part.", "platform-state.", "platform-works.",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",
@@ -210,6 +215,10 @@ def item_words() -> dict[str, list[str]]:
 def test_every_code_has_a_translation() -> None:
     errors = [PROBLEM_OF_ERROR[error] for error in ERROR_OF_PATH.values()]
     expected = {
+        *(f"platform-health.{health}" for health in Health),
+        *(f"platform-state.{state}" for state in State),
+        *(f"platform-part.{part}" for part in (*diagram.CHANNELS, *topology.SERVICES, "gateway", "broker")),
+        *(f"platform-works.{capability.name}" for capability in CAPABILITIES),
         *(f"evidence-status.{status}" for status in get_args(EvidenceStatus)),
         *(f"check-outcome.{outcome}" for outcome in get_args(CheckOutcome)),
         *(f"evidence.now-{status}" for status in UNSUCCESSFUL),

@@ -63,7 +63,7 @@ class ImportingEntrypoints(CasesBase):
 
 
 def _require_operator(actor: Actor) -> str:
-    if not actor.has_role("operator") or actor.is_for_another or actor.subject == actor.client:
+    if not actor.is_operator:
         raise NotPermitted("import_guides")
     return actor.subject
 

@@ -83,7 +83,7 @@ def test_an_operator_who_must_sign_in_first_comes_back_for_the_choice_of_the_fir
 
 def test_a_ready_platform_begins_with_the_staff_and_keeps_its_checklist():
     rpc, gateway = operator()
-    assert gateway.get("/operator/").headers["location"] == "/operator/staff"
+    assert gateway.get("/operator/").headers["location"] == "/operator/platform"
     rpc.calls.clear()
     html = gateway.get("/operator/checklist", headers=PAGE).text
     assert len([name for name, _, _ in rpc.calls if name != "identity.get_web_session"]) == 2
@@ -102,7 +102,7 @@ def test_the_page_for_the_code_of_the_test_email_says_where_to_find_it(query, is
 def test_operators_get_to_work_while_a_service_cannot_report():
     rpc, gateway = operator(site={})
     rpc.answers["cases.get_catalogue_readiness"] = ServiceUnavailable("cases")
-    assert gateway.get("/operator/").headers["location"] == "/operator/staff"
+    assert gateway.get("/operator/").headers["location"] == "/operator/platform"
 
 
 def test_the_link_creates_the_operator_and_leads_to_the_second_factor():

@@ -64,7 +64,7 @@ class Operator:
 def operator(monkeypatch):
     operator = Operator()
 
-    async def poll_counts():
+    async def poll_counts(_page):
         return operator.counts
 
     monkeypatch.setattr(case_trace, "_poll_counts", poll_counts)

@@ -6,12 +6,13 @@ import pytest
 
 from chassis.diagnostics.process_status import ProcessStatus
 from chassis.util import clock
-from gateway.pages.platform import dead_letters
+from gateway.monitoring.poller import Poller
 from gateway.pages.platform.dead_letters import HERE
 from gateway.rpc.calls import UnknownMethod
 from onehall.contracts import topology
 from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
+from tests.support.gateway.platform_page import empty_queue
 
 OPENED = f"{HERE}?queue=notify.cases"
 NOTHING = {"listing": None, "listing_requested_at": None, "redrives": []}
@@ -34,17 +35,18 @@ def ago(seconds):
 def relay(publisher, **dead):
     queues = (*topology.service_queues(publisher), *topology.queues_from_outside(publisher))
     reported = [{"queue": queue.name, "dead": dead.get(queue.name.partition(".")[0], 0)} for queue in queues]
-    return ProcessStatus(f"relay-{publisher}", {"queues": [queue | {"at": ago(20)} for queue in reported]})
+    counted = [empty_queue(queue["queue"]) | queue | {"at": ago(20)} for queue in reported]
+    return ProcessStatus(f"relay-{publisher}", {"now": ago(0), "queues": counted})
 
 
 @pytest.fixture(autouse=True)
 def statuses(monkeypatch):
     statuses = [relay("identity"), relay("rating"), relay("cases", notify=3)]
 
-    async def poll(_):
+    async def poll(_poller):
         return statuses
 
-    monkeypatch.setattr(dead_letters, "_poll_statuses", poll)
+    monkeypatch.setattr(Poller, "get_statuses", poll)
     return statuses
 
 
@@ -81,10 +83,13 @@ def test_only_a_complete_count_says_that_there_are_none(statuses):
     assert "No queue has dead letters" in gateway.get(HERE).text
 
 
-def test_a_count_without_a_time_is_not_shown_as_new(statuses):
+@pytest.mark.parametrize("age", [None, 100], ids=["without-time", "outdated"])
+def test_a_count_that_may_be_old_is_unknown(statuses, age):
     for queue in statuses[2].status["queues"]:
-        del queue["at"]
-    assert "time of the count unknown" in visit()[0].get(HERE).text
+        queue["at"] = age and ago(age)
+    page = visit()[0].get(HERE).text
+    assert "Unknown" in page
+    assert "3 waiting" not in page
 
 
 def test_a_listing_is_shown_with_how_many_more_there_are():
