@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 
-from prometheus_client import Histogram
+from prometheus_client import Gauge, Histogram
 
 from chassis.util import clock
 
@@ -83,6 +83,7 @@ _seconds = Histogram(
     buckets=(0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
 )
 _timed: set[str] = set()
+_up = Gauge("onehall_dependency_up", "1 if a dependency, such as the broker, worked when it was last used", ["part"])
 
 _statuses: dict[str, DependencyStatus | None] = {}
 
@@ -160,3 +161,4 @@ def _record(dependency: str, error_code: str | None) -> None:
     before = _statuses.get(dependency)
     is_as_before = before is not None and (before.fault is None) == (error_code is None)
     _statuses[dependency] = DependencyStatus(error_code, before.since if before and is_as_before else now, now)
+    _up.labels(dependency).set(error_code is None)

@@ -29,16 +29,17 @@ inhibit_rules:
 
   # While a database accepts no writes, do not report what its service and the service's other processes cannot do
   - source_matchers: [alertname = DatabaseNotWritable]
-    target_matchers: [alertname =~ "EntrypointsFailing|ScheduledEventsLate|ScheduledEventsFailing"]
-    equal: [service]
+    target_matchers: [alertname =~ "ScheduledEventsLate|ScheduledEventsFailing|SubscriberLagging"]
+    equal: [process]
   - source_matchers: [alertname = DatabaseNotWritable]
     target_matchers: [alertname =~ "NoRelayLeader|OutboxTooOld|QueuesUnwatched|NoWebhookLeader"]
     equal: [source]
 
-  # While the broker is gone, do not report what waits for it
+  # While a process cannot reach the broker, do not report what it needs the broker for
   - source_matchers: [alertname = BrokerUnreachable]
     target_matchers:
-      - alertname =~ "NoRelayLeader|OutboxTooOld|QueuesUnwatched|SubscribersUnwatched|NoWebhookLeader"
+      - alertname =~ "NoRelayLeader|OutboxTooOld|QueuesUnwatched|SubscribersUnwatched|SubscriberLagging"
+    equal: [process]
 
 receivers:
   - name: heartbeat

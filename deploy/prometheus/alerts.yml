@@ -1,10 +1,14 @@
 # The alerts. `severity: page` means that citizens or departments notice the fault now. `ticket` means that they will
 # notice it later, or that it may cause such a fault. Every `runbook` is a heading of docs/operate/run/runbook.md. `make check`
 # checks that these headings and the metrics exist. tests/contract/test_alerts.py shows that each alert fires, and that
-# none fires in an ordinary night.
+# none fires in an ordinary night. tests/chaos/test_alerts.py shows which ones reach the mail on a running platform.
 #
 # The label `process` names the process that should do the work. While this process is missing, only ProcessMissing is
-# reported (alertmanager.yml).
+# reported (alertmanager.yml). A cause that inhibits other alerts has a shorter `for` than they, and keeps firing a minute
+# longer. Otherwise they would be reported just before it, or while the platform catches up.
+#
+# `X unless last_over_time(X[…] offset …)` finds a counter that was above 0 at its first scrape, which `increase` misses.
+# The range keeps a failed scrape from making an old counter look new.
 groups:
   - name: known
     rules:
@@ -27,12 +31,15 @@ groups:
         expr: max by (process) (onehall:expected) unless on (process) up{job="onehall"} == 1
 
       # Every gauge, with its name in the label `metric`. The last values of a missing process are kept until it is
-      # back. Otherwise its alerts would end although nothing is better
+      # back, and those of queues until their relay has checked them again. Otherwise their alerts would end although
+      # nothing is better
       - record: onehall:known
         expr: >
           label_replace({__name__=~"onehall_.+", __name__!~".+_(total|created|bucket|count|sum)"},
           "metric", "$1", "__name__", "(.+)")
           or onehall:known and on (process) onehall:missing
+          or onehall:known{metric=~"onehall_dead_letters|onehall_queue_oldest_seconds"}
+          unless on (process) onehall_relay_looked_timestamp
 
   # What people do: sign in, file, read, rate, read their news. Of each, one in 200 may fail or take more than eight
   # seconds. `over` is the length of time that was looked at
@@ -87,7 +94,7 @@ groups:
         expr: >
           sum(increase(onehall_deliveries_total{channel="code-sms", outcome="text-refused"}[10m])) > 0
           or sum(onehall_deliveries_total{channel="code-sms", outcome="text-refused"}
-          unless onehall_deliveries_total{channel="code-sms", outcome="text-refused"} offset 10m) > 0
+          unless last_over_time(onehall_deliveries_total{channel="code-sms", outcome="text-refused"}[10m] offset 10m)) > 0
         labels: { severity: page, process: sender-notify }
         annotations:
           summary: "No provider accepts the text of one-time codes, so people who need a text message cannot sign in"
@@ -119,6 +126,7 @@ groups:
       - alert: ProcessMissing
         expr: onehall:missing
         for: 1m
+        keep_firing_for: 1m
         labels: { severity: page }
         annotations:
           summary: "No replica of {{ $labels.process }} answers"
@@ -129,6 +137,7 @@ groups:
       - alert: DatabaseNotWritable
         expr: max by (service) (onehall:known{metric="onehall_database_writable"}) == 0
         for: 1m
+        keep_firing_for: 1m
         labels: { severity: page, process: "{{ $labels.service }}", source: "{{ $labels.service }}" }
         annotations:
           summary: "The database of {{ $labels.service }} accepts no changes"
@@ -143,10 +152,12 @@ groups:
           summary: "The replica of {{ $labels.process }} at {{ $labels.instance }} does not answer"
           runbook: docs/operate/run/runbook.md#processdown
 
+      # The failures of a database outage stay in the range for five minutes, longer than an inhibition lasts
       - alert: EntrypointsFailing
         expr: >
           sum by (service, entrypoint) (rate(onehall_entrypoint_total{outcome="failed"}[5m]))
           / sum by (service, entrypoint) (rate(onehall_entrypoint_total[5m])) > 0.05
+          unless on (service) last_over_time(ALERTS{alertname="DatabaseNotWritable", alertstate="firing"}[5m])
         for: 5m
         labels: { severity: ticket, process: "{{ $labels.service }}" }
         annotations:
@@ -154,13 +165,17 @@ groups:
             {{ $value | humanizePercentage }} of the calls of {{ $labels.service }}.{{ $labels.entrypoint }} fail
           runbook: docs/operate/run/runbook.md#entrypointsfailing
 
-      # Pages and the API still work, over HTTP. Events wait in their outboxes
+      # Pages and the API still work, over HTTP. Events wait in their outboxes. A replica that stands by does not connect
+      # again, so its failure counts only until another replica has reached the broker
       - alert: BrokerUnreachable
-        expr: sum by (job) (rate(onehall_rpc_seconds_count{transport="http"}[2m])) > 0
+        expr: >
+          max by (job, process) (onehall_dependency_up{part="broker"} == 0)
+          unless on (process) onehall_dependency_up{part="broker", process=~"relay-.+|webhooks-.+"} == 1
         for: 1m
+        keep_firing_for: 1m
         labels: { severity: page }
         annotations:
-          summary: "The gateway cannot reach the broker: pages work, but messages and events wait"
+          summary: "The broker is out of reach for {{ $labels.process }}: pages work, but messages and events wait"
           runbook: docs/operate/run/runbook.md#brokerunreachable
 
       # The broker takes nothing then, so events and messages wait
@@ -246,7 +261,8 @@ groups:
       - alert: EscalationToNobody
         expr: >
           sum(increase(onehall_escalations_untold_total[2h])) > 0
-          or sum(onehall_escalations_untold_total unless onehall_escalations_untold_total offset 2h) > 0
+          or sum(onehall_escalations_untold_total
+          unless last_over_time(onehall_escalations_untold_total[10m] offset 2h)) > 0
         labels: { severity: ticket }
         annotations:
           summary: "Cases are overdue, and there is nobody to tell, neither in their department nor among the operators"
@@ -273,7 +289,7 @@ groups:
         expr: >
           max by (source, process) (onehall:expected{process=~"relay-.+"})
           unless on (source) onehall_relay_leader == 1
-        for: 1m
+        for: 2m
         labels: { severity: page }
         annotations:
           summary: "No relay publishes the events of {{ $labels.source }}, so they wait"
@@ -300,8 +316,11 @@ groups:
             ({{ $value }})
           runbook: docs/operate/run/runbook.md#deadletterswaiting
 
+      # The name of a service's queue begins with the name of the service
       - alert: SubscriberLagging
-        expr: max by (queue) (onehall:known{metric="onehall_queue_oldest_seconds"}) > 900
+        expr: >
+          label_replace(max by (queue) (onehall:known{metric="onehall_queue_oldest_seconds"}) > 900,
+          "process", "$1", "queue", "(identity|cases|notify|rating)[.].+")
         for: 10m
         labels: { severity: ticket }
         annotations:
@@ -311,7 +330,7 @@ groups:
       - alert: QueueRestored
         expr: >
           increase(onehall_queue_restored_total[1h]) > 0
-          or (onehall_queue_restored_total unless onehall_queue_restored_total offset 1h) > 0
+          or (onehall_queue_restored_total unless last_over_time(onehall_queue_restored_total[10m] offset 1h)) > 0
         labels: { severity: ticket }
         annotations:
           summary: "The queue {{ $labels.queue }} or a part of it was lost and restored, and its events are sent again"
@@ -390,8 +409,8 @@ groups:
         expr: >
           (sum by (channel) (increase(onehall_deliveries_total{outcome="failed"}[1h])) > 0
           or sum by (channel) (onehall_deliveries_total{outcome="failed"}
-          unless onehall_deliveries_total{outcome="failed"} offset 1h) > 0)
-          unless on () max(onehall_deliveries_given_up) == 0
+          unless last_over_time(onehall_deliveries_total{outcome="failed"}[10m] offset 1h)) > 0)
+          unless on () max(onehall:known{metric="onehall_deliveries_given_up"}) == 0
         labels: { severity: ticket }
         annotations:
           summary: "In the last hour, messages by {{ $labels.channel }} were given up after their last attempt"
@@ -417,7 +436,7 @@ groups:
         expr: >
           sum by (outcome) (increase(onehall_logout_notices_total{outcome=~"refused|given-up"}[1h])) > 0
           or sum by (outcome) (onehall_logout_notices_total{outcome=~"refused|given-up"}
-          unless onehall_logout_notices_total{outcome=~"refused|given-up"} offset 1h) > 0
+          unless last_over_time(onehall_logout_notices_total{outcome=~"refused|given-up"}[10m] offset 1h)) > 0
         labels: { severity: ticket }
         annotations:
           summary: >-
@@ -468,18 +487,21 @@ groups:
         expr: >
           max by (source, process) (onehall:expected{process=~"webhooks-.+"})
           unless on (source) onehall_webhook_leader == 1
-        for: 1m
+        for: 2m
         labels: { severity: page }
         annotations:
           summary: "No process sends the events of {{ $labels.source }} to webhooks, so they wait"
           runbook: docs/operate/run/runbook.md#nowebhookleader
 
       # None of the endpoints that we call accepts anything. Our own way to the internet is probably at fault, and not
-      # all of them
+      # all of them. A webhook in backoff is its owner's problem, unless most are in backoff, and at least two
       - alert: WebhooksNotDelivered
         expr: >
           sum(onehall:known{metric="onehall_webhook_pending"}
-          unless on (queue) onehall:known{metric=~"onehall_webhook_resting|onehall_webhook_disabled"} == 1) > 100
+          unless on (queue) onehall:known{metric="onehall_webhook_disabled"} == 1
+          unless on (queue) (onehall:known{metric="onehall_webhook_resting"} == 1
+          unless on () count(max by (queue) (max_over_time(onehall:known{metric="onehall_webhook_resting"}[5m])) == 1)
+          > clamp_min(count(onehall:known{metric="onehall_webhook_disabled"} == 0) / 2, 1))) > 100
           unless on () sum(increase(onehall_webhook_attempts_total{outcome="delivered"}[10m])) > 0
         for: 10m
         labels: { severity: page, process: webhooks-cases }

@@ -92,7 +92,9 @@ INCIDENTS: Mapping[str, Incident] = {
         {series("gateway", "onehall_certificate_ends_timestamp", name="hall.example"): since(BEGIN, 9e5, before=9e6)},
         12,
     ),
-    "BrokerUnreachable": Incident(counter("gateway", "onehall_rpc_seconds_count", 30, transport="http"), 4),
+    "BrokerUnreachable": Incident(
+        {series("gateway", "onehall_dependency_up", part="broker"): since(BEGIN, 0, before=1)}, 2, "gateway"
+    ),
     "LimitsReached": Incident(counter("identity", "onehall_limits_reached_total", 20, rule="sign-in-account"), 16),
     "AccessLogUnsealed": Incident(gauge("identity", "onehall_access_log_unsealed", 2000), 7, "identity"),
     "AccessLogSealFailed": Incident(gauge("identity", "onehall_access_log_seal_failed", 1), 3, "identity"),
@@ -109,7 +111,9 @@ INCIDENTS: Mapping[str, Incident] = {
     ),
     "OutboxTooOld": Incident(gauge("cases", "onehall_outbox_oldest_seconds", 90, source="cases"), 3, "relay-cases"),
     "DeadLettersWaiting": Incident(gauge("relay-cases", "onehall_dead_letters", 1, queue="notify.cases"), 17),
-    "SubscriberLagging": Incident(gauge("relay-cases", "onehall_queue_oldest_seconds", 1000, queue="notify.cases"), 12),
+    "SubscriberLagging": Incident(
+        gauge("relay-cases", "onehall_queue_oldest_seconds", 1000, queue="notify.cases"), 12, "notify"
+    ),
     "QueueRestored": Incident(
         {series("relay-cases", "onehall_queue_restored_total", queue="notify.cases"): steps((BEGIN, 1))},
         2,
@@ -239,6 +243,28 @@ def test_a_failure_before_the_first_scrape_fires_its_alert(alert: str, tmp_path:
     begun = {each: [None] * BEGIN + [1.0] * (MINUTES - BEGIN) for each in incident.changes}
     expected = (named(alert, incident.about), *incident.also)
     assert not alert_mismatches(RULES, tmp_path, ordinary() | begun, {BEGIN - 1: (), BEGIN + incident.after: expected})
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("alert", ONE_IS_ENOUGH)
+def test_failed_scrapes_do_not_make_an_old_failure_look_new(alert: str, tmp_path: Path) -> None:
+    with_gap = [None if 140 <= minute < 148 else 1 for minute in range(MINUTES)]
+    night = ordinary() | dict.fromkeys(INCIDENTS[alert].changes, with_gap)
+    assert not alert_mismatches(RULES, tmp_path, night, dict.fromkeys(range(140, MINUTES), ()))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("in_backoff", "of", "pages"), [(1, 1, False), (2, 4, False), (2, 2, True), (3, 4, True)])
+def test_webhooks_in_backoff_page_only_if_most_are(in_backoff: int, of: int, pages: bool, tmp_path: Path) -> None:
+    """Without outbound access every webhook that gets events is soon in backoff."""
+    night = ordinary() | {series("webhooks-cases", "onehall_webhook_attempts_total", outcome="delivered"): always(9)}
+    for number, queue in enumerate([QUEUE, "dept.a.all", "dept.b.all", "dept.c.all"][:of]):
+        fails = int(number < in_backoff)
+        night |= gauge("webhooks-cases", "onehall_webhook_pending", 200 * fails, queue=queue)
+        night |= gauge("webhooks-cases", "onehall_webhook_resting", fails, queue=queue)
+        night |= gauge("webhooks-cases", "onehall_webhook_disabled", 0, queue=queue)
+    expected = ["WebhooksNotDelivered webhooks-cases"] if pages else []
+    assert not alert_mismatches(RULES, tmp_path, night, {BEGIN + 12: expected})
 
 
 @pytest.mark.long

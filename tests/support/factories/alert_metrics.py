@@ -71,6 +71,8 @@ def ordinary() -> Night:
     for process in processes():
         restarted = [100] if process.name == "cases" else []
         night[series(process.name, "up")] = [0 if minute in restarted else 1 for minute in range(MINUTES)]
+    for name in ("gateway", "webhooks-cases", *SERVICES, *(f"relay-{source}" for source in publishers())):
+        night[series(name, "onehall_dependency_up", part="broker")] = always(1)
     for act, a_minute in {"sign-in": 0.5, "file": 0.3, "read": 5, "rate": 0.1, "news": 0.5, "other": 1}.items():
         for outcome, values in {
             "done": growing(a_minute),
@@ -111,6 +113,10 @@ def ordinary() -> Night:
         series("identity", "onehall_limits_reached_total", rule="sign-in-account"): steps((80, 3)),
         series("identity", "onehall_broker_watched_timestamp"): growing(60),
         series("gateway", "onehall_rpc_seconds_count", transport="broker"): growing(30),
+        # it never uses the broker
+        series("seals-cases", "onehall_rpc_seconds_count", transport="http"): growing(30),
+        # it lost the broker while it led, and has stood by since
+        series("relay-cases", "onehall_dependency_up", part="broker", instance="relay-cases-2:8001"): always(0),
         series("sender-notify", "onehall_deliveries_oldest_seconds"): waited,
         series("notify", "onehall_deliveries_oldest_seconds"): waited,
         series("notify", "onehall_deliveries_given_up"): always(0),
