@@ -586,6 +586,7 @@ services:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=30d
+      - --web.external-url=http://127.0.0.1:9090
     volumes:
       - ./deploy/prometheus:/etc/prometheus:ro
       - metrics:/prometheus
@@ -608,7 +609,7 @@ services:
     image: prom/alertmanager:v0.33.1
     entrypoint: [sh, /etc/prometheus/alertmanager.sh, alertmanager, /alertmanager]
     # there is only one Alertmanager, so it needs no port for others
-    command: ["--cluster.listen-address="]
+    command: ["--cluster.listen-address=", "--web.external-url=http://127.0.0.1:9093"]
     environment:
       <<: *way-out
       ONEHALL_ALERTS_TO: ${ONEHALL_ALERTS_TO:-}

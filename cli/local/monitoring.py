@@ -10,6 +10,7 @@ from typing import Any
 import yaml
 
 from chassis.util.yaml_files import read_shipped
+from cli.local import health_check
 from cli.local.state import ROOT, State
 from onehall.contracts.topology import processes
 
@@ -34,13 +35,24 @@ def find_obstacle() -> str | None:
     return None if all(map(shutil.which, _SERVERS)) else MISSING
 
 
+def alerts_url(port: int) -> str:
+    """Return the URL of the running Prometheus' page of alerts. Debian's build has only the classic pages."""
+    path = "/classic/alerts" if health_check.is_ok(port, "/classic/alerts") else "/alerts"
+    return f"http://127.0.0.1:{port}{path}"
+
+
+def _web_options(port: int) -> list[str]:
+    # the links in alerts would otherwise name this machine's host name, at which nothing listens
+    return [f"--web.listen-address=127.0.0.1:{port}", f"--web.external-url=http://127.0.0.1:{port}"]
+
+
 def prometheus_command(state: State, port: int) -> list[str]:
     folder = state.watch
     return [
         "prometheus",
         f"--config.file={folder / 'prometheus.yml'}",
         f"--storage.tsdb.path={folder / 'metrics'}",
-        f"--web.listen-address=127.0.0.1:{port}",
+        *_web_options(port),
         "--log.level=warn",
     ]
 
@@ -48,7 +60,7 @@ def prometheus_command(state: State, port: int) -> list[str]:
 def alertmanager_command(state: State, port: int) -> list[str]:
     script = str(RULES / "alertmanager.sh")
     # an empty listen address, because otherwise Alertmanager would open a second port to form a cluster
-    options = [f"--web.listen-address=127.0.0.1:{port}", "--cluster.listen-address=", "--log.level=warn"]
+    options = [*_web_options(port), "--cluster.listen-address=", "--log.level=warn"]
     return ["sh", script, "prometheus-alertmanager", str(state.watch), *options]
 
 

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from chassis.diagnostics.next_steps import command_here
 from cli.common.i18n import display_width, translate
 from cli.common.tables import Column, Record, print_list, wants_table
-from cli.local import restarts
+from cli.local import monitoring, restarts
 from cli.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
 
@@ -48,7 +48,7 @@ def startup_summary(platform: Platform) -> str:
         ),
     }
     if any(program.name == "prometheus" for program in platform.programs):
-        lines["Alerts"] = f"http://127.0.0.1:{platform.ports['prometheus']}/alerts"
+        lines["Alerts"] = monitoring.alerts_url(platform.ports["prometheus"])
     names = {name: translate(name) for name in lines}
     listing = "".join(
         f"  {names[name]}{' ' * (15 - display_width(names[name]))}{value}\n" for name, value in lines.items()
