@@ -97,7 +97,8 @@ class WebhookConsumer:
         connection = await aio_pika.connect(self._amqp_uri, heartbeat=_HEARTBEAT, timeout=_CONNECT_SECONDS)
         self._channels = {}
         try:
-            while not connection.is_closed:
+            # `is_closed` stays false when the broker closes the connection
+            while connection.connected.is_set():
                 self._changed.clear()
                 await self._sync(connection)
                 dependency_health.mark_up(dependency_health.BROKER)
