@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from string import ascii_uppercase
 from typing import Any
 
-from deploy.grafana.panels import ROWS, Panel, Row
+from deploy.grafana.panels import ROWS, TILES, TILES_TITLE, Panel, Tile
 
 FILE = "deploy/grafana/dashboards/onehall.json"
 COMMAND = "python -m deploy.grafana"
@@ -17,6 +17,8 @@ _SOURCE = {"type": "prometheus", "uid": "prometheus"}
 
 _FULL_WIDTH = 24
 _HEIGHT = 9
+_TILE_HEIGHT = 4
+_GREY = "#6e6e6e"
 
 
 def dashboard() -> str:
@@ -33,9 +35,13 @@ def dashboard() -> str:
 
 
 def _laid_out() -> Iterator[dict[str, Any]]:
-    y = 0
+    yield _heading(TILES_TITLE, 0)
+    width = _FULL_WIDTH // len(TILES)
+    for index, tile in enumerate(TILES):
+        yield _stat_panel(tile) | {"gridPos": {"x": index * width, "y": 1, "w": width, "h": _TILE_HEIGHT}}
+    y = 1 + _TILE_HEIGHT
     for row in ROWS:
-        yield _heading(row, y)
+        yield _heading(row.title, y)
         x, y = 0, y + 1
         for panel in row.panels:
             if x + panel.width > _FULL_WIDTH:
@@ -50,9 +56,36 @@ def _numbered(panels: Iterator[dict[str, Any]]) -> Iterator[dict[str, Any]]:
         yield {"id": number} | panel
 
 
-def _heading(row: Row, y: int) -> dict[str, Any]:
+def _heading(title: str, y: int) -> dict[str, Any]:
     position = {"x": 0, "y": y, "w": _FULL_WIDTH, "h": 1}
-    return {"type": "row", "title": row.title, "collapsed": False, "panels": [], "gridPos": position}
+    return {"type": "row", "title": title, "collapsed": False, "panels": [], "gridPos": position}
+
+
+def _stat_panel(tile: Tile) -> dict[str, Any]:
+    # without data Grafana takes the color of the first step, which is green by default
+    steps = [
+        {"value": None, "color": _GREY},
+        {"value": 0, "color": "green"},
+        {"value": tile.bad_from, "color": tile.bad_color},
+    ]
+    return {
+        "type": "stat",
+        "title": tile.title,
+        "description": tile.description,
+        "datasource": _SOURCE,
+        # a range query would show the last value of the range, however old it is
+        "targets": [{"refId": "A", "datasource": _SOURCE, "expr": tile.expression, "instant": True, "range": False}],
+        "fieldConfig": {
+            "defaults": {
+                "unit": tile.unit,
+                "decimals": 0,
+                "noValue": "unknown",
+                "thresholds": {"mode": "absolute", "steps": steps},
+            },
+            "overrides": [],
+        },
+        "options": {"colorMode": "background", "graphMode": "none", "reduceOptions": {"calcs": ["last"]}},
+    }
 
 
 def _shown(panel: Panel) -> dict[str, Any]:

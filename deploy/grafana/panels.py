@@ -1,7 +1,7 @@
 """The panels of the Grafana dashboard.
 
-The upper panels show what people notice, what waits, and which external dependencies do not respond. The lower panels
-help to find a cause.
+The tiles say whether all is well. The upper panels show what people notice, what waits, and which external dependencies
+do not respond. The lower panels help to find a cause.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from gateway.monitoring import chart_queries
+from onehall.contracts.topology import SERVICES
 
 WINDOW = "$__rate_interval"
 """Grafana's variable for a time span that contains enough values."""
@@ -65,6 +66,64 @@ class Panel:
 class Row:
     title: str
     panels: tuple[Panel, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Tile:
+    """One number as of now. It is green below `bad_from`, and has `bad_color` from there on.
+
+    `expression` must have no result if the number is unknown. The tile is grey then.
+    """
+
+    title: str
+    description: str
+    expression: str
+    bad_from: int = 1
+    bad_color: str = "red"
+    unit: str = "short"
+
+
+def _count(bad: str, if_known: str) -> str:
+    """Return a query that counts the series of `bad`. If there are none, it is 0 only while `if_known` has series."""
+    return f"count({bad}) or 0 * count({if_known})"
+
+
+_RULES_RUN = 'ALERTS{alertname="AlertingWorks"}'
+_WRITABLE = "max by (service) (onehall_database_writable)"
+_BROKER_UP = 'max by (process) (onehall_dependency_up{part="broker"})'
+
+TILES_TITLE = "Is all well?"
+TILES = (
+    Tile(
+        "Urgent alerts",
+        "Alerts of severity page that fire, including those that Alertmanager inhibits. People notice these now.",
+        _count('ALERTS{alertstate="firing",severity="page"}', _RULES_RUN),
+    ),
+    Tile(
+        "Other alerts",
+        "Alerts of severity ticket that fire, including those that Alertmanager inhibits. They can wait until morning.",
+        _count('ALERTS{alertstate="firing",severity="ticket"}', _RULES_RUN),
+        bad_color="orange",
+    ),
+    Tile("Missing processes", "Processes of which no replica answers.", _count("onehall:missing", "onehall:expected")),
+    Tile(
+        "Without the broker",
+        "Processes of which no replica reaches the broker.",
+        _count(f"{_BROKER_UP} == 0", _BROKER_UP),
+    ),
+    Tile(
+        "Unwritable databases",
+        "Databases that are read-only, full or down. It is unknown while a service does not report on its database.",
+        _count(f"{_WRITABLE} == 0", f"count({_WRITABLE}) == {len(SERVICES)}"),
+    ),
+    Tile(
+        "Oldest unsent event",
+        "How long the oldest event has waited in an outbox to be published.",
+        "max(onehall_outbox_oldest_seconds)",
+        bad_from=60,
+        unit="s",
+    ),
+)
 
 
 def _action_panel(title: str, action: str) -> Panel:
@@ -271,4 +330,5 @@ ROWS = (
 
 
 def queries() -> list[Query]:
-    return [query for row in ROWS for panel in row.panels for query in panel.queries]
+    of_tiles = [Query(tile.expression, tile.title) for tile in TILES]
+    return of_tiles + [query for row in ROWS for panel in row.panels for query in panel.queries]

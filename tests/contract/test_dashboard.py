@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
 from pathlib import Path
 
@@ -9,7 +10,7 @@ import pytest
 
 from cli.local.state import ROOT
 from deploy.grafana.dashboard_json import FILE
-from deploy.grafana.panels import ROWS, Panel
+from deploy.grafana.panels import ROWS, TILES, Panel
 from gateway.styles.node import node
 from tests.node import MODULES
 
@@ -17,12 +18,23 @@ from tests.node import MODULES
 @pytest.mark.slow
 def test_the_dashboard_is_what_grafana_reads(tmp_path: Path) -> None:
     source = (MODULES.parent / "dashboard.mts").read_text()
-    (tmp_path / "dashboard.mts").write_text(source.replace("/* dashboard */", (ROOT / FILE).read_text()))
+    # TypeScript takes no text in place of a member of an enum
+    dashboard = (ROOT / FILE).read_text().replace('"mode": "absolute"', '"mode": ThresholdsMode.Absolute')
+    (tmp_path / "dashboard.mts").write_text(source.replace("/* dashboard */", dashboard))
     (tmp_path / "node_modules").symlink_to(MODULES)
     options = ("--noEmit", "--strict", "--target", "es2022", "--module", "nodenext", "--preserveSymlinks")
     command = [*node(), str(MODULES / "typescript" / "bin" / "tsc"), *options, "dashboard.mts"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
+
+
+def test_the_first_row_has_tiles_that_are_not_green_without_data() -> None:
+    heading, *tiles = json.loads((ROOT / FILE).read_text())["panels"][: 1 + len(TILES)]
+    assert heading["title"] == "Is all well?"
+    for tile in tiles:
+        shown = tile["fieldConfig"]["defaults"]
+        assert (tile["type"], tile["targets"][0]["instant"], shown["noValue"]) == ("stat", True, "unknown")
+        assert [step["value"] for step in shown["thresholds"]["steps"] if step["color"] == "green"] == [0]
 
 
 @pytest.mark.parametrize("panel", [panel for row in ROWS for panel in row.panels], ids=lambda panel: panel.title)

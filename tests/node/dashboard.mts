@@ -1,5 +1,5 @@
 // Compiles if the dashboard is what Grafana's own types say. The test puts it in place of the comment.
-import type { Dashboard } from '@grafana/schema';
+import { type Dashboard, ThresholdsMode } from '@grafana/schema';
 
 export const dashboard: Dashboard = /* dashboard */;
 
