@@ -11,6 +11,7 @@ import pytest
 
 from onehall.contracts import topology
 from tests.chaos.support import upgrade_order
+from tests.chaos.support.alerting import OF_THE_MACHINE
 from tests.chaos.support.rolling_upgrade import REPLICAS, Rolling, previous, today
 from tests.chaos.support.steady_load import Steady
 from tests.chaos.support.subscribers import listening, webhook_subscribed
@@ -22,6 +23,7 @@ from tests.support.fakes.webhook_endpoint import listening as endpoint_of
 from tests.support.servers.command_line import call_command, run_command
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
+from tests.support.servers.prometheus import running_prometheus
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
@@ -50,6 +52,9 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing
         for _ in range(REPLICAS):
             processes.start(old, old.programs)
         monkeypatch.setattr("chassis.diagnostics.process_status._local_ports", processes.status_ports)
+        # with the shipped waits, because any restart would trip shorter ones
+        prometheus = stack.enter_context(running_prometheus([]))
+        processes.discover(prometheus.scrape)
         hook = stack.enter_context(webhook_subscribed(platform, *WEBHOOK, stack.enter_context(endpoint_of(webhook_ca))))
         people = People(platform)
         stack.callback(people.leave)
@@ -85,6 +90,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing
         ledger = Ledger(platform, dict(zip(queues, (heard, hook), strict=True)))
         ledger.require_one_effect_each(load.cases)
         require_one_mail_each(platform, ledger, load.cases)
+        require_no_alert(prometheus)
     gc.collect()
 
 
@@ -107,6 +113,16 @@ def require_one_mail_each(platform, ledger, cases):
     assert len(message_ids) >= len(cases)
     wait_until("every mail has arrived", lambda: mails_of(platform).keys() >= message_ids)
     assert set(mails_of(platform).values()) == {1}, "a mail came twice"
+
+
+def require_no_alert(prometheus):
+    """No alert has fired, and none is about to. The dead letters of the old subscriber are pending until the relay has
+    counted again."""
+    scraped = prometheus.query('count(max_over_time(up{process="gateway"}[1d]) == 1)')
+    assert int(scraped[0]["value"][1]) == 2 * REPLICAS, "Prometheus has not seen all gateways of both releases"
+    pending = f'ALERTS{{alertstate="pending", alertname!~"{"|".join(OF_THE_MACHINE)}"}}'
+    wait_until("no alert is pending", lambda: not prometheus.query(pending))
+    assert prometheus.list_ever_fired() - OF_THE_MACHINE == {"AlertingWorks"}
 
 
 def log(what):

@@ -9,9 +9,12 @@ import threading
 from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from subprocess import Popen, run
+from urllib.parse import urlsplit
 
 import pika
+import psycopg2
 
+from chassis.relay.store import _LEADER_LOCK
 from cli.local import broker, health_check
 from cli.local.broker_binaries import find_program
 from cli.local.platform import Platform
@@ -61,6 +64,28 @@ def memory_alarm(platform: Platform) -> Iterator[None]:
         yield
     finally:
         control_broker(platform, "set_vm_memory_high_watermark", "0.4")
+
+
+@contextmanager
+def locked_out_of_broker(platform: Platform, name: str) -> Iterator[None]:
+    """The broker refuses the password of this process, and of no other, until the block is left."""
+    account = urlsplit(environment_of(platform, name)["AMQP_URI"])
+    control_broker(platform, "clear_password", account.username)
+    try:
+        control_broker(platform, "close_all_user_connections", account.username, "locked out")
+        yield
+    finally:
+        control_broker(platform, "change_password", "--", account.username, account.password)
+
+
+@contextmanager
+def leader_lock_held(platform: Platform, source: str) -> Iterator[None]:
+    """The relay runs but cannot lead, as when the relay of a dead node still holds the lock."""
+    with closing(psycopg2.connect(platform.environment[f"ONEHALL_{source.upper()}_DATABASE_URL"])) as holder:
+        holder.autocommit = True
+        with stopped(platform, f"relay-{source}"), holder.cursor() as cursor:
+            cursor.execute("SELECT pg_advisory_lock(%s)", (_LEADER_LOCK,))
+        yield
 
 
 def flush_queue_metadata(platform: Platform) -> None:

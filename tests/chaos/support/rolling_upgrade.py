@@ -25,6 +25,7 @@ from onehall.contracts import topology
 from onehall.contracts.events import EVENTS
 from tests.chaos.support.load_balancer import Balancer, balanced
 from tests.support.servers.processes import SLOW, kill, wait_until
+from tests.support.servers.prometheus import Targets
 
 REPLICAS = 2
 
@@ -135,7 +136,8 @@ class Rolling:
         self._balancers: dict[str, Balancer] = {}
         self._numbers: defaultdict[str, int] = defaultdict(int)
         # also those that never became ready or never ended. They would keep the ports of the next test
-        self._launched: list[subprocess.Popen[bytes]] = []
+        self._launched: list[tuple[str, Replica]] = []
+        self._on_change: Callable[[Targets], None] = lambda _: None
 
     @contextmanager
     def open(self) -> Iterator[None]:
@@ -155,9 +157,19 @@ class Rolling:
             for number, replica in enumerate(replicas, 1)
         }
 
+    def discover(self, on_change: Callable[[Targets], None]) -> None:
+        """Call `on_change` with all running replicas, now and after each start or end. Prometheus also finds pods
+        before they are ready."""
+        self._on_change = on_change
+        self._announce()
+
+    def _announce(self) -> None:
+        self._on_change([(name, replica.port) for name, replica in self._launched if replica.process.poll() is None])
+
     def start(self, release: Release, names: Collection[str]) -> None:
         """Start one more replica of each, and return when all of them work."""
         new = {name: self._launch(release, name) for name in names}
+        self._announce()
         for name, replica in new.items():
             wait_until(f"{name} is ready", replica.is_ready)
             self._replicas[name].append(replica)
@@ -176,6 +188,7 @@ class Rolling:
                 ending[-1].process.send_signal(signal.SIGTERM)
         for replica in ending:
             replica.process.wait(GRACE_PERIOD)
+        self._announce()
 
     def roll(self, release: Release, names: Collection[str], check: Callable[[], None]) -> None:
         """Replace all replicas. The second one of each follows when the first new one works, and after a `check` of
@@ -191,6 +204,7 @@ class Rolling:
             for replica in self._replicas.pop(name):
                 replica.process.send_signal(signal.SIGTERM)
                 replica.process.wait(GRACE_PERIOD)
+        self._announce()
 
     def _replace_one(self, release: Release, names: Collection[str]) -> None:
         self.start(release, names)
@@ -207,9 +221,10 @@ class Rolling:
             process = subprocess.Popen(
                 command, cwd=release.folder, env=_not_ours() | environment, stdout=log, stderr=subprocess.STDOUT
             )
-        self._launched.append(process)
-        return Replica(release, port, process, ready)
+        replica = Replica(release, port, process, ready)
+        self._launched.append((name, replica))
+        return replica
 
     def _kill_all(self) -> None:
-        for process in self._launched:
-            kill(process)
+        for _, replica in self._launched:
+            kill(replica.process)

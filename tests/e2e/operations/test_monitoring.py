@@ -2,62 +2,30 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Callable, Iterator
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
-import httpx2
 import pytest
-import yaml
 
 from cli.demo.stories import play_story
-from cli.local import monitoring
 from cli.local.platform import Platform
 from deploy.grafana.panels import RANGE, STEP, WINDOW, queries
 from tests.support.factories.demo_users import People
-from tests.support.servers.debian_servers import free_port, require_installed, running
 from tests.support.servers.processes import wait_until
+from tests.support.servers.prometheus import running_prometheus
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
-
-BINARY = Path(shutil.which("prometheus") or "/usr/bin/prometheus")
 
 PrometheusApi = Callable[..., Any]
 
 
 @pytest.fixture(scope="module")
 def prometheus_api(platform: Platform) -> Iterator[PrometheusApi]:
-    """Start a Prometheus that reads the platform's metrics every second. Yield a function that requests something from
-    Prometheus' API."""
-    require_installed("prometheus", BINARY)
-    port = free_port()
-    base_url = f"http://127.0.0.1:{port}"
-
-    def prometheus_api(path: str, **parameters: str) -> Any:
-        return httpx2.get(f"{base_url}/api/v1/{path}", params=parameters).raise_for_status().json()["data"]
-
-    with TemporaryDirectory(prefix="onehall-prometheus-") as name:
-        folder = Path(name)
-        content = monitoring.configuration([(each.process, each.port) for each in platform.programs], free_port())
-        # a gateway that has served all tests has thousands of metrics, so it needs time between two scrapes
-        content["global"] = {"scrape_interval": "5s", "evaluation_interval": "1s"}
-        # Prometheus does not run as root, and may not be able to read a checkout that belongs to root
-        rules = folder / "alerts.yml"
-        rules.write_text(Path(content["rule_files"][0]).read_text())
-        (folder / "prometheus.yml").write_text(yaml.safe_dump(content | {"rule_files": [str(rules)]}))
-        command = [str(BINARY), f"--config.file={folder / 'prometheus.yml'}", f"--storage.tsdb.path={folder / 'data'}"]
-        command.append(f"--web.listen-address=127.0.0.1:{port}")
-        with running(command, folder, folder / "prometheus.yml", lambda: _is_ready(base_url)):
-            yield prometheus_api
-
-
-def _is_ready(base_url: str) -> bool:
-    try:
-        return httpx2.get(f"{base_url}/-/ready").is_success
-    except httpx2.TransportError:
-        return False
+    """Start a Prometheus that scrapes the platform. Yield a function that requests something from Prometheus' API."""
+    targets = [(program.process, program.port) for program in platform.programs]
+    # a gateway that has served all tests has thousands of metrics, so it needs time between two scrapes
+    with running_prometheus(targets, intervals={"scrape_interval": "5s", "evaluation_interval": "1s"}) as prometheus:
+        yield prometheus.get
 
 
 def test_every_process_is_scraped_and_none_is_missing(prometheus_api: PrometheusApi, platform: Platform) -> None:
