@@ -83,6 +83,7 @@ _seconds = Histogram(
     buckets=(0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
 )
 _timed: set[str] = set()
+# `forget` leaves it alone: replicas take turns to lead during an outage, and each gap would restart an alert's wait
 _up = Gauge("onehall_dependency_up", "1 if a dependency, such as the broker, worked when it was last used", ["part"])
 
 _statuses: dict[str, DependencyStatus | None] = {}

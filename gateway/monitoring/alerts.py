@@ -16,7 +16,7 @@ _SUBJECT_LABELS: Final = (
 )
 _OF_PROCESS: Final = ("ProcessDown", "ProcessMissing")
 _NEED_BROKER: Final = (
-    *("BrokerUnreachable", "NoRelayLeader", "OutboxTooOld", "ReplayStuck", "NoWebhookLeader"),
+    *("BrokerUnreachable", "NoRelayLeader", "OutboxTooOld", "ReplayStuck"),
     *("QueuesUnwatched", "SubscribersUnwatched"),
 )
 _NEED_DATABASE: Final = (
