@@ -32,6 +32,7 @@ from cli.local.supervision import Supervisor, supervisor_process
 from cli.local.supervisor_config import (
     BROKER,
     DATABASE,
+    PROMETHEUS,
     RELAYS,
     Program,
     all_programs,
@@ -137,7 +138,7 @@ class Platform:
             self._start_servers()
             self._await_database()
             self.migrate()
-            ours = [program for program in self.programs if program.stage >= RELAYS]
+            ours = [program for program in self.programs if RELAYS <= program.stage < PROMETHEUS]
             if not self.is_demo:
                 self._init()
             elif not self.state.seeded.exists():
@@ -147,6 +148,8 @@ class Platform:
                 self._request_start(ours)
                 await_ready(self, ours)
                 await_ready(_Waiting(self, self._has_broker), ours)
+            if any(program.stage == PROMETHEUS for program in self.programs):
+                self.start("prometheus")
         return begun_here
 
     def up_servers(self) -> None:

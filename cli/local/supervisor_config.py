@@ -27,8 +27,8 @@ from cli.local.state import ROOT, State, replica_name
 from onehall.contracts import broker_accounts, topology
 from onehall.contracts.topology import Process, processes
 
-DATABASE, EPMD, BROKER, STAND_INS, RELAYS, SERVICES, GATEWAY = range(10, 80, 10)
-"""The stages in which programs start, from the database to the gateway. Supervisor uses these numbers as priorities."""
+DATABASE, EPMD, BROKER, STAND_INS, RELAYS, SERVICES, GATEWAY, PROMETHEUS = range(10, 90, 10)
+"""The stages in which programs start, beginning with the database. Supervisor uses these numbers as priorities."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,8 +154,9 @@ def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -
         yield server(
             "alertmanager", STAND_INS, alertmanager, environment=alert_settings, needs=_MAIL_SERVER, ready="/-/ready"
         )
-        # start Prometheus together with the last processes. If it started earlier, it would report them as missing
-        yield server("prometheus", RELAYS, monitoring.prometheus_command(state, ports["prometheus"]), ready="/-/ready")
+        # Prometheus starts last and stops first. Otherwise it would report the processes of a slow start as missing
+        prometheus = monitoring.prometheus_command(state, ports["prometheus"])
+        yield server("prometheus", PROMETHEUS, prometheus, ready="/-/ready")
 
 
 _ALERT_SETTINGS = ("ONEHALL_ALERTS_TO", "ONEHALL_ALERTS_URL", "ONEHALL_ALERTS_HEARTBEAT_URL")
