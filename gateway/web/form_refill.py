@@ -35,7 +35,7 @@ NOT_TYPED = OF_QUESTIONS | {
     # on what somebody acts
     *("department", "encounter", "handler", "id", "instead_of", "key", "kind", "number", "place", "ratings"),
     *("rectification", "reference", "region", "request", "subscription", "topic", "user_code", "what", "which"),
-    *("document", "edited", "line", "service", "ticket"),
+    *("document", "edited", "event", "line", "queue", "service", "ticket"),
     # where somebody is, and from which page they come
     *("acted", "after", "asked_at", "assigned", "awaited", "cursor", "latitude", "left", "longitude", "next"),
     *("found", "older", "shown"),
