@@ -140,6 +140,11 @@ def _describe_fault(code: str, language: str) -> str:
     return catalogue(language).get(f"fault.{_SAME_FAULT.get(code, code)}", code)
 
 
+def is_out_of_reach(code: str) -> bool:
+    """Whether an error code says that a server takes no connections, as one that is stopped does."""
+    return _SAME_FAULT.get(code, code) in ("no-connection", "refuses-connections", "connection-lost")
+
+
 def has_text(key: str) -> bool:
     return key in catalogue(ENGLISH)
 

@@ -74,6 +74,11 @@ def inspect_server(name: str) -> str:
     return log_of("stand-ins" if _is_local() and name == "virus scanner" else name)
 
 
+def restart_server(name: str) -> str:
+    """Return the command for a server that takes no connections. Like `restart`, it restarts only a local one."""
+    return restart(name) if _is_local() else inspect_server(name)
+
+
 def execute(service: str, statement: str, role: str) -> str:
     """Return the command that executes an SQL statement in the database of a service, with the rights of this role."""
     if not _is_local() and not _is_kubernetes():

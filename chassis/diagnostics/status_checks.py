@@ -18,7 +18,7 @@ from chassis.diagnostics import (
     queue_checks,
 )
 from chassis.diagnostics.dependency_reports import DependencyReport, current_failure
-from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.findings import Finding, State, is_out_of_reach
 from chassis.diagnostics.process_status import ProcessStatus, parse_time
 from chassis.observability import dependency_health, disk_space, statusz
 from onehall.contracts import topology
@@ -206,7 +206,7 @@ def _about_dependency(dependency: str, seen: Sequence[DependencyReport]) -> Find
         "part-fails",
         values | {"fault": failure.error, "reporters": ", ".join(by)},
         failure.since,
-        _step_for(dependency, by[0]),
+        _step_for(dependency, str(failure.error), by[0]),
         what=name,
         says=(impact.error_text_of(dependency, str(failure.error)),),
         hurt=impact.of_dependency(dependency),
@@ -214,7 +214,9 @@ def _about_dependency(dependency: str, seen: Sequence[DependencyReport]) -> Find
     )
 
 
-def _step_for(dependency: str, process: str) -> str:
+def _step_for(dependency: str, error: str, process: str) -> str:
+    if dependency == dependency_health.BROKER and is_out_of_reach(error):
+        return next_steps.restart_server(dependency)
     if dependency in (
         dependency_health.BROKER,
         dependency_health.BROKER_MANAGEMENT,
