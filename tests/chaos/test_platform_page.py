@@ -41,7 +41,9 @@ def backlog(page: Page, connection: str) -> Locator:
 def test_the_broker_stops_and_starts_under_the_open_page(platform: Platform, people: People, page: Page) -> None:
     with stopped(platform, "broker"):
         expect_health(page, "broker", "down")
-        expect(page.locator(".oh-problem--wrong")).to_contain_text([re.compile("none is lost.*restart broker", re.S)])
+        expect(page.locator(".oh-problem--wrong")).to_contain_text(
+            [re.compile("none is lost.*restart broker", re.DOTALL)]
+        )
         expect(page.locator("[data-works]")).to_have_text(
             ["sign-in", "applications and decisions", "uploads", "ratings"]
         )
