@@ -180,6 +180,56 @@ def test_every_printed_link_opens(platform, demo_output):
     assert statuses == dict.fromkeys(links, httpx2.codes.OK)
 
 
+# Names. The demo has used most metrics by now
+
+
+ONLY_IN_THEIR_FAULT = {"onehall_texts_refused", "onehall_unstaffed_services", "onehall_office_reads_total"}
+"""These have no series before a provider refuses a text, an office lacks officers, or an office's staff is read. Their
+process must still declare them, and `make check` compares their labels with the declaration."""
+
+
+@pytest.mark.usefixtures("demo_output")
+def test_every_metric_and_label_of_rules_and_panels_exists(platform, watching, endpoint):
+    prometheus = watching.prometheus
+    promql = [query.expression + query.legend for query in queries()]
+    promql += [rule["expr"] + str(rule.get("annotations")) + str(rule.get("labels")) for rule in shipped.rules(ROOT)]
+
+    with webhook_subscribed(platform, DEPARTMENT, "names", endpoint):
+        wait_until("it is measured", lambda: prometheus.query("onehall_webhook_pending"))
+        with stopped(platform, "registries-cases"):
+            wait_until("it is missing", lambda: prometheus.query("onehall:missing"))
+        wait_until("databases are checked", lambda: prometheus.query("onehall_database_writable"))
+    labels = defaultdict(set)
+    for series in prometheus.get("series", **{"match[]": '{__name__=~".+"}'}):
+        labels[series["__name__"]] |= series.keys()
+
+    assert prometheus.get("metadata").keys() >= ONLY_IN_THEIR_FAULT
+    assert [error for text in promql for error in find_unknown_names(text, labels)] == []
+    groups = prometheus.get("rules")["groups"]
+    assert [rule["lastError"] for group in groups for rule in group["rules"] if rule["health"] != "ok"] == []
+
+
+def find_unknown_names(text, labels):
+    """Yield the metrics and labels that a query, its legend or its templates name, and that are not in `labels`."""
+    # `onehall:known` has each gauge with the gauge's own labels
+    text = re.sub(r'onehall:known\{metric="(\w+)"\}', r"\1", text)
+    selectors = re.findall(r"\b(onehall[_:]\w+(?![\w.])|process_\w+|up(?=\{)|ALERTS)(?:\{([^{}]*)\})?", text)
+    if any(metric in ONLY_IN_THEIR_FAULT for metric, _ in selectors):
+        return
+    available = set()
+    for metric, matchers in selectors:
+        if metric not in labels:
+            yield f"there is no {metric}"
+        available |= labels.get(metric, set())
+        for label in set(re.findall(r"(\w+)(?:=~|!=|=)", matchers)) - labels.get(metric, set()):
+            yield f"{metric} has no label {label}"
+    named = re.findall(r"\$labels\.(\w+)", text) + re.findall(r"\{\{(\w+)\}\}", text)
+    for group in re.findall(r"\b(?:by|on) \(([^)]*)\)", text):
+        named += re.findall(r"\w+", group)
+    for label in set(named) - available:
+        yield f"no metric has the label {label}: {text}"
+
+
 # Faults
 
 
@@ -274,53 +324,3 @@ def test_a_second_fault_is_not_hidden_by_an_unrelated_first(platform, people, al
             people.file_until_answered()
             alerting.require_open(first | second)
     alerting.require_solved(first | second)
-
-
-# Names
-
-
-ONLY_IN_THEIR_FAULT = {"onehall_texts_refused", "onehall_unstaffed_services", "onehall_office_reads_total"}
-"""These have no series before a provider refuses a text, an office lacks officers, or an office's staff is read. Their
-process must still declare them, and `make check` compares their labels with the declaration."""
-
-
-@pytest.mark.usefixtures("demo_output")
-def test_every_metric_and_label_of_rules_and_panels_exists(platform, people, watching, endpoint):
-    prometheus = watching.prometheus
-    promql = [query.expression + query.legend for query in queries()]
-    promql += [rule["expr"] + str(rule.get("annotations")) + str(rule.get("labels")) for rule in shipped.rules(ROOT)]
-
-    with webhook_subscribed(platform, DEPARTMENT, "names", endpoint):
-        wait_until("it is measured", lambda: prometheus.query("onehall_webhook_pending"))
-        with stopped(platform, "registries-cases"):
-            wait_until("it is missing", lambda: prometheus.query("onehall:missing"))
-        wait_until("databases are checked", lambda: prometheus.query("onehall_database_writable"))
-    labels = defaultdict(set)
-    for series in prometheus.get("series", **{"match[]": '{__name__=~".+"}'}):
-        labels[series["__name__"]] |= series.keys()
-
-    assert prometheus.get("metadata").keys() >= ONLY_IN_THEIR_FAULT
-    assert [error for text in promql for error in find_unknown_names(text, labels)] == []
-    groups = prometheus.get("rules")["groups"]
-    assert [rule["lastError"] for group in groups for rule in group["rules"] if rule["health"] != "ok"] == []
-
-
-def find_unknown_names(text, labels):
-    """Yield the metrics and labels that a query, its legend or its templates name, and that are not in `labels`."""
-    # `onehall:known` has each gauge with the gauge's own labels
-    text = re.sub(r'onehall:known\{metric="(\w+)"\}', r"\1", text)
-    selectors = re.findall(r"\b(onehall[_:]\w+(?![\w.])|process_\w+|up(?=\{)|ALERTS)(?:\{([^{}]*)\})?", text)
-    if any(metric in ONLY_IN_THEIR_FAULT for metric, _ in selectors):
-        return
-    available = set()
-    for metric, matchers in selectors:
-        if metric not in labels:
-            yield f"there is no {metric}"
-        available |= labels.get(metric, set())
-        for label in set(re.findall(r"(\w+)(?:=~|!=|=)", matchers)) - labels.get(metric, set()):
-            yield f"{metric} has no label {label}"
-    named = re.findall(r"\$labels\.(\w+)", text) + re.findall(r"\{\{(\w+)\}\}", text)
-    for group in re.findall(r"\b(?:by|on) \(([^)]*)\)", text):
-        named += re.findall(r"\w+", group)
-    for label in set(named) - available:
-        yield f"no metric has the label {label}: {text}"

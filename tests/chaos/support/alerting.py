@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from email import message_from_bytes, policy
 from pathlib import Path
@@ -26,6 +26,7 @@ MINUTE = 10
 LONGER = 26
 KEEP_FIRING = 18
 AGE = 10
+HOUR_OF_AGE = 120
 GROUP_WAIT = 5
 SCRAPE = 3
 
@@ -45,7 +46,8 @@ def shorten_rules(rules: str) -> str:
 
     rules = re.sub(r"(\bfor: |\[|offset )(\d+[mh])\b", shorten, rules)
     rules = re.sub(r"(keep_firing_for: )\w+", rf"\g<1>{KEEP_FIRING}s", rules)
-    return re.sub(r'(_oldest_seconds"\}\) > )\d+', rf"\g<1>{AGE}", rules)
+    rules = re.sub(r'(_oldest_seconds"\}\) > )(60|900)\b', rf"\g<1>{AGE}", rules)
+    return re.sub(r'(_oldest_seconds"\}\) > )3600\b', rf"\g<1>{HOUR_OF_AGE}", rules)
 
 
 def shorten_routes(configuration: str) -> str:
@@ -81,7 +83,8 @@ class Mailbox:
         return "250 OK"
 
     def list_reported(self) -> set[str]:
-        return {mailed.alert for mailed in self.alerts}
+        """A mail may repeat that an earlier alert is solved, because Prometheus sends that again for 15 minutes."""
+        return {mailed.alert for mailed in self.alerts if not mailed.is_solved}
 
     def list_unsolved(self) -> set[str]:
         latest = {mailed.alert: mailed for mailed in self.alerts}
@@ -111,17 +114,17 @@ class Alerting:
         self._await("no more is about to fire", lambda active: "pending" not in active.values())
         self._await(f"{sorted(expected)} are mailed", lambda _: expected <= self.mailbox.list_unsolved())
         hold_for(GROUP_WAIT + SCRAPE)
-        assert self.mailbox.list_unsolved() == expected
+        assert self.mailbox.list_unsolved() == expected, self.mailbox.alerts
 
     def require_solved(self, reported: set[str]) -> None:
         """Wait until all is well. Then exactly the `reported` alerts must have been mailed, and mailed as solved."""
         self.await_quiet()
-        assert self.mailbox.list_reported() == reported
+        assert self.mailbox.list_reported() == reported, self.mailbox.alerts
 
     def await_quiet(self) -> None:
         self._await("every alert has ended", lambda active: not active and not self.mailbox.list_unsolved())
 
-    def _await(self, what: str, holds: Any) -> None:
+    def _await(self, what: str, holds: Callable[[dict[str, str]], bool]) -> None:
         # it polls once a second, because the platform needs the CPU
         for _ in range(SLOW):
             active = self.list_active()
@@ -148,7 +151,7 @@ def alerting_for(platform: Platform) -> Iterator[Alerting]:
         port = stack.enter_context(_running_alertmanager(folder, mail_server.port))
 
         targets = [(program.process, program.port) for program in platform.programs]
-        intervals = {"scrape_interval": f"{SCRAPE}s", "evaluation_interval": "1s"}
+        intervals = {"scrape_interval": f"{SCRAPE}s", "evaluation_interval": "2s"}
         yield Alerting(stack.enter_context(running_prometheus(targets, rules, intervals, port)), mailbox)
 
 
