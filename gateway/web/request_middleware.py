@@ -53,8 +53,9 @@ class RequestContextMiddleware:
             await self._app(scope, receive, send)
             return
         headers = Headers(scope=scope)
-        request_id = correlation_id_of(headers.get("x-request-id"))
-        request_context.enter(request_id, headers.get("traceparent"))
+        ids = Headers() if _may_be_anonymous(scope) else headers
+        request_id = correlation_id_of(ids.get("x-request-id"))
+        request_context.enter(request_id, ids.get("traceparent"))
         # the API saves here who calls (`gateway.api.authentication`)
         state = scope.setdefault("state", {})
         status, began = 500, time.perf_counter()
@@ -76,7 +77,7 @@ class RequestContextMiddleware:
                 response_headers["traceparent"] = request_context.traceparent.get() or ""
             await send(message)
 
-        span = _start_span(scope, headers, request_id)
+        span = _start_span(scope, headers, request_id, ids.get("traceparent"))
         span.activate()
         try:
             await self._app(scope, receive_noting, send_with_ids)
@@ -90,10 +91,15 @@ class RequestContextMiddleware:
             _end_span(span, scope, status)
 
 
-def _start_span(scope: Scope, headers: Headers, request_id: str) -> tracing.Span:
+def _may_be_anonymous(scope: Scope) -> bool:
+    """Whether the request gives or changes a rating. A client may send the same ids with all requests of a visit, and
+    in logs and traces they would link an anonymous rating to its case."""
+    return scope["method"] in ("POST", "PUT") and bool(scope["path"].endswith("/rating"))
+
+
+def _start_span(scope: Scope, headers: Headers, request_id: str, parent: str | None) -> tracing.Span:
     if not tracing.is_enabled():
         return tracing.NO_SPAN
-    parent = headers.get("traceparent")
     is_stream = scope["method"] == "GET" and headers.get("accept") == "text/event-stream"
     if is_stream or scope["path"] in UNCOUNTED or scope["path"].startswith("/static/"):
         return tracing.unrecorded_span(parent)

@@ -1,6 +1,7 @@
 """The spans of the gateway's requests, and of their RPCs."""
 
 import asyncio
+import uuid
 
 import pytest
 
@@ -99,3 +100,23 @@ def test_each_attempt_of_an_rpc_has_a_span_and_a_poll_has_none(collector):
     assert (lost.attributes["onehall.transport"], lost.has_failed) == ("broker", True)
     assert (repeated.attributes["onehall.transport"], repeated.has_failed) == ("http", False)
     assert direct.traceparents[-1] == f"00-{request.trace}-{repeated.id}-01"
+
+
+@pytest.mark.parametrize(
+    ("method", "path"),
+    [
+        ("POST", "/api/v1/cases/OH-1/rating"),
+        ("PUT", "/api/v1/cases/OH-1/rating"),
+        ("POST", "/api/v1/cases/OH-1/encounters/2/rating"),
+    ],
+)
+def test_a_rating_takes_no_ids_from_its_caller(collector, gateway, method, path):
+    """An app may use one trace for a whole visit, which would link an anonymous rating to the filing of its case."""
+    ids = {"traceparent": f"00-{TRACE_ID}-00f067aa0ba902b7-01", "X-Request-ID": str(uuid.uuid4())}
+    with collector.exporting():
+        traced = gateway.request(method, path, headers=ids)
+    untraced = gateway.request(method, path, headers=ids)
+    assert TRACE_ID not in {span.trace for span in collector.spans}
+    for response in (traced, untraced):
+        assert TRACE_ID not in response.headers["traceparent"]
+        assert response.headers["x-request-id"] != ids["X-Request-ID"]
