@@ -48,6 +48,9 @@ def why_down(process: str) -> str:
     """Return the command that shows why a process does not run."""
     if _is_local():
         return log_of(process)
+    if _is_kubernetes() and ":" in process:
+        # a pod that does not respond is known only by its address
+        return f"kubectl -n onehall get pods --field-selector status.podIP={urlsplit('//' + process).hostname}"
     if _is_kubernetes():
         return f"kubectl -n onehall describe pods -l app.kubernetes.io/name={process}"
     return f"docker compose ps -a {process}"

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from chassis.diagnostics import next_steps
+from chassis.diagnostics.backlogs import find_age
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessStatus, parse_time
 from chassis.relay.queue_depths import WINDOW
@@ -18,14 +20,24 @@ uses the same time."""
 
 
 def find(statuses: Iterable[ProcessStatus]) -> list[Finding]:
-    """Return a finding for each queue that does not start or is not read in time, and one finding for all healthy
-    queues."""
+    """Return a finding for each queue that has a fault or is not counted, and one finding for all healthy queues."""
     statuses = list(statuses)
     found = [*_stuck(statuses), *about_each_queue(statuses)]
     well = [each for each in found if each.state == State.WELL]
     values = {"number": len(well), "waiting": sum(each.values["waiting"] for each in well)}
-    wrong = [each for each in found if each.state == State.WRONG]
-    return wrong + ([Finding(State.WELL, "queues-well", values)] if well else [])
+    others = [_with_own_step(finding) for finding in found if finding.state != State.WELL]
+    # a department's dead letters are its own business, so they are no fault
+    others += [
+        replace(finding, state=State.NOTE, code="program-dead-letters") for finding in well if finding.values["dead"]
+    ]
+    return others + ([Finding(State.WELL, "queues-well", values)] if well else [])
+
+
+def _with_own_step(finding: Finding) -> Finding:
+    """`onehall doctor` is no next step for a finding that it shows itself, because it has found no cause."""
+    if finding.code != "queues-unseen":
+        return finding
+    return replace(finding, next=next_steps.log_of(f"relay-{finding.values['source']}"))
 
 
 def _stuck(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
@@ -41,8 +53,14 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     known = list(statuses)
     running = {each.process for each in known if each.status}
     for each in known:
-        for queue in (each.status or {}).get("queues", ()):
-            yield _about_queue(queue, running)
+        status = each.status or {}
+        for queue in status.get("queues", ()):
+            # Version skew with 0.6: its relays do not say when they have counted
+            if "at" in queue and find_age(status, queue["at"]) is None:
+                step = next_steps.inspect_server("broker")
+                yield Finding(State.UNSEEN, "queue-uncounted", {"queue": queue["queue"]}, parse_time(queue["at"]), step)
+            else:
+                yield _about_queue(queue, running)
     leaders = {each.process for each in known if each.status and "queues" in each.status}
     for source in topology.publishers():
         if f"relay-{source}" not in leaders:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from chassis.diagnostics.backlogs import WEBHOOKS
 from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
 
@@ -22,6 +23,14 @@ def _explains(cause: Finding, effect: Finding) -> bool:
         return _explains_part(cause, effect)
     if effect.code == "outbox-late":
         return _stops_relay(cause, effect.values["service"])
+    if effect.code == "queues-unseen":
+        return _stops_relay(cause, effect.values["source"]) or _stops_counting(cause)
+    if effect.code == "queue-uncounted":
+        return _stops_counting(cause) or (cause.code == "queue-stuck" and cause.values == effect.values)
+    if effect.code == "deliveries-unseen":
+        return _stops_sender(cause, effect.values["process"])
+    if effect.code == "messages-late":
+        return cause.code == "part-fails" and cause.values["part"] == dependency_health.provider("mail")
     if effect.code == "parked-late":
         # the earlier event for which they wait is in a queue of the service, or among its dead letters
         return cause.code in ("queue-late", "queue-dead-letters") and cause.values["reader"] == effect.values["service"]
@@ -43,6 +52,17 @@ def _stops_relay(cause: Finding, service: str) -> bool:
     if cause.code in _OF_DATABASE:
         return bool(cause.values["service"] == service)
     return cause.code == "platform-down"
+
+
+def _stops_counting(cause: Finding) -> bool:
+    """Whether the broker, its management plugin or its resources fail."""
+    return cause.code == "part-fails" and bool(cause.values["part"].startswith(dependency_health.BROKER))
+
+
+def _stops_sender(cause: Finding, process: str) -> bool:
+    if cause.code in _OF_DATABASE:
+        return process.endswith(f"-{cause.values['service']}")
+    return process == WEBHOOKS and _stops_counting(cause)
 
 
 def _explains_part(cause: Finding, effect: Finding) -> bool:

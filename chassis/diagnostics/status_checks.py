@@ -10,6 +10,7 @@ from typing import Any
 
 from chassis.diagnostics import (
     clock_skew,
+    delivery_checks,
     dependency_reports,
     expiries,
     impact,
@@ -58,6 +59,7 @@ def about_work(statuses: Sequence[ProcessStatus]) -> list[Finding]:
         *_about_calendar(statuses),
         *_about_proxies(statuses),
         *queue_checks.find(statuses),
+        *delivery_checks.find(statuses),
     ]
 
 
@@ -206,7 +208,7 @@ def _about_dependency(dependency: str, seen: Sequence[DependencyReport]) -> Find
         "part-fails",
         values | {"fault": failure.error, "reporters": ", ".join(by)},
         failure.since,
-        _step_for(dependency, str(failure.error), by[0]),
+        _step_for(dependency, str(failure.error), by),
         what=name,
         says=(impact.error_text_of(dependency, str(failure.error)),),
         hurt=impact.of_dependency(dependency),
@@ -214,9 +216,11 @@ def _about_dependency(dependency: str, seen: Sequence[DependencyReport]) -> Find
     )
 
 
-def _step_for(dependency: str, error: str, process: str) -> str:
+def _step_for(dependency: str, error: str, reporters: Sequence[str]) -> str:
+    process = reporters[0]
     if dependency == dependency_health.BROKER and is_out_of_reach(error):
-        return next_steps.restart_server(dependency)
+        # if the broker itself is gone, several processes miss it
+        return next_steps.restart_server(dependency) if len(reporters) > 1 else next_steps.log_of(process)
     if dependency in (
         dependency_health.BROKER,
         dependency_health.BROKER_MANAGEMENT,

@@ -47,6 +47,8 @@ class Progress(StrEnum):
     DELIVERED = "delivered"
     TAKEN = "taken"
     """Inferred: it is no longer in the queue, and is no dead letter."""
+    NOT_KEPT = "not-kept"
+    """It has left a webhook's queue, and its delivery, which may have failed, was deleted since."""
     PARKED = "parked"
     DEAD = "dead"
     MAYBE_DEAD = "maybe-dead"
@@ -186,6 +188,13 @@ def _locate_at_service(queued: _InQueue, inbox: InboxProgress | None) -> Progres
 def _locate_at_subscriber(queued: _InQueue, delivery: WebhookDelivery | None) -> Progress:
     if delivery is not None:
         return _locate_at_webhook(delivery)
+    progress = _infer_from_queue(queued)
+    if progress is Progress.TAKEN and queued.stored and queued.stored["is_webhook"]:
+        return Progress.NOT_KEPT
+    return progress
+
+
+def _infer_from_queue(queued: _InQueue) -> Progress:
     if queued.is_dead:
         return Progress.DEAD
     if queued.is_replaying:

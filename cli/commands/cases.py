@@ -42,6 +42,7 @@ WORDS = {
     Progress.PARKED: PARKED,
     Progress.DEAD: DEAD,
     Progress.FAILED: DEAD,
+    Progress.NOT_KEPT: UNKNOWN,
     Progress.MAYBE_DEAD: UNKNOWN,
     Progress.UNKNOWN: UNKNOWN,
 }
@@ -155,14 +156,15 @@ def _event_line(event: TracedEvent, seen: Observations) -> Line:
     cause = f" (request {event['request']})" if event["request"] else ""
     if not is_published:
         return Line(State.WELL, what, f"not published yet{cause}", next="onehall events queues", more=more, at=at)
-    words = {name: WORDS[progress] for name, progress in case_trace.locate(event, seen).items()}
+    located = case_trace.locate(event, seen)
+    words = {name: WORDS[progress] for name, progress in located.items()}
     state = State.WELL
     if {DEAD, PARKED} & set(words.values()):
         state = State.WRONG
     elif UNKNOWN in words.values():
         state = State.UNSEEN
     message = "; ".join(f"{name}: {word}" for name, word in words.items())
-    step = f"onehall events show --id {event['id']}" if DEAD in words.values() else None
+    step = f"onehall events show --id {event['id']}" if Progress.DEAD in located.values() else None
     return Line(state, what, message + cause, next=step, more=more | {"subscribers": words}, at=at)
 
 

@@ -122,6 +122,8 @@ class _Same:
 _SAME: Final = {
     "replica-down": _Same("ProcessDown", {"process": "process"}),
     "outbox-late": _Same("OutboxTooOld", {"source": "service"}),
+    "messages-late": _Same("MailPending"),
+    "webhook-late": _Same("WebhookLate", {"queue": "queue"}),
     "parked-late": _Same("EventsParked", {"service": "service"}),
     "services-unstaffed": _Same("ServiceWithoutOfficer", {"department": "department", "region": "region"}),
     "certificate-ended": _Same("CertificateEnds", {"name": "name"}),
@@ -157,7 +159,7 @@ def _follows_dependency(alert: Alert, dependency: str, fault: str | None) -> boo
         case "QueuesUnwatched" | "SubscribersUnwatched" if dependency == dependency_health.BROKER_MANAGEMENT:
             return True
         case "MailPending":
-            return dependency.startswith(dependency_health.provider(""))
+            return dependency == dependency_health.provider("mail")
         case "RegistryQuestionsLate":
             is_of_evidence = dependency != dependency_health.REGISTER_OF_PERSONS
             return is_of_evidence and dependency.startswith(dependency_health.register(""))

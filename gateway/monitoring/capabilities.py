@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from chassis.diagnostics.backlogs import SENDER, WEBHOOKS
+from chassis.diagnostics.findings import Finding, State
 from chassis.observability import dependency_health
 from gateway.monitoring.health import Health, Healths
-from gateway.monitoring.traffic import SENDER, WEBHOOKS
 
 _PROVIDERS: Final = dependency_health.provider("")
 
@@ -29,8 +31,10 @@ class Capability:
             return False
         if any(healths.database(service) != Health.WELL for service in self.services):
             return False
-        # calls go over HTTP while the broker is down, so only what workers pass on needs it
+        # calls go over HTTP while the gateway lacks the broker, so they fail only if a service alone lacks it
         if self.workers and healths.broker() != Health.WELL:
+            return False
+        if healths.link("gateway") == Health.WELL and any(healths.link(name) != Health.WELL for name in self.services):
             return False
         return not healths.is_queue_failing(*self.queues) and not healths.is_dependency_failing(*self.dependencies)
 
@@ -47,6 +51,19 @@ CAPABILITIES: Final = (
 )
 
 
-def list_working(healths: Healths) -> list[str]:
-    """Return the names of the capabilities of which every part is known to work."""
+_OF_KNOWN_REACH: Final = (
+    *("process-down", "process-missing", "replica-down", "database-fails", "part-fails"),
+    *("queue-late", "queue-dead-letters", "program-late", "program-stopped", "webhook-late"),
+)
+"""The faults whose effect `Capability.works` knows. Any other one, such as a full disk, may stop anything."""
+
+_MAY_HIDE_A_STOP: Final = ("queues-unseen", "queue-uncounted", "deliveries-unseen")
+
+
+def list_working(healths: Healths, causes: Sequence[Finding]) -> list[str]:
+    """Return the names of the capabilities of which every part is known to work. `causes` are the findings that no
+    other one explains."""
+    for finding in causes:
+        if finding.code in _MAY_HIDE_A_STOP or (finding.state == State.WRONG and finding.code not in _OF_KNOWN_REACH):
+            return []
     return [capability.name for capability in CAPABILITIES if capability.works(healths)]

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from chassis.diagnostics.backlogs import Backlogs
 from chassis.diagnostics.process_status import ProcessStatus
 from chassis.util import clock
-from gateway.monitoring.traffic import Poll
 from onehall.contracts import topology
 
 ALL_SUBSCRIPTIONS = f"{topology.SUBSCRIPTION_PREFIX}*"
@@ -49,11 +49,11 @@ def find_publisher(queue: str) -> str | None:
 def count_dead_letters(statuses: Sequence[ProcessStatus]) -> list[DeadLetterCount]:
     """Return a count for every queue: first those with dead letters, then the unknown ones, then the empty ones."""
     counts = {queue: DeadLetterCount(queue) for queue in (*_PUBLISHER_OF_QUEUE, ALL_SUBSCRIPTIONS)}
-    poll = Poll(clock.now(), statuses)
-    for name in poll.queues:
-        measured = poll.backlogs.get(name)
+    backlogs = Backlogs(statuses)
+    for name in backlogs.queues:
+        measured = backlogs.waiting.get(name)
         counts[name] = (
-            DeadLetterCount(name, measured.dead, poll.at - measured.age) if measured else DeadLetterCount(name)
+            DeadLetterCount(name, measured.dead, clock.now() - measured.age) if measured else DeadLetterCount(name)
         )
         if find_publisher(name) == topology.SUBSCRIBABLE:
             counts.pop(ALL_SUBSCRIPTIONS, None)

@@ -8,10 +8,11 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from chassis.diagnostics import process_status
+from chassis.diagnostics.backlogs import SENDER, WEBHOOKS
 from chassis.diagnostics.process_status import ProcessStatus
 from chassis.observability import counters
-from gateway.monitoring.health import Health, Healths, worst
-from gateway.monitoring.traffic import SENDER, WEBHOOKS, Backlog, Traffic
+from gateway.monitoring.health import Health, Healths, carry, worst
+from gateway.monitoring.traffic import Backlog, Traffic
 from gateway.rpc.broker import VERSION_ENTRY
 from onehall.contracts import topology
 
@@ -100,6 +101,11 @@ class Diagram:
     dead_letters: int | None
 
     @property
+    def has_unknown_backlog(self) -> bool:
+        outboxes = [service.published for service in self.services if service.published]
+        return self.dead_letters is None or any(outbox.backlog is None for outbox in outboxes)
+
+    @property
     def subscribers_health(self) -> Health:
         if self.subscribers is None:
             return Health.UNKNOWN
@@ -126,7 +132,7 @@ class DiagramBuilder:
         return Diagram(
             channels=tuple(self._channel(name) for name in CHANNELS),
             gateway=gateway,
-            calls=Connection(self._link(GATEWAY), self._call_rate("rpc", *topology.SERVICES)),
+            calls=Connection(self._healths.link(GATEWAY), self._call_rate("rpc", *topology.SERVICES)),
             direct_calls=self._call_rate("rpc_http", *topology.SERVICES),
             broker=Part("broker", broker, () if broker == Health.DOWN else tuple(sorted(reported))),
             services=tuple(self._service(name) for name in topology.SERVICES),
@@ -140,13 +146,9 @@ class DiagramBuilder:
         versions = {str(replica["version"]) for replica in replicas if "version" in replica}
         return Part(name, self._healths.process(name), tuple(sorted(versions)), len(replicas))
 
-    def _link(self, process: str) -> Health:
-        """Return the health of the connection between a process and the broker."""
-        return _carry(worst(self._healths.process(process), self._healths.broker()))
-
     def _channel(self, name: str) -> Channel:
         rate = self._traffic.rate(GATEWAY, f"requests.{name}")
-        return Channel(name, Connection(_carry(self._healths.process(GATEWAY)), rate))
+        return Channel(name, Connection(carry(self._healths.process(GATEWAY)), rate))
 
     def _call_rate(self, transport: str, *services: str) -> float | None:
         return self._traffic.rate(GATEWAY, *(f"{transport}.{service}" for service in services))
@@ -154,15 +156,15 @@ class DiagramBuilder:
     def _service(self, name: str) -> Service:
         relay = f"relay-{name}"
         queues = [topology.service_queue(name, source).name for source in topology.SUBSCRIPTIONS[name]]
-        consumed = self._queue(self._link(name), self._traffic.rate(name, counters.EVENTS), *queues)
-        published = self._queue(self._link(relay), self._traffic.rate(relay, counters.PUBLISHED), relay)
+        consumed = self._queue(self._healths.link(name), self._traffic.rate(name, counters.EVENTS), *queues)
+        published = self._queue(self._healths.link(relay), self._traffic.rate(relay, counters.PUBLISHED), relay)
         workers = [process.name for process in process_status.expected() if process.name.endswith(f"-{name}")]
         call_rate = self._traffic.rate(GATEWAY, f"rpc.{name}", f"rpc_http.{name}")
         return Service(
             part=self._process(name),
             database=self._healths.database(name),
             workers=tuple(self._worker(worker) for worker in workers),
-            calls=Connection(_carry(self._healths.process(name)), call_rate),
+            calls=Connection(carry(self._healths.process(name)), call_rate),
             consumed=consumed,
             published=published if name in topology.publishers() else None,
         )
@@ -173,8 +175,8 @@ class DiagramBuilder:
             return Worker(part, None)
         rate = self._traffic.rate(name, counters.DELIVERED)
         if name in (SENDER, WEBHOOKS):
-            return Worker(self._with_providers(part), self._queue(_carry(part.health), rate, name))
-        return Worker(part, Connection(_carry(part.health), rate))
+            return Worker(self._with_providers(part), self._queue(carry(part.health), rate, name))
+        return Worker(part, Connection(carry(part.health), rate))
 
     def _with_providers(self, part: Part) -> Part:
         if part.name == SENDER and self._healths.is_provider_failing():
@@ -201,19 +203,16 @@ class DiagramBuilder:
         if self._traffic.is_webhook(queue) and self._traffic.backlog(WEBHOOKS) is None:
             return Subscriber(queue, Health.UNKNOWN, events)
         is_behind = events.backlog.since is not None and self._at - events.backlog.since > BEHIND
-        return Subscriber(queue, Health.DEGRADED if is_behind or events.backlog.dead else Health.WELL, events)
+        if is_behind or events.backlog.dead or events.backlog.failed:
+            return Subscriber(queue, Health.DEGRADED, events)
+        return Subscriber(queue, Health.WELL, events)
 
     def _subscription(self, *queues: str) -> Connection:
         relay = f"relay-{topology.SUBSCRIBABLE}"
         rate = self._traffic.rate(relay, *(f"{counters.PUBLISHED}.{queue}" for queue in queues))
-        return self._queue(_carry(self._healths.broker()), rate if self._traffic.is_continuous else None, *queues)
+        return self._queue(carry(self._healths.broker()), rate if self._traffic.is_continuous else None, *queues)
 
     def _count_dead_letters(self) -> int | None:
         own = [queue.name for source in topology.sources() for queue in topology.service_queues(source)]
         backlog = self._traffic.backlog(*own, *self._traffic.list_subscriptions())
         return backlog.dead if backlog else None
-
-
-def _carry(health: Health) -> Health:
-    """Return the health of a connection to a part. One working replica is enough for it."""
-    return Health.WELL if health == Health.DEGRADED else health

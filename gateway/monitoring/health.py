@@ -34,6 +34,11 @@ def worst(*healths: Health) -> Health:
     return min(healths, key=list(Health).index)
 
 
+def carry(health: Health) -> Health:
+    """Return the health of a connection to a part. One working replica is enough for it."""
+    return Health.WELL if health == Health.DEGRADED else health
+
+
 class Healths:
     """Looks up the health of a part. Without a finding about it, that is unknown."""
 
@@ -42,6 +47,7 @@ class Healths:
         self._databases: dict[str, Health] = {}
         self._dependencies: dict[str, Health] = {}
         self._failing_queues: set[str] = set()
+        self._without_broker: set[str] = set()
         for finding in findings:
             if finding.code in _OF_PROCESS:
                 self._processes[finding.values["process"]] = _OF_PROCESS[finding.code]
@@ -49,6 +55,8 @@ class Healths:
                 self._databases[finding.values["service"]] = _OF_DATABASE[finding.code]
             elif finding.code in _OF_DEPENDENCY:
                 self._dependencies[finding.values["part"]] = _OF_DEPENDENCY[finding.code]
+                if (finding.code, finding.values["part"]) == ("part-fails", dependency_health.BROKER):
+                    self._without_broker = set(finding.values["reporters"].split(", "))
             elif finding.state == State.WRONG and "queue" in finding.values:
                 self._failing_queues.add(finding.values["queue"])
 
@@ -59,10 +67,20 @@ class Healths:
         return self._databases.get(service, Health.UNKNOWN)
 
     def broker(self) -> Health:
-        health = self._dependencies.get(dependency_health.BROKER, Health.UNKNOWN)
-        if self.is_dependency_failing(f"{dependency_health.BROKER}-"):
-            return worst(health, Health.DEGRADED)
-        return health
+        """The gateway is always connected, so while it does not miss the broker, the fault is between the broker and
+        those who do."""
+        is_gone = "gateway" in self._without_broker and len(self._without_broker) > 1
+        if is_gone or self.is_dependency_failing(dependency_health.BROKER_RESOURCES):
+            return Health.DOWN
+        if self.is_dependency_failing(dependency_health.BROKER):
+            return Health.DEGRADED
+        return self._dependencies.get(dependency_health.BROKER, Health.UNKNOWN)
+
+    def link(self, process: str) -> Health:
+        """Return the health of the connection between a process and the broker."""
+        if process in self._without_broker:
+            return Health.DOWN
+        return carry(worst(self.process(process), self.broker()))
 
     def is_dependency_failing(self, *prefixes: str) -> bool:
         return any(name.startswith(prefixes) and health == Health.DOWN for name, health in self._dependencies.items())

@@ -11,6 +11,7 @@ from functools import partial
 from typing import Final, Generic, TypeVar
 
 from chassis.diagnostics import process_status, status_checks
+from chassis.diagnostics.backlogs import Backlogs
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus
 from chassis.util import clock
@@ -120,11 +121,14 @@ class Poller:
         statuses = await self._statuses.reload(self._poll_statuses)
         # on a local platform, one of the checks opens a connection
         findings = await asyncio.to_thread(_check, statuses, of_services)
-        faults = sum(finding.state == State.WRONG for finding in findings)
+        faults = sum(finding.state in (State.WRONG, State.UNSEEN) for finding in findings)
         if faults != self._faults_when_asked and self._services.age >= SERVICES_MIN_SECONDS:
             self._faults_when_asked = faults
             self._services.reload(ask_services)
-        findings += of_services.findings if of_services else [Finding(State.UNSEEN, "services-unseen")]
+        if of_services:
+            findings += [finding for finding in of_services.findings if not _is_overtaken(finding, statuses)]
+        else:
+            findings.append(Finding(State.UNSEEN, "services-unseen"))
         return self._builder.build(self._now(), statuses, findings, reading)
 
     async def _read_prometheus(self) -> Reading | None:
@@ -137,6 +141,14 @@ class Poller:
             return await asyncio.to_thread(self._poll_processes)
         except ProcessesNotFound:
             return []
+
+
+def _is_overtaken(finding: Finding, statuses: list[ProcessStatus]) -> bool:
+    """Whether a relay has emptied the outbox that its service reported as late, up to a minute ago."""
+    if finding.code != "outbox-late":
+        return False
+    outbox = Backlogs(statuses).waiting.get(f"relay-{finding.values['service']}")
+    return outbox is not None and outbox.waiting == 0
 
 
 def _check(statuses: list[ProcessStatus], of_services: ServiceFindings | None) -> list[Finding]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Final
 
@@ -16,13 +16,18 @@ RESOLVE_TIME: Final = timedelta(minutes=3)
 class RecentFaults:
     def __init__(self) -> None:
         self._last_seen: dict[tuple[str, str], tuple[Finding, datetime]] = {}
+        self._ended: list[tuple[Finding, datetime]] = []
 
-    def record(self, now: datetime, findings: Iterable[Finding]) -> None:
+    def record(self, now: datetime, findings: Sequence[Finding]) -> None:
+        """A fault has ended only if its check has passed. It may also be missing because the check was not made."""
         for finding in findings:
             if finding.state == State.WRONG:
                 self._last_seen[finding.code, finding.to_line().what] = (finding, now)
         self._last_seen = {key: seen for key, seen in self._last_seen.items() if now - seen[1] < RESOLVE_TIME}
+        passed = {finding.to_line().what for finding in findings if finding.state == State.WELL}
+        is_all_checked = all(finding.state != State.UNSEEN for finding in findings)
+        self._ended = [seen for (_, what), seen in self._last_seen.items() if is_all_checked or what in passed]
 
     def explain(self, alert: Alert) -> bool:
-        """Whether the alert began during a recent fault that causes it."""
-        return is_explained(alert, [finding for finding, at in self._last_seen.values() if alert.since <= at])
+        """Whether the alert began during a fault that causes it, and has just ended."""
+        return is_explained(alert, [finding for finding, at in self._ended if alert.since <= at])

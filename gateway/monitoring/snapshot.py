@@ -42,7 +42,7 @@ class Snapshot:
             return Health.DOWN
         if self.resolving:
             return Health.DEGRADED
-        return Health.UNKNOWN if State.UNSEEN in states else Health.WELL
+        return Health.UNKNOWN if State.UNSEEN in states or self.diagram.has_unknown_backlog else Health.WELL
 
 
 class SnapshotBuilder:
@@ -66,15 +66,16 @@ class SnapshotBuilder:
         unexplained = [alert for alert in firing or () if not is_explained(alert, wrong)]
         alerts = tuple(alert for alert in unexplained if not self._recent_faults.explain(alert))
         healths = Healths(findings)
+        causes = root_causes.without_effects(findings)
         # an alert that no finding explains may be about any capability
         can_tell = bool(wrong) and not any(alert.is_page for alert in alerts)
         return Snapshot(
             at=at,
             diagram=DiagramBuilder(at, statuses, healths, self._traffic).build(),
-            findings=tuple(root_causes.without_effects(findings)),
+            findings=tuple(causes),
             alerts=alerts,
             resolving=tuple(alert for alert in unexplained if alert not in alerts),
             charts=reading.charts if reading else (),
             has_prometheus=self._has_prometheus,
-            working=tuple(capabilities.list_working(healths)) if can_tell else (),
+            working=tuple(capabilities.list_working(healths, causes)) if can_tell else (),
         )

@@ -38,6 +38,7 @@ class StoredQueue(TypedDict):
     dead: list[int]
     replaying_after: int | None
     """the queue is being filled from the history, and has not got the events after this position yet"""
+    is_webhook: bool
     is_oldest_known: bool
     """False if the oldest waiting event may be too far back for the relay to find it"""
 

@@ -43,6 +43,7 @@ TONES: Final = {
     Progress.HANDLED: Tone.ARRIVED,
     Progress.DELIVERED: Tone.ARRIVED,
     Progress.TAKEN: Tone.INFERRED,
+    Progress.NOT_KEPT: Tone.UNKNOWN,
     Progress.PARKED: Tone.STUCK,
     Progress.DEAD: Tone.STUCK,
     Progress.MAYBE_DEAD: Tone.DOUBTFUL,
@@ -145,7 +146,10 @@ class TraceView:
         tone = self.tone
         events, notify = self.replies.events, self.replies.notify
         if tone is Tone.UNKNOWN and not self.problems:
-            return self._t("trace.verdict-not-asked" if self.ways else "trace.verdict-dropped")
+            if not self.ways:
+                return self._t("trace.verdict-dropped")
+            if not self.replies.is_rating_asked:
+                return self._t("trace.verdict-not-asked")
         is_whole = events and notify and notify["is_complete"] and not events["omitted"] and not self.dropped
         if tone in (Tone.ARRIVED, Tone.INFERRED) and not is_whole:
             return self._t("trace.verdict-shown")

@@ -37,7 +37,8 @@ class Problem:
 
 def list_problems(snapshot: Snapshot, translate: Catalogue) -> list[Problem]:
     """Return all findings and alerts, with what is wrong first."""
-    problems = [_describe_finding(finding, translate.language) for finding in snapshot.findings]
+    ours_first = sorted(snapshot.findings, key=lambda finding: bool(finding.more.get("is_theirs")))
+    problems = [_describe_finding(finding, translate.language) for finding in ours_first]
     problems += _describe_alerts(snapshot.alerts, State.WRONG, translate)
     problems += _describe_alerts(snapshot.resolving, State.NOTE, translate)
     return sorted(problems, key=lambda problem: list(State).index(problem.state))

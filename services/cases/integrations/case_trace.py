@@ -37,8 +37,8 @@ _EVENTS = text(
     """
 )
 _SUBSCRIPTIONS = text(
-    "SELECT id::text, owner, name, patterns, start, created_at FROM subscriptions WHERE ended_at IS NULL"
-    " ORDER BY created_at, owner, name"
+    "SELECT id::text, owner, name, patterns, start, created_at, delivery FROM subscriptions"
+    " WHERE ended_at IS NULL ORDER BY created_at, owner, name"
 )
 _PREVIOUS_FILTERS = text(
     "SELECT id, queue, patterns, until FROM former_filters WHERE until IS DISTINCT FROM 0 ORDER BY id"
@@ -78,6 +78,7 @@ class _Subscriber:
     patterns: Sequence[str]
     previous_filters: Sequence[Any]
     starts_at: datetime | None
+    is_webhook: bool
 
     def gets(self, event: Any) -> bool:
         """A subscription gets what is published after its start. That time is not stored, so an event that waited in
@@ -116,11 +117,13 @@ def load_case_events(session: Session, number: str, limit: int | None = None) ->
     queues = {queue.name for queue in topology.service_queues(topology.SUBSCRIBABLE)}
     for event in events:
         queues.update(event["subscribers"])
+    webhooks = {subscriber.queue for subscriber in subscribers if subscriber.is_webhook}
+    stored = session.execute(_QUEUES, {"queues": list(queues)})
     return {
         "read_at": time_view(case.read_at),
         "events": events,
         "omitted": max(case.events - len(rows), 0),
-        "queues": {row.queue: _queue_view(row) for row in session.execute(_QUEUES, {"queues": list(queues)})},
+        "queues": {row.queue: _queue_view(row, is_webhook=row.queue in webhooks) for row in stored},
         "parts": case.parts,
     }
 
@@ -133,7 +136,8 @@ def _load_subscribers(session: Session) -> list[_Subscriber]:
     for row in session.execute(_SUBSCRIPTIONS):
         queue = topology.subscription_queue(row.owner, row.name).name
         starts_at = _parse_start(row.start, row.created_at)
-        subscribers.append(_Subscriber(row.id, queue, row.patterns, previous_filters[queue], starts_at))
+        is_webhook = row.delivery == "webhook"
+        subscribers.append(_Subscriber(row.id, queue, row.patterns, previous_filters[queue], starts_at, is_webhook))
     return subscribers
 
 
@@ -180,7 +184,7 @@ def _event_view(row: Any, subscribers: Sequence[_Subscriber], deliveries: dict[s
     }
 
 
-def _queue_view(row: Any) -> StoredQueue:
+def _queue_view(row: Any, *, is_webhook: bool) -> StoredQueue:
     return {
         "counted_at": time_view(row.looked_at),
         "counted_until": row.position,
@@ -188,5 +192,6 @@ def _queue_view(row: Any) -> StoredQueue:
         "handled_until": row.handled,
         "dead": row.dead,
         "replaying_after": row.replaying_after,
+        "is_webhook": is_webhook,
         "is_oldest_known": row.position - row.handled <= MAX_POSITIONS,
     }

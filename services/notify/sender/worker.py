@@ -19,7 +19,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 
 from chassis.db.database import Database, Session
@@ -233,6 +233,8 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
         pending, oldest_seconds = store.count_pending(session)
         metrics.deliveries_pending.set(pending)
         metrics.deliveries_oldest_seconds.set(oldest_seconds)
+        due_since = (now - timedelta(seconds=oldest_seconds)).isoformat(timespec="seconds") if oldest_seconds else None
+        statusz.add_entry(f"{statusz.MESSAGES}_since", lambda: due_since)
         statusz.show_measurement(statusz.MESSAGES, pending)
         self._route.texts.share(session)
 

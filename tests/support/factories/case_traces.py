@@ -30,6 +30,7 @@ def case_events(*events, omitted=0, **of_queues) -> CaseEvents:
         "handled_until": 0,
         "dead": [],
         "replaying_after": None,
+        "is_webhook": False,
         "is_oldest_known": True,
     }
     queues = dict.fromkeys((QUEUE, "notify.cases", "rating.cases"), queue | of_queues)

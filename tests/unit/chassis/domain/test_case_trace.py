@@ -23,6 +23,7 @@ BEHIND, PAST = (QueueCount(3, 0, datetime.fromisoformat(since)) for since in (WR
         pytest.param(QueueCount(0, 0, None, datetime.fromisoformat(WRITTEN)), {}, Progress.UNKNOWN, id="queue down"),
         pytest.param(EMPTY, {"counted_until": 10}, Progress.UNCOUNTED, id="published after the count"),
         pytest.param(EMPTY, {"waiting": 1}, Progress.WAITING, id="counts differ"),
+        pytest.param(EMPTY, {"is_webhook": True}, Progress.NOT_KEPT, id="a webhook's delivery was pruned"),
         pytest.param(BEHIND, {}, Progress.WAITING, id="in the backlog"),
         pytest.param(PAST, {}, Progress.TAKEN, id="older than the backlog"),
         pytest.param(PAST, {"is_oldest_known": False}, Progress.UNKNOWN, id="backlog of unknown age"),

@@ -7,6 +7,8 @@ from datetime import timedelta
 import httpx2
 import pytest
 
+from chassis.diagnostics.finding_records import to_record
+from chassis.diagnostics.findings import Finding, State
 from chassis.util import clock
 from gateway.monitoring import prometheus
 from gateway.monitoring.alerts import Alert
@@ -104,6 +106,111 @@ def test_processes_that_cannot_be_reached_are_unknown(watched):
 def test_a_service_that_cannot_be_asked_for_its_checks_is_not_well(watched):
     watched.rpc.answers["cases.list_findings"] = ServiceUnavailable("cases")
     assert watched.look().verdict == "unknown"
+
+
+def without_leader(watched):
+    for entry in ("queues", "unsent"):
+        del watched.statuses["relay-cases"][entry]
+
+
+def late_outbox(watched):
+    late = Finding(State.WRONG, "outbox-late", {"service": "cases", "waiting": 3})
+    watched.rpc.answers["cases.list_findings"] = {"findings": [to_record(late)]}
+    watched.statuses["relay-cases"]["unsent"] = 3
+
+
+def ago(watched, **time):
+    return (watched.now - timedelta(**time)).isoformat()
+
+
+@pytest.mark.parametrize(
+    ("blind", "problems"),
+    [
+        (without_leader, ["queues-unseen"]),
+        (lambda watched: watched.queue("notify.cases").update(at=ago(watched, hours=3)), ["queue-uncounted"]),
+        (lambda watched: watched.statuses["relay-cases"]["queues"].pop(), []),
+        (lambda watched: watched.statuses["webhooks-cases"].pop("webhooks"), ["deliveries-unseen"]),
+    ],
+    ids=["no relay leads", "old count", "queue not reported", "no dispatcher leads"],
+)
+def test_a_backlog_that_nobody_counts_is_no_all_clear(watched, blind, problems):
+    blind(watched)
+    shown = watched.look()
+    assert (shown.verdict, shown.problems) == ("unknown", problems)
+    assert "All is well" not in shown.text
+
+
+def test_stuck_deliveries_are_found_without_prometheus(watched):
+    watched.statuses["sender-notify"] |= {"messages": 50_000, "messages_since": ago(watched, hours=1)}
+    watched.statuses["webhooks-cases"]["webhooks"] = [
+        {"queue": "dept.late.x", "waiting": 4, "since": ago(watched, hours=20), "failed": 0},
+        {"queue": "dept.failed.x", "waiting": 0, "since": None, "failed": 900},
+    ]
+    for queue in ("dept.late.x", "dept.failed.x"):
+        watched.queue(queue).update(is_webhook=True)
+    shown = watched.look()
+    assert shown.problems == ["messages-late", "webhook-late"]
+    assert shown.not_well == {"subscribers": "degraded", "dept.late.x": "down", "dept.failed.x": "degraded"}
+    assert "900 deliveries to the webhook of failed were given up" in shown.text
+
+
+def full_disk(watched):
+    watched.statuses["cases"]["disk_free"] = {"size": 0, "ratio": 0.0}
+
+
+@pytest.mark.parametrize("fault", [late_outbox, full_disk])
+def test_nothing_is_said_to_work_beside_a_fault_of_unknown_reach(watched, fault):
+    fault(watched)
+    shown = watched.look()
+    assert (shown.verdict, shown.working) == ("down", [])
+
+
+def test_a_late_outbox_ends_as_soon_as_its_relay_has_emptied_it(watched):
+    late_outbox(watched)
+    assert watched.look().problems == ["outbox-late"]
+    watched.statuses["relay-cases"]["unsent"] = 0
+    assert watched.look().verdict == "well"
+
+
+def test_one_service_without_the_broker_is_no_outage_of_the_broker(watched):
+    watched.fail("rating", "broker", "refuses-connections")
+    shown = watched.look()
+    assert shown.not_well == {"broker": "degraded"}
+    assert [name for name in ("calls", "consumed-notify", "consumed-rating") if "cut" in shown.connection(name)] == [
+        "consumed-rating"
+    ]
+    assert "ratings" not in shown.working
+
+
+def test_hundreds_of_stopped_subscribers_do_not_bury_our_own_fault(watched):
+    late_outbox(watched)
+    for number in range(300):
+        watched.queue(f"dept.a{number}.cases").update(waiting=1, since=ago(watched, hours=1))
+    shown = watched.look()
+    assert shown.problems == ["outbox-late", *["program-stopped"] * 6]
+    assert "294 more of this kind" in shown.text
+
+
+def test_a_departments_dead_letters_are_a_note_with_the_button(watched):
+    watched.queue("dept.police.cases")["dead"] = 1
+    shown = watched.look()
+    assert "Notes: 1" in shown.text
+    assert 'value="dept.police.cases"' in shown.html
+
+
+def test_a_fault_that_can_no_longer_be_checked_has_not_ended(monkeypatch):
+    alert = Alert("DeadLettersWaiting", False, clock.now() - timedelta(minutes=5), {"queue": "notify.cases"})
+    watched = with_alerts(monkeypatch, (alert,))
+    watched.queue("notify.cases")["dead"] = 1
+    assert watched.look().problems == ["queue-dead-letters"]
+    without_leader(watched)
+    assert watched.look().problems[0] == "DeadLettersWaiting"
+
+
+def test_a_failing_push_service_does_not_hide_stuck_mail(monkeypatch):
+    watched = with_alerts(monkeypatch, (Alert("MailPending", True, clock.now()),))
+    watched.fail("sender-notify", "provider push", "timeout")
+    assert watched.look().problems == ["part-fails", "MailPending"]
 
 
 def test_a_rate_is_the_growth_in_all_replicas(watched):
