@@ -96,6 +96,16 @@ class Finding:
     more: Mapping[str, Any] = field(default_factory=dict)
     """Details that `--json` also has outside of `values`, where scripts written for earlier versions expect them."""
 
+    def find_remedy(self, language: str) -> str | None:
+        """Return in words what ends the fault of a database or a dependency. Its command may only show a log."""
+        if self.code not in ("part-fails", "database-fails"):
+            return None
+        part = self.values.get("part", "database")
+        for key in (f"remedy.{part}.{self.values['fault']}", f"remedy.{part}"):
+            if has_text(key):
+                return format_text(key, self.values, language)
+        return None
+
     def to_line(self, language: str = ENGLISH) -> Line:
         texts = catalogue(language)
         impact_key = self.hurt or f"{self.code}.hurt"

@@ -21,6 +21,9 @@ from chassis.observability import statusz
 from chassis.util.state_folder import state_folder
 from onehall.contracts import topology
 
+HAS_MAIL_SINK = "ONEHALL_HAS_MAIL_SINK"
+"""Tells a local gateway, which has no settings for mail, that the platform uses its own mail server."""
+
 _TIMEOUT_SECONDS = 4.0
 _REFUSAL_SECONDS = 0.2
 """A closed port of this machine refuses at once, so waiting longer would tell nothing more."""
@@ -111,7 +114,8 @@ def are_fakes_down() -> bool:
     if os.environ.get("ONEHALL_ENVIRONMENT") != "local":
         return False
     endpoint = "127.0.0.1", _local_ports().get("smtp", 0)
-    if (os.environ.get("ONEHALL_SMTP_HOST"), os.environ.get("ONEHALL_SMTP_PORT")) != (endpoint[0], str(endpoint[1])):
+    configured = os.environ.get("ONEHALL_SMTP_HOST"), os.environ.get("ONEHALL_SMTP_PORT")
+    if configured != (endpoint[0], str(endpoint[1])) and not os.environ.get(HAS_MAIL_SINK):
         return False
     try:
         socket.create_connection(endpoint, _REFUSAL_SECONDS).close()

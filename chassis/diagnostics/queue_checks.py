@@ -79,7 +79,8 @@ def _about_queue(queue: Mapping[str, Any], running: set[str]) -> Finding:
     more = dict(queue) | {"reader": reader, "is_theirs": not is_ours}
     says = [f"queue.{'waits-for' if count else 'read-by'}-{'service' if is_ours else 'program'}"]
     says += ["queue.grows"] if count and queue["grown"] else []
-    says += ["queue.dead"] if dead else []
+    if dead:
+        says = [*says, "queue.dead"] if count else ["queue.only-dead"]
     if not is_late and not (dead and is_ours):
         return Finding(State.WELL, "queue-well", values, since, says=tuple(says), more=more)
     says += ["queue.untaken"] if count and not queue["in_hand"] else []

@@ -10,6 +10,7 @@ import sys
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from chassis.diagnostics import process_status
 from cli.local import broker, database, monitoring
 from cli.local.console import Failure
 from cli.local.environment import (
@@ -72,6 +73,7 @@ def all_programs(state: State, ports: Mapping[str, int], replicas: int, given: M
     has_seals = given.get("ONEHALL_SEAL_URL") != ""
     # the Platform page must know which processes to expect, and their ports
     of_gateway = {"ONEHALL_STATE": str(state.folder), topology.HAS_SEALS: "true" if has_seals else ""}
+    of_gateway[process_status.HAS_MAIL_SINK] = "true" if uses_private_smtp(given) else ""
     ours = [
         _program(process, replica, ports, of_gateway if stage_of(process) == GATEWAY else {})
         for process in processes()

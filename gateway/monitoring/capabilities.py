@@ -52,7 +52,7 @@ CAPABILITIES: Final = (
 
 
 _OF_KNOWN_REACH: Final = (
-    *("process-down", "process-missing", "replica-down", "database-fails", "part-fails"),
+    *("process-down", "process-missing", "replica-down", "stand-ins-down", "database-fails", "part-fails"),
     *("queue-late", "queue-dead-letters", "program-late", "program-stopped", "webhook-late"),
 )
 """The faults whose effect `Capability.works` knows. Any other one, such as a full disk, may stop anything."""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
 from typing import Final
 
 from chassis.diagnostics import process_status
@@ -18,8 +17,6 @@ from onehall.contracts import topology
 
 GATEWAY: Final = "gateway"
 CHANNELS: Final = ("hall", "web", "app", "kiosk", "api")
-BEHIND: Final = timedelta(minutes=1)
-"""A subscriber is marked if an event waits this long for it. `doctor` is more patient, since it cannot be watched."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,10 +62,13 @@ class Service:
     calls: Connection
     consumed: Connection
     published: Connection | None
+    has_failing_queue: bool
 
     @property
     def health(self) -> Health:
-        """A service whose database or worker has failed still does a part of its work."""
+        """A service whose database, worker or queue has failed still does a part of its work."""
+        if self.has_failing_queue:
+            return worst(self.part.health, Health.DEGRADED)
         around = worst(self.database, *(worker.part.health for worker in self.workers))
         return worst(self.part.health, Health.DEGRADED if around == Health.DOWN else around)
 
@@ -82,6 +82,11 @@ class Subscriber:
     @property
     def name(self) -> str:
         return self.queue.removeprefix(topology.SUBSCRIPTION_PREFIX)
+
+    @property
+    def rank(self) -> tuple[int, int]:
+        """Sorts the worst health first, and then the longest backlog."""
+        return list(Health).index(self.health), -self.events.backlog.waiting if self.events.backlog else 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,8 +120,7 @@ class Diagram:
 
 
 class DiagramBuilder:
-    def __init__(self, at: datetime, statuses: Sequence[ProcessStatus], healths: Healths, traffic: Traffic) -> None:
-        self._at = at
+    def __init__(self, statuses: Sequence[ProcessStatus], healths: Healths, traffic: Traffic) -> None:
         self._responses = [status.status for status in statuses if status.status]
         self._healths = healths
         self._traffic = traffic
@@ -167,6 +171,7 @@ class DiagramBuilder:
             calls=Connection(carry(self._healths.process(name)), call_rate),
             consumed=consumed,
             published=published if name in topology.publishers() else None,
+            has_failing_queue=self._healths.is_queue_failing(*queues),
         )
 
     def _worker(self, name: str) -> Worker:
@@ -192,7 +197,7 @@ class DiagramBuilder:
         if self._traffic.backlog(*own) is None:
             return None
         subscribers = [self._subscriber(queue) for queue in self._traffic.list_subscriptions()]
-        return tuple(sorted(subscribers, key=lambda subscriber: list(Health).index(subscriber.health)))
+        return tuple(sorted(subscribers, key=lambda subscriber: subscriber.rank))
 
     def _subscriber(self, queue: str) -> Subscriber:
         events = self._subscription(queue)
@@ -202,8 +207,7 @@ class DiagramBuilder:
             return Subscriber(queue, Health.UNKNOWN, events)
         if self._traffic.is_webhook(queue) and self._traffic.backlog(WEBHOOKS) is None:
             return Subscriber(queue, Health.UNKNOWN, events)
-        is_behind = events.backlog.since is not None and self._at - events.backlog.since > BEHIND
-        if is_behind or events.backlog.dead or events.backlog.failed:
+        if events.backlog.dead or events.backlog.failed:
             return Subscriber(queue, Health.DEGRADED, events)
         return Subscriber(queue, Health.WELL, events)
 

@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import Final
 
 from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.status_checks import READABLE_ERRORS
 from chassis.observability import dependency_health
 
 
@@ -51,12 +52,16 @@ class Healths:
         for finding in findings:
             if finding.code in _OF_PROCESS:
                 self._processes[finding.values["process"]] = _OF_PROCESS[finding.code]
+            elif finding.code == "database-fails" and finding.values["fault"] in READABLE_ERRORS:
+                self._databases[finding.values["service"]] = Health.DEGRADED
             elif finding.code in _OF_DATABASE:
                 self._databases[finding.values["service"]] = _OF_DATABASE[finding.code]
             elif finding.code in _OF_DEPENDENCY:
                 self._dependencies[finding.values["part"]] = _OF_DEPENDENCY[finding.code]
                 if (finding.code, finding.values["part"]) == ("part-fails", dependency_health.BROKER):
                     self._without_broker = set(finding.values["reporters"].split(", "))
+            elif finding.code == "stand-ins-down":
+                self._dependencies[dependency_health.provider("mail")] = Health.DOWN
             elif finding.state == State.WRONG and "queue" in finding.values:
                 self._failing_queues.add(finding.values["queue"])
 

@@ -30,6 +30,9 @@ SERVICES_SECONDS: Final = 60.0
 SERVICES_MIN_SECONDS: Final = 10.0
 """When a fault begins or ends, the services are asked again, but not more often than this."""
 
+SERVICES_RETRY_SECONDS: Final = 20.0
+"""When the services are asked again if a check could not be made."""
+
 GRACE_SECONDS: Final = 20.0
 """How long an old value is still shown while the next one is loaded."""
 
@@ -122,7 +125,7 @@ class Poller:
         # on a local platform, one of the checks opens a connection
         findings = await asyncio.to_thread(_check, statuses, of_services)
         faults = sum(finding.state in (State.WRONG, State.UNSEEN) for finding in findings)
-        if faults != self._faults_when_asked and self._services.age >= SERVICES_MIN_SECONDS:
+        if self._should_ask_again(faults, of_services):
             self._faults_when_asked = faults
             self._services.reload(ask_services)
         if of_services:
@@ -130,6 +133,12 @@ class Poller:
         else:
             findings.append(Finding(State.UNSEEN, "services-unseen"))
         return self._builder.build(self._now(), statuses, findings, reading)
+
+    def _should_ask_again(self, faults: int, of_services: ServiceFindings | None) -> bool:
+        if faults != self._faults_when_asked:
+            return self._services.age >= SERVICES_MIN_SECONDS
+        has_gaps = of_services is not None and any(finding.state == State.UNSEEN for finding in of_services.findings)
+        return has_gaps and self._services.age >= SERVICES_RETRY_SECONDS
 
     async def _read_prometheus(self) -> Reading | None:
         if self._prometheus_url is None:

@@ -71,7 +71,7 @@ class SnapshotBuilder:
         can_tell = bool(wrong) and not any(alert.is_page for alert in alerts)
         return Snapshot(
             at=at,
-            diagram=DiagramBuilder(at, statuses, healths, self._traffic).build(),
+            diagram=DiagramBuilder(statuses, healths, self._traffic).build(),
             findings=tuple(causes),
             alerts=alerts,
             resolving=tuple(alert for alert in unexplained if alert not in alerts),

@@ -25,7 +25,6 @@ class Backlog:
     waiting: int
     peak: int
     age: timedelta
-    since: datetime | None
     dead: int
     failed: int
 
@@ -100,7 +99,6 @@ class Traffic:
             waiting=_sum_waiting(latest),
             peak=max(map(_sum_waiting, earlier)),
             age=max((measured.age for measured in latest), default=timedelta()),
-            since=min((measured.since for measured in latest if measured.since), default=None),
             dead=sum(measured.dead for measured in latest),
             failed=sum(measured.failed for measured in latest),
         )

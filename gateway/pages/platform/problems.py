@@ -20,8 +20,8 @@ MAX_SUBJECTS: Final = 8
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """`code` is that of the finding, or the name of the alert. The next step is a `command` or `advice` in words.
-    `dead_queue` names the queue whose dead letters are the problem."""
+    """`code` is that of the finding, or the name of the alert. The next step is a `command`, `advice` in words, or
+    both. `dead_queue` names the queue whose dead letters are the problem."""
 
     state: State
     code: str
@@ -55,7 +55,7 @@ def _describe_finding(finding: Finding, language: str) -> Problem:
         line.since,
         line.hurt,
         command=finding.next and next_steps.pasteable(finding.next),
-        advice=None if finding.next else line.next,
+        advice=finding.find_remedy(language) if finding.next else line.next,
         dead_queue=finding.values.get("queue") if finding.values.get("dead") else None,
     )
 

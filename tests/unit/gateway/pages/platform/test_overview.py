@@ -92,7 +92,9 @@ def test_a_failing_database_and_mail_server_are_shown_at_their_parts(watched):
     watched.fail("rating", "database", "read-only")
     watched.fail("sender-notify", "provider mail", "refuses-connections")
     shown = watched.look()
-    assert shown.not_well == {"database-rating": "down", "sender-notify": "degraded"}
+    assert shown.not_well == {"database-rating": "degraded", "sender-notify": "degraded"}
+    assert "ALTER DATABASE rating RESET" in shown.text
+    assert "Start the mail server" in shown.text
     assert shown.working == ["sign-in", "cases", "uploads", "events"]
 
 
@@ -260,8 +262,10 @@ def test_subscribers_that_are_behind_come_first(watched):
 
     shown = watched.look()
 
-    behind = {"dept.stopped.cases": "down", "dept.slow.cases": "degraded", "dept.webhook.cases": "degraded"}
-    assert shown.not_well == {"subscribers": "degraded", **behind}
+    assert shown.not_well == {"subscribers": "degraded", "dept.stopped.cases": "down"}
+    assert [part for part in shown.healths if part.startswith("dept.")][:3] == [
+        *("dept.stopped.cases", "dept.slow.cases", "dept.webhook.cases")
+    ]
     assert shown.connection("subscriptions").endswith("18 waiting")
     assert "and 5 more" in shown.text
 
