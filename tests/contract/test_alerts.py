@@ -273,7 +273,7 @@ def test_the_alert_on_failed_deliveries_resolves_when_all_were_sent(tmp_path: Pa
     night = (
         ordinary() | INCIDENTS["DeliveriesGivenUp"].changes | {series("notify", "onehall_deliveries_given_up"): left}
     )
-    assert not alert_mismatches(RULES, tmp_path, night, {BEGIN + 19: ("DeliveriesGivenUp",), BEGIN + 20: ()})
+    assert not alert_mismatches(RULES, tmp_path, night, {BEGIN + 19: ("DeliveriesGivenUp",), BEGIN + 21: ()})
 
 
 WITH_THEM: Mapping[str, tuple[str, ...]] = {

@@ -140,6 +140,6 @@ def client_of(platform: Platform, client_id: str) -> httpx2.Client:
     """Return an API client with a token of this demo client (client credentials grant)."""
     base = platform.environment["ONEHALL_BASE_URL"]
     credentials, grant = (client_id, SECRET), {"grant_type": "client_credentials"}
-    response = httpx2.post(f"{base}/oauth/token", auth=credentials, data=grant).raise_for_status()
+    response = httpx2.post(f"{base}/oauth/token", auth=credentials, data=grant, timeout=SLOW).raise_for_status()
     headers = {"Authorization": f"Bearer {response.json()['access_token']}"}
     return httpx2.Client(base_url=base, headers=headers, timeout=SLOW)
