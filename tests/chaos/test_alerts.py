@@ -203,7 +203,7 @@ def test_every_metric_and_label_of_rules_and_panels_exists(platform, watching, e
     for series in prometheus.get("series", **{"match[]": '{__name__=~".+"}'}):
         labels[series["__name__"]] |= series.keys()
 
-    assert prometheus.get("metadata").keys() >= ONLY_IN_THEIR_FAULT
+    assert prometheus.get("metadata").keys() >= {name.removesuffix("_total") for name in ONLY_IN_THEIR_FAULT}
     assert [error for text in promql for error in find_unknown_names(text, labels)] == []
     groups = prometheus.get("rules")["groups"]
     assert [rule["lastError"] for group in groups for rule in group["rules"] if rule["health"] != "ok"] == []
