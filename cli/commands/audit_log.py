@@ -5,11 +5,12 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 
 import click
 
 from cli.common import existence_checks
+from cli.common.dates import end_of_day
 from cli.common.identity_context import cipher, identity_call
 from cli.common.settings_and_databases import identity_database
 from cli.common.suggestions import Choice
@@ -103,7 +104,7 @@ def list_(
         department=department,
         what=access.STAFF if staff else what,
         since=since.replace(tzinfo=UTC) if since else None,
-        before=until.replace(tzinfo=UTC) + timedelta(days=1) if until else None,
+        before=end_of_day(until) if until else None,
     )
     columns = _make_columns() if wants_table(as_json) else ()
     print_list(_list_entries(filters), columns, as_json=as_json, empty="No entry matches.")

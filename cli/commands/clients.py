@@ -5,13 +5,14 @@ from __future__ import annotations
 import dataclasses
 import json
 from collections.abc import Callable
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import click
 from sqlalchemy import select
 
+from cli.common.dates import end_of_day
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
@@ -175,7 +176,7 @@ _OWN = ("first_party", "channel", "department", "hall", "organisation", "access_
 
 def _end_of(day: datetime) -> datetime:
     """Return the first moment after the day that `--until` names. Raise `BadParameter` if it is in the past."""
-    end = day.replace(tzinfo=UTC) + timedelta(days=1)
+    end = end_of_day(day)
     if end <= datetime.now(UTC):
         raise click.BadParameter(f"{day:%Y-%m-%d} is in the past", param_hint="--until")
     return end

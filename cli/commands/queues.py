@@ -12,10 +12,11 @@ import click
 from chassis.config import settings
 from chassis.db.database import Database
 from chassis.diagnostics import parallel_checks, process_status, queue_checks, waiting_events
-from chassis.diagnostics.findings import Finding, State
+from chassis.diagnostics.findings import Finding, Line, State
 from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus, parse_time
-from cli.common.i18n import ENGLISH, current_language
-from cli.common.output import format_time, print_and_exit, with_json
+from cli.common.i18n import ENGLISH, current_language, translate
+from cli.common.output import format_state, format_time, print_and_exit, with_json
+from cli.common.tables import Column, Record, print_table, time_column, wants_table
 from onehall.contracts import topology
 
 
@@ -40,7 +41,31 @@ def queues(as_json: bool) -> None:
     language = ENGLISH if as_json else current_language()
     lines = [finding.to_line(language) for finding in found]
     lines.sort(key=lambda line: list(State).index(line.state))
+    if wants_table(as_json):
+        counted = [_to_record(line, language) for line in lines if "waiting" in line.values]
+        print_table(counted, _make_columns(), empty=translate("Nothing could be counted."))
+        # these have an effect and a next step, for which a table has no room
+        lines = [line for line in lines if line.state != State.WELL]
+        if lines:
+            click.echo()
     print_and_exit(lines, as_json=as_json, language=language)
+
+
+def _make_columns() -> tuple[Column, ...]:
+    return (
+        Column(translate("STATE"), "state"),
+        Column(translate("QUEUE"), "what"),
+        Column(translate("WAITING"), "waiting"),
+        Column(translate("DEAD LETTERS"), "dead"),
+        time_column(translate("SINCE"), "since"),
+        Column(translate("GROWTH"), lambda row: f"{row['grown']:+}" if row.get("grown") else None, is_optional=True),
+        Column(translate("READER"), "reader", is_optional=True),
+    )
+
+
+def _to_record(line: Line, language: str) -> Record:
+    since = line.since and line.since.isoformat()
+    return line.values | {"state": format_state(line.state, language), "what": line.what, "since": since}
 
 
 def waiting(statuses: Iterable[ProcessStatus]) -> Iterator[str]:

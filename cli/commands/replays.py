@@ -88,15 +88,18 @@ def _request_replays(subscriber: str, first: int | datetime, last: int | datetim
     settings.load_local_environment()
     found, empty, known = 0, [], []
     for source in topology.publishers():
+        of_source = []
         with Database(settings.database_url(source), pool_size=1).transaction() as session:
             for queue in _queues(source, session):
                 known.append(queue)
                 if subscriber in (queue.name, queue.name.split(".")[0]):
                     found += 1
                     if requested := _request_replay(session, queue, first, last):
-                        yield requested
+                        of_source.append(requested)
                     else:
                         empty.append(f"{source} ends at position {replays.last_position(session)}")
+        # only now are they committed
+        yield from of_source
     if not found:
         raise unknown_subscriber(subscriber, known)
     if len(empty) == found:

@@ -5,13 +5,14 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
 import click
 
 from cli.common.agreement_columns import STATE_COLUMNS
+from cli.common.dates import end_of_day
 from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
@@ -34,8 +35,7 @@ def end_of(context: click.Context, option: click.Parameter, text: str) -> dateti
     """Read the value of an option that says until when something lasts, such as `--until`, and return the moment of its
     end. If the value is a day, this is the first moment after that day. Days and times are in UTC."""
     time: datetime = click.DateTime(_FORMATS)(text, option, context)
-    is_day = "T" not in text
-    return time.replace(tzinfo=UTC) + timedelta(days=is_day)
+    return time.replace(tzinfo=UTC) if "T" in text else end_of_day(time)
 
 
 def _describe_filter(record: Record) -> str:

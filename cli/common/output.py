@@ -57,12 +57,16 @@ def _print(lines: Sequence[Line], language: str) -> None:
             since = translate(", since {time}" if line.since else ", {time}", language).format(
                 time=format_time(at, None, language)
             )
-        state = translate(_LABELS[line.state], language)
+        state = format_state(line.state, language)
         gaps = " " * (6 - measure(state)), " " * (width - measure(line.what))
         click.echo(f"{state}{gaps[0]}{line.what}{gaps[1]}  {line.says}{since}")
         for label, text in (("effect: {text}", line.hurt), ("next: {text}", line.next)):
             if text:
                 click.echo(f"{'':6}{'':{width}}  {translate(label, language).format(text=text)}")
+
+
+def format_state(state: State, language: str) -> str:
+    return translate(_LABELS[state], language)
 
 
 def format_time(at: datetime, now: datetime | None = None, language: str = ENGLISH) -> str:

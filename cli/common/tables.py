@@ -9,7 +9,7 @@ import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from itertools import islice, zip_longest
+from itertools import zip_longest
 from typing import Any
 
 import click
@@ -87,14 +87,31 @@ def print_list(
 
 def print_table(records: Iterable[Record], columns: Sequence[Column], *, empty: str) -> None:
     width = shutil.get_terminal_size().columns
-    remaining = iter(records)
-    page = list(islice(remaining, PAGE_ROWS))
-    if not page:
-        click.echo(empty)
-    while page:
-        click.echo("\n".join(format_table(page, columns, width)))
-        if page := list(islice(remaining, PAGE_ROWS)):
+    is_empty = True
+    for page in _paginate(records):
+        if not is_empty:
             click.echo()
+        click.echo("\n".join(format_table(page, columns, width)))
+        is_empty = False
+    if is_empty:
+        click.echo(empty)
+
+
+def _paginate(records: Iterable[Record]) -> Iterator[list[Record]]:
+    """The records before an error are yielded, too, as a pipe gets them: they may be changes that were committed."""
+    page: list[Record] = []
+    try:
+        for record in records:
+            page.append(record)
+            if len(page) == PAGE_ROWS:
+                yield page
+                page = []
+    except Exception:
+        if page:
+            yield page
+        raise
+    if page:
+        yield page
 
 
 def format_table(records: Sequence[Record], columns: Sequence[Column], width: int) -> list[str]:

@@ -13,6 +13,7 @@ from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
 from chassis.util.state_folder import state_folder
 from cli.common.settings_and_databases import operator_settings
+from cli.common.suggestions import Choice
 from cli.common.tables import (
     to_json_line,
     with_json_lines,
@@ -69,7 +70,7 @@ def year(is_meant: bool) -> None:
 
 
 @demo.command()
-@click.argument("username", type=click.Choice([account.username for account in ACCOUNTS]), metavar="ACCOUNT")
+@click.argument("username", type=Choice([account.username for account in ACCOUNTS]), metavar="ACCOUNT")
 def token(username: str) -> None:
     """Print an access token of a demo account, such as `citizen` or `officer`, to try the API with.
 

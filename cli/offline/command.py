@@ -16,6 +16,7 @@ from pathlib import Path
 import click
 
 from chassis.util.state_folder import CHECKOUT
+from cli.common.suggestions import Choice
 from cli.offline import checksums, compose_images, debian_packages, wheels
 from cli.offline.fetch_helpers import MACHINES, Bundle, NotFetched
 
@@ -36,10 +37,8 @@ class Step:
 
 @click.command()
 @click.argument("directory", type=click.Path(path_type=Path))
-@click.option(
-    "--for", "methods", multiple=True, type=click.Choice(INSTALL_METHODS), help="For these only. Can be repeated."
-)
-@click.option("--architecture", type=click.Choice(list(MACHINES)), help="Of the other machine, if it differs.")
+@click.option("--for", "methods", multiple=True, type=Choice(INSTALL_METHODS), help="For these only. Can be repeated.")
+@click.option("--architecture", type=Choice(list(MACHINES)), help="Of the other machine, if it differs.")
 def offline(directory: Path, methods: tuple[str, ...], architecture: str | None) -> None:
     """Write all that a machine without the internet needs.
 

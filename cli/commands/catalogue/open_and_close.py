@@ -14,6 +14,7 @@ from chassis.domain.actor_region import with_region
 from chassis.domain.places import Places
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
+from cli.common.dates import to_local_time
 from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.progress import Progress
@@ -61,6 +62,7 @@ def _selection(command: Callable[..., None]) -> Callable[..., None]:
     "--new-since",
     "since",
     type=click.DateTime(["%Y-%m-%d", "%Y-%m-%dT%H:%M:%S%z"]),
+    callback=to_local_time,
     metavar="TIME",
     help="Only services that were added since this day or time, and have never been open.",
 )
@@ -76,7 +78,7 @@ def open_items(
     catalogue, directory, rows = _select(codes, department, every)
     if since:
         with cases_database().transaction() as session:
-            new = store.list_new_since(session, since.astimezone())
+            new = store.list_new_since(session, since)
         rows = [row for row in rows if row["code"] in new]
     closed = [row for row in rows if row["state"] not in _IS_OPEN]
     possible = _possible(closed, ("guide", "no-documents") if codes else ("guide",), "opened" if codes else None)

@@ -74,8 +74,6 @@ def test_every_list_is_a_table_and_has_json():
     }
     assert {"user list", "events list-dead", "registry types", "changes"} <= lists.keys()
     assert [name for name, command in lists.items() if not any("--json" in one.opts for one in command.params)] == []
-    # the queues are findings, as those of `doctor`: each has its effect and its next step
-    del lists["events queues"]
     sources = {name: inspect.getsource(command.callback) for name, command in lists.items()}
     assert [name for name, source in sources.items() if not re.search(r"print_(list|table)\(", source)] == []
 
@@ -88,6 +86,7 @@ def test_every_list_is_a_table_and_has_json():
         ("events list-daed", "there is no command list-daed; did you mean list-dead?"),
         ("key xyz", "there is no command xyz; `onehall key --help` lists the commands"),
         ("user list --role oficer", "; did you mean officer?"),
+        ("demo token citzen", "; did you mean citizen?"),
         ("events list-dead --type case.submited", "; did you mean case.submitted?"),
         ("catalogue copy elderly-crad --department a --region b", " (elderly-card)?"),
     ],
@@ -100,3 +99,23 @@ def test_a_typing_error_gets_a_suggestion(arguments, ending):
 
 def test_a_code_that_exists_gets_no_suggestion_of_its_neighbour():
     assert did_you_mean("hospital-1", ["hospital-1", "hospital-2"]) == ""
+
+
+def test_every_choice_suggests():
+    types = {(*path, option.name): option.type for path, command in walk() for option in command.params}
+    assert [name for name, kind in types.items() if type(kind) is click.Choice] == []
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        "audit list --until 9999-12-31",
+        "agreement extend hospital --reference R-1 --until 9999-12-31",
+        "client registration-token --until 9999-12-31",
+        "catalogue open --all --new-since 0001-01-01",
+    ],
+)
+def test_a_day_at_the_edge_of_the_calendar_is_refused(arguments):
+    code, output, errors = call_command({}, *arguments.split())
+    assert (code, output, errors.count("\n")) == (2, "", 1)
+    assert "is out of range" in errors

@@ -125,3 +125,15 @@ def test_a_real_terminal_gets_a_table_of_its_width_unless_it_asks_for_json():
     assert 80 < max(map(len, table)) <= 110
     settings = [json.loads(line) for line in in_terminal([*command, "--json"], 110)]
     assert ("openid", "issuer", True) in [(one["kind"], one["setting"], one["is_required"]) for one in settings]
+
+
+def test_rows_before_an_error_are_printed(capsys):
+    """They may be changes that were committed, such as replays."""
+
+    def refused_later():
+        yield STAFF[0]
+        raise click.ClickException("refused")
+
+    with pytest.raises(click.ClickException):
+        tables.print_table(refused_later(), COLUMNS, empty="nothing")
+    assert "R 2026/1" in capsys.readouterr().out
