@@ -83,8 +83,8 @@ _seconds = Histogram(
     buckets=(0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
 )
 _timed: set[str] = set()
-# `forget` leaves it alone: replicas take turns to lead during an outage, and each gap would restart an alert's wait
 _up = Gauge("onehall_dependency_up", "1 if a dependency, such as the broker, worked when it was last used", ["part"])
+_blocked = Gauge("onehall_broker_blocked", "1 if the broker was last found to have an alarm and to accept no messages")
 
 _statuses: dict[str, DependencyStatus | None] = {}
 
@@ -99,7 +99,11 @@ def expect(*dependencies: str) -> None:
 def forget(*dependencies: str) -> None:
     """Remove the status of dependencies that this process has stopped using. It would never see the end of a fault."""
     for dependency in dependencies:
-        _statuses.pop(dependency, None)
+        status = _statuses.pop(dependency, None)
+        # An old 1 would hide the failure of the next leader. A 0 stays: replicas take turns to lead during an outage,
+        # and each gap would restart an alert's wait
+        if status and status.fault is None:
+            _up.remove(dependency)
 
 
 def mark_up(dependency: str) -> None:
@@ -163,3 +167,5 @@ def _record(dependency: str, error_code: str | None) -> None:
     is_as_before = before is not None and (before.fault is None) == (error_code is None)
     _statuses[dependency] = DependencyStatus(error_code, before.since if before and is_as_before else now, now)
     _up.labels(dependency).set(error_code is None)
+    if dependency == BROKER:
+        _blocked.set(error_code == BLOCKED)

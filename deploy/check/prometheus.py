@@ -40,7 +40,7 @@ def alerts(root: Path) -> list[dict[str, Any]]:
 
 
 def expected(root: Path) -> list[str]:
-    """Return the names of the processes that must always be up. If one is not, an alert fires."""
+    """Return the names of the processes that the rules expect. If one is not up, an alert fires."""
     return [rule["labels"]["process"] for rule in rules(root) if rule.get("record") == "onehall:expected"]
 
 

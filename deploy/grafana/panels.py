@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from gateway.monitoring import chart_queries
-from onehall.contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES, publishers
 
 WINDOW = "$__rate_interval"
 """Grafana's variable for a time span that contains enough values."""
@@ -90,7 +90,8 @@ def _count(bad: str, if_known: str) -> str:
 
 _RULES_RUN = 'ALERTS{alertname="AlertingWorks"}'
 _WRITABLE = "max by (service) (onehall_database_writable)"
-_BROKER_UP = 'max by (process) (onehall_dependency_up{part="broker"})'
+_UNSENT = "max by (source) (onehall_outbox_oldest_seconds)"
+_UNSENT_LATE_SECONDS = 60
 
 TILES_TITLE = "Is all well?"
 TILES = (
@@ -108,8 +109,8 @@ TILES = (
     Tile("Missing processes", "Processes of which no replica answers.", _count("onehall:missing", "onehall:expected")),
     Tile(
         "Without the broker",
-        "Processes of which no replica reaches the broker.",
-        _count(f"{_BROKER_UP} == 0", _BROKER_UP),
+        "Processes that cannot reach the broker, or that it blocks because of an alarm.",
+        _count("onehall:broker_up == 0", "onehall:broker_up"),
     ),
     Tile(
         "Unwritable databases",
@@ -118,9 +119,10 @@ TILES = (
     ),
     Tile(
         "Oldest unsent event",
-        "How long the oldest event has waited in an outbox to be published.",
-        "max(onehall_outbox_oldest_seconds)",
-        bad_from=60,
+        "How long the oldest event has waited in an outbox to be published. "
+        "It is unknown while an outbox is not measured, unless another one is late.",
+        f"max({_UNSENT}) >= {_UNSENT_LATE_SECONDS} or max({_UNSENT}) and count({_UNSENT}) == {len(publishers())}",
+        bad_from=_UNSENT_LATE_SECONDS,
         unit="s",
     ),
 )

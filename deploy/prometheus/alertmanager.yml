@@ -41,6 +41,10 @@ inhibit_rules:
       - alertname =~ "NoRelayLeader|OutboxTooOld|QueuesUnwatched|SubscribersUnwatched|SubscriberLagging"
     equal: [process]
 
+  # While the broker accepts no messages, do not report that the relays cannot publish
+  - source_matchers: [alertname = BrokerAlarm]
+    target_matchers: [alertname =~ "NoRelayLeader|OutboxTooOld|QueuesUnwatched"]
+
 receivers:
   - name: heartbeat
   - name: somebody

@@ -7,8 +7,8 @@
 # reported (alertmanager.yml). A cause that inhibits other alerts has a shorter `for` than they, and keeps firing a minute
 # longer. Otherwise they would be reported just before it, or while the platform catches up.
 #
-# `X unless last_over_time(X[…] offset …)` finds a counter that was above 0 at its first scrape, which `increase` misses.
-# The range keeps a failed scrape from making an old counter look new.
+# `X_total and time() - X_created < …` finds a new counter that was above 0 at its first scrape, which `increase` misses.
+# Only the process knows that a counter is new: after a gap in Prometheus' data, an old one looks the same.
 groups:
   - name: known
     rules:
@@ -26,6 +26,9 @@ groups:
       - { record: "onehall:expected", expr: vector(1), labels: { process: notify } }
       - { record: "onehall:expected", expr: vector(1), labels: { process: rating } }
       - { record: "onehall:expected", expr: vector(1), labels: { process: gateway } }
+      - record: onehall:expected
+        expr: max(onehall:known{metric="onehall_seals_configured"}) == 1
+        labels: { process: seals-cases }
 
       - record: onehall:missing
         expr: max by (process) (onehall:expected) unless on (process) up{job="onehall"} == 1
@@ -94,7 +97,7 @@ groups:
         expr: >
           sum(increase(onehall_deliveries_total{channel="code-sms", outcome="text-refused"}[10m])) > 0
           or sum(onehall_deliveries_total{channel="code-sms", outcome="text-refused"}
-          unless last_over_time(onehall_deliveries_total{channel="code-sms", outcome="text-refused"}[10m] offset 10m)) > 0
+          and time() - onehall_deliveries_created < 600) > 0
         labels: { severity: page, process: sender-notify }
         annotations:
           summary: "No provider accepts the text of one-time codes, so people who need a text message cannot sign in"
@@ -165,12 +168,17 @@ groups:
             {{ $value | humanizePercentage }} of the calls of {{ $labels.service }}.{{ $labels.entrypoint }} fail
           runbook: docs/operate/run/runbook.md#entrypointsfailing
 
-      # Pages and the API still work, over HTTP. Events wait in their outboxes. A replica that stands by does not connect
-      # again, so its failure counts only until another replica has reached the broker
-      - alert: BrokerUnreachable
+      # 0 if any replica of a process cannot use the broker. But where one replica leads, the others do not connect
+      # again: their failure counts only until the leader has reached the broker. Nobody leads without the database
+      - record: onehall:broker_up
         expr: >
-          max by (job, process) (onehall_dependency_up{part="broker"} == 0)
-          unless on (process) onehall_dependency_up{part="broker", process=~"relay-.+|webhooks-.+"} == 1
+          min by (job, process) (onehall_dependency_up{part="broker", process!~"relay-.+|webhooks-.+"})
+          or max by (job, process) (onehall_dependency_up{part="broker"}
+          unless on (instance) onehall_dependency_up{part="database"} == 0)
+
+      # Pages and the API still work, over HTTP. Events wait in their outboxes
+      - alert: BrokerUnreachable
+        expr: onehall:broker_up == 0 unless on (process) onehall_broker_blocked == 1
         for: 1m
         keep_firing_for: 1m
         labels: { severity: page }
@@ -178,13 +186,17 @@ groups:
           summary: "The broker is out of reach for {{ $labels.process }}: pages work, but messages and events wait"
           runbook: docs/operate/run/runbook.md#brokerunreachable
 
-      # The broker takes nothing then, so events and messages wait
+      # The broker takes nothing then, so events and messages wait. Only the relays can name the resource. If none does,
+      # it is enough that a process is blocked
       - alert: BrokerAlarm
-        expr: max by (resource) (onehall:known{metric="onehall_broker_alarm"}) > 0
+        expr: >
+          max by (resource) (onehall:known{metric="onehall_broker_alarm"}) > 0
+          or on () max(onehall_broker_blocked == 1 and on (process) onehall:broker_up == 0)
         for: 1m
+        keep_firing_for: 1m
         labels: { severity: page }
         annotations:
-          summary: "The broker has too little {{ $labels.resource }} and accepts no messages"
+          summary: The broker has too little {{ or $labels.resource "memory or disk" }} and accepts no messages
           runbook: docs/operate/run/runbook.md#brokeralarm
 
       # With Compose this is the disk with all data, on Kubernetes that of a node
@@ -262,7 +274,7 @@ groups:
         expr: >
           sum(increase(onehall_escalations_untold_total[2h])) > 0
           or sum(onehall_escalations_untold_total
-          unless last_over_time(onehall_escalations_untold_total[10m] offset 2h)) > 0
+          and time() - onehall_escalations_untold_created < 7200) > 0
         labels: { severity: ticket }
         annotations:
           summary: "Cases are overdue, and there is nobody to tell, neither in their department nor among the operators"
@@ -330,7 +342,7 @@ groups:
       - alert: QueueRestored
         expr: >
           increase(onehall_queue_restored_total[1h]) > 0
-          or (onehall_queue_restored_total unless last_over_time(onehall_queue_restored_total[10m] offset 1h)) > 0
+          or (onehall_queue_restored_total and time() - onehall_queue_restored_created < 3600) > 0
         labels: { severity: ticket }
         annotations:
           summary: "The queue {{ $labels.queue }} or a part of it was lost and restored, and its events are sent again"
@@ -409,7 +421,7 @@ groups:
         expr: >
           (sum by (channel) (increase(onehall_deliveries_total{outcome="failed"}[1h])) > 0
           or sum by (channel) (onehall_deliveries_total{outcome="failed"}
-          unless last_over_time(onehall_deliveries_total{outcome="failed"}[10m] offset 1h)) > 0)
+          and time() - onehall_deliveries_created < 3600) > 0)
           unless on () max(onehall:known{metric="onehall_deliveries_given_up"}) == 0
         labels: { severity: ticket }
         annotations:
@@ -436,7 +448,7 @@ groups:
         expr: >
           sum by (outcome) (increase(onehall_logout_notices_total{outcome=~"refused|given-up"}[1h])) > 0
           or sum by (outcome) (onehall_logout_notices_total{outcome=~"refused|given-up"}
-          unless last_over_time(onehall_logout_notices_total{outcome=~"refused|given-up"}[10m] offset 1h)) > 0
+          and time() - onehall_logout_notices_created < 3600) > 0
         labels: { severity: ticket }
         annotations:
           summary: >-

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
@@ -213,9 +213,7 @@ def test_no_alert_fires_in_an_ordinary_night(tmp_path: Path) -> None:
 
 
 def test_every_process_is_expected() -> None:
-    assert sorted(prometheus.expected(ROOT)) == sorted(
-        process.name for process in processes() if not process.is_optional
-    )
+    assert sorted(prometheus.expected(ROOT)) == sorted(process.name for process in processes())
 
 
 def test_each_alert_has_a_test_incident() -> None:
@@ -235,22 +233,69 @@ def test_an_alert_fires_and_no_other(alert: str, tmp_path: Path) -> None:
 ONE_IS_ENOUGH = ("CodesRefused", "DeliveriesGivenUp", "EscalationToNobody", "LogoutNoticesGivenUp", "QueueRestored")
 
 
+def created(counters: Night, minute: int) -> Night:
+    """Return the series that say in which minute the counters were created. They are scraped together."""
+    return {
+        replace(each, metric=each.metric.replace("_total", "_created")): [
+            None if value is None else 60 * minute for value in values
+        ]
+        for each, values in counters.items()
+        if each.metric.endswith("_total")
+    }
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("alert", ONE_IS_ENOUGH)
 def test_a_failure_before_the_first_scrape_fires_its_alert(alert: str, tmp_path: Path) -> None:
     """A process has just started. Prometheus sees a counter that begins with 1, and does not grow."""
     incident = INCIDENTS[alert]
     begun = {each: [None] * BEGIN + [1.0] * (MINUTES - BEGIN) for each in incident.changes}
+    begun |= created(begun, BEGIN)
     expected = (named(alert, incident.about), *incident.also)
     assert not alert_mismatches(RULES, tmp_path, ordinary() | begun, {BEGIN - 1: (), BEGIN + incident.after: expected})
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("alert", ONE_IS_ENOUGH)
-def test_failed_scrapes_do_not_make_an_old_failure_look_new(alert: str, tmp_path: Path) -> None:
-    with_gap = [None if 140 <= minute < 148 else 1 for minute in range(MINUTES)]
-    night = ordinary() | dict.fromkeys(INCIDENTS[alert].changes, with_gap)
+def test_a_gap_in_the_data_does_not_make_an_old_failure_look_new(alert: str, tmp_path: Path) -> None:
+    """After the longer gap, Prometheus knows as little as a new one."""
+    with_gaps = [None if 5 <= minute < 140 or 150 <= minute < 158 else 1 for minute in range(MINUTES)]
+    old: Night = dict.fromkeys(INCIDENTS[alert].changes, with_gaps)
+    night = ordinary() | old | created(old, 0)
     assert not alert_mismatches(RULES, tmp_path, night, dict.fromkeys(range(140, MINUTES), ()))
+
+
+def broker_lost(process: str, *, is_blocked: bool = False) -> Night:
+    lost = {series(process, "onehall_dependency_up", part="broker"): since(BEGIN, 0, before=1)}
+    return lost | gauge(process, "onehall_broker_blocked", int(is_blocked))
+
+
+BLOCKED = broker_lost("gateway", is_blocked=True) | broker_lost("relay-cases", is_blocked=True)
+CUT_OFF = {
+    series("relay-rating", "onehall_dependency_up", part=part, instance="relay-rating-2:8001"): always(value)
+    for part, value in (("broker", 1), ("database", 0))
+}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        (BLOCKED | INCIDENTS["BrokerAlarm"].changes, ["BrokerAlarm"]),
+        (BLOCKED, ["BrokerAlarm"]),
+        (BLOCKED | broker_lost("notify"), ["BrokerAlarm", "BrokerUnreachable notify"]),
+        (CUT_OFF | broker_lost("relay-rating"), ["BrokerUnreachable relay-rating"]),
+    ],
+    ids=["alarm", "alarm that no relay reports", "alarm and wrong password", "former leader without its database"],
+)
+def test_each_fault_of_the_broker_has_one_alert(changes: Night, expected: list[str], tmp_path: Path) -> None:
+    assert not alert_mismatches(RULES, tmp_path, ordinary() | changes, {BEGIN - 1: (), BEGIN + 3: expected})
+
+
+@pytest.mark.long
+def test_a_city_without_seals_does_not_miss_their_process(tmp_path: Path) -> None:
+    night = without(ordinary(), "seals-cases", 0) | {series("cases", "onehall_seals_configured"): always(0)}
+    assert not alert_mismatches(RULES, tmp_path, night, {10: ()})
 
 
 @pytest.mark.long
@@ -290,7 +335,7 @@ def all_of(process: str) -> set[str]:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("process", [process.name for process in processes() if not process.is_optional])
+@pytest.mark.parametrize("process", [process.name for process in processes()])
 def test_a_missing_process_is_alerted_until_it_is_back(process: str, tmp_path: Path) -> None:
     """When a process is gone, even its metric `up` is missing, as on Kubernetes."""
     gone = without(ordinary(), process, BEGIN, 200)

@@ -39,12 +39,13 @@ _MAILED = re.compile(
 
 
 def shorten_rules(rules: str) -> str:
-    """Shorten `for`, ranges, offsets and the ages at which something is late. All else stays as it is shipped."""
+    """Shorten `for`, ranges, offsets and the ages at which something is late or new. All else stays as shipped."""
 
     def shorten(match: re.Match[str]) -> str:
         return f"{match[1]}{MINUTE if match[2] == '1m' else LONGER}s"
 
     rules = re.sub(r"(\bfor: |\[|offset )(\d+[mh])\b", shorten, rules)
+    rules = re.sub(r"(_created < )\d+", rf"\g<1>{LONGER}", rules)
     rules = re.sub(r"(keep_firing_for: )\w+", rf"\g<1>{KEEP_FIRING}s", rules)
     rules = re.sub(r'(_oldest_seconds"\}\) > )(60|900)\b', rf"\g<1>{AGE}", rules)
     return re.sub(r'(_oldest_seconds"\}\) > )3600\b', rf"\g<1>{HOUR_OF_AGE}", rules)

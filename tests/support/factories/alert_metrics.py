@@ -39,7 +39,7 @@ def series(process: str, metric: str, **labels: str) -> Series:
     return Series(process, metric, tuple(sorted(labels.items())))
 
 
-def always(value: float) -> Values:
+def always(value: float | None) -> Values:
     return [value] * MINUTES
 
 
@@ -108,6 +108,7 @@ def ordinary() -> Night:
         **{series("identity", f"onehall_access_log_{what}"): always(0) for what in of_identity},
         series("identity", "onehall_look_reports_late"): always(0),
         series("relay-cases", "onehall_broker_alarm", resource="disk"): always(0),
+        series("cases", "onehall_seals_configured"): always(1),
         series("cases", "onehall_disk_free_ratio"): always(0.4),
         series("gateway", "onehall_certificate_ends_timestamp", name="hall.example"): always(60 * 86_400),
         series("identity", "onehall_limits_reached_total", rule="sign-in-account"): steps((80, 3)),
@@ -165,10 +166,21 @@ def alert_mismatches(
 
     An alert is named with the process that it is about, if there is one: `ProcessMissing gateway`.
     """
+    assertions = [_alert_assertion(minute, names) for minute, names in expected_alerts.items()]
+    return _run_promtool(rules, folder, night, assertions)
+
+
+def value_mismatches(rules: Path, folder: Path, night: Mapping[Series, Values], query: str, value: float | None) -> str:
+    """Like `alert_mismatches`, for the one number of a query early in the night. `None` stands for no result."""
+    samples = [] if value is None else [{"labels": "{}", "value": value}]
+    return _run_promtool(rules, folder, night, [{"expr": query, "eval_time": "2m", "exp_samples": samples}])
+
+
+def _run_promtool(rules: Path, folder: Path, night: Mapping[Series, Values], assertions: Sequence[object]) -> str:
     test = {
         "interval": "1m",
         "input_series": [{"series": str(each), "values": _written(values)} for each, values in night.items()],
-        "promql_expr_test": [_alert_assertion(minute, names) for minute, names in expected_alerts.items()],
+        "promql_expr_test": assertions,
     }
     written = folder / "night.yml"
     written.write_text(json.dumps({"rule_files": [str(rules)], "evaluation_interval": "1m", "tests": [test]}))

@@ -19,9 +19,12 @@ seal_oldest_seconds = Gauge(
     "onehall_seal_oldest_seconds",
     "Age of the oldest request to the seal service that has no answer yet",
 )
+seals_configured = Gauge("onehall_seals_configured", "1 if the city has a seal service, and so needs `seals-cases`")
 
 
 def measure(session: Session, now: datetime) -> None:
+    """Only a city with a seal service measures this."""
+    seals_configured.set(1)
     oldest, refused, reason = official_seal_store.measure(session, now)
     seal_oldest_seconds.set((now - oldest).total_seconds() if oldest else 0)
     status: dict[str, Any] | None = None

@@ -43,3 +43,23 @@ def test_reported_error_is_a_code_and_never_contains_the_payload(monkeypatch):
             raise error
     assert dependency_health.statuses()["files"].fault == "TimeoutError"
     assert dependency_health.error_code_of(OSError(errno.ENOSPC, "陈晓明")) == "disk-full"
+
+
+def test_a_standby_exports_its_last_failure_but_not_its_last_success(monkeypatch):
+    """Its success would hide the failure of the next leader."""
+    monkeypatch.setattr(dependency_health, "_statuses", {})
+    dependency_health.mark_up("worked")
+    dependency_health.mark_down("failed", "timeout")
+    for _ in range(2):
+        dependency_health.forget("worked", "failed")
+        assert REGISTRY.get_sample_value("onehall_dependency_up", {"part": "worked"}) is None
+        assert REGISTRY.get_sample_value("onehall_dependency_up", {"part": "failed"}) == 0
+
+
+def test_a_blocked_broker_is_exported_until_its_fault_is_another(monkeypatch):
+    monkeypatch.setattr(dependency_health, "_statuses", {})
+    dependency_health.mark_down(dependency_health.BROKER, dependency_health.BLOCKED)
+    dependency_health.mark_up(dependency_health.DATABASE)
+    assert REGISTRY.get_sample_value("onehall_broker_blocked") == 1
+    dependency_health.mark_down(dependency_health.BROKER, "connection-lost")
+    assert REGISTRY.get_sample_value("onehall_broker_blocked") == 0

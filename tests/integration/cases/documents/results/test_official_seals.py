@@ -276,6 +276,7 @@ def test_officers_and_operators_read_why_the_service_refuses(city):
     assert measured[1:] == (1, seal_service.REFUSAL)
     city.within(lambda tx: official_seal_metrics.measure(tx.session, tx.now + timedelta(hours=2)))
     assert official_seal_metrics.seal_oldest_seconds._value.get() > 7_000
+    assert official_seal_metrics.seals_configured._value.get() == 1
 
     city.service.mood = ""
     city.later += timedelta(seconds=10)
