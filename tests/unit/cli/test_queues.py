@@ -13,7 +13,8 @@ from tests.support.servers.command_line import call_command, read_table
 def _only_one_relay_reports(monkeypatch):
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "local")
     counted = [empty_queue("notify.cases"), empty_queue("rating.cases") | {"dead": 2}]
-    monkeypatch.setattr(process_status, "poll_all", lambda: [ProcessStatus("relay-cases", {"queues": counted})])
+    status = ProcessStatus("relay-cases", {"process": "relay-cases", "queues": counted})
+    monkeypatch.setattr(process_status, "poll_all", lambda: [status])
     monkeypatch.setattr(queues, "_outboxes", list)
 
 
