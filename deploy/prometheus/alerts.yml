@@ -155,12 +155,12 @@ groups:
           summary: "The replica of {{ $labels.process }} at {{ $labels.instance }} does not answer"
           runbook: docs/operate/run/runbook.md#processdown
 
-      # The failures of a database outage stay in the range for five minutes, longer than an inhibition lasts
+      # The failures of a database outage stay in the range for five minutes, even if it was too short for an alert
       - alert: EntrypointsFailing
         expr: >
           sum by (service, entrypoint) (rate(onehall_entrypoint_total{outcome="failed"}[5m]))
           / sum by (service, entrypoint) (rate(onehall_entrypoint_total[5m])) > 0.05
-          unless on (service) last_over_time(ALERTS{alertname="DatabaseNotWritable", alertstate="firing"}[5m])
+          unless on (service) min_over_time(onehall_database_writable[5m]) == 0
         for: 5m
         labels: { severity: ticket, process: "{{ $labels.service }}" }
         annotations:
