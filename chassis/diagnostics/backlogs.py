@@ -28,6 +28,7 @@ class Measurement:
     dead: int = 0
     failed: int = 0
     is_webhook: bool = False
+    is_disabled: bool = False
 
 
 class Backlogs:
@@ -68,7 +69,7 @@ def _read_backlogs(status: Mapping[str, Any]) -> Iterator[tuple[str, Measurement
 def _read_queues(status: Mapping[str, Any], entry: str) -> Iterator[tuple[str, Measurement]]:
     for queue in status.get(entry, ()):
         if (age := find_age(status, queue.get("at") or status.get(f"{entry}_at"))) is not None:
-            counts = {name: queue[name] for name in ("dead", "failed", "is_webhook") if name in queue}
+            counts = {name: queue[name] for name in ("dead", "failed", "is_webhook", "is_disabled") if name in queue}
             yield queue["queue"], Measurement(queue["waiting"], age, parse_time(queue["since"]), **counts)
 
 

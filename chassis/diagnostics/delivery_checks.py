@@ -24,13 +24,20 @@ def find(statuses: Sequence[ProcessStatus]) -> Iterator[Finding]:
     if messages and _is_late(messages):
         values = {"waiting": messages.waiting}
         yield Finding(State.WRONG, "messages-late", values, messages.since, next_steps.log_of(SENDER))
-    for queue, deliveries in backlogs.deliveries.items():
+    yield from about_webhooks(statuses)
+
+
+def about_webhooks(statuses: Sequence[ProcessStatus]) -> Iterator[Finding]:
+    for queue, deliveries in Backlogs(statuses).deliveries.items():
         yield from _about_webhook(queue, deliveries)
 
 
 def _about_webhook(queue: str, deliveries: Measurement) -> Iterator[Finding]:
     values = {"queue": queue, "reader": queue.split(".")[1], "waiting": deliveries.waiting, "failed": deliveries.failed}
-    if _is_late(deliveries):
+    if deliveries.is_disabled:
+        state = State.WRONG if _is_late(deliveries) else State.NOTE
+        yield Finding(state, "webhook-disabled", values, deliveries.since, more={"is_theirs": True})
+    elif _is_late(deliveries):
         yield Finding(State.WRONG, "webhook-late", values, deliveries.since, more={"is_theirs": True})
     elif deliveries.failed:
         yield Finding(State.NOTE, "webhook-failed", values, more={"is_theirs": True})

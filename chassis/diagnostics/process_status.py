@@ -97,7 +97,9 @@ def _poll(name: str, endpoint: str, timeout_seconds: float) -> ProcessStatus:
         return ProcessStatus(name, None)
     url, sent = f"http://{endpoint}{statusz.PATH}", datetime.now(UTC)
     response = httpx2.get(url, timeout=timeout_seconds, trust_env=False, verify=authorities_for(url)).raise_for_status()
-    return ProcessStatus(name, dict(response.json()), (sent, datetime.now(UTC)))
+    status = dict(response.json())
+    # another program may have the port now
+    return ProcessStatus(name, status if "process" in status else None, (sent, datetime.now(UTC)))
 
 
 def _local_ports() -> dict[str, int]:

@@ -22,7 +22,7 @@ uses the same time."""
 def find(statuses: Iterable[ProcessStatus]) -> list[Finding]:
     """Return a finding for each queue that has a fault or is not counted, and one finding for all healthy queues."""
     statuses = list(statuses)
-    found = [*_stuck(statuses), *about_each_queue(statuses)]
+    found = [*find_stuck(statuses), *about_each_queue(statuses)]
     well = [each for each in found if each.state == State.WELL]
     values = {"number": len(well), "waiting": sum(each.values["waiting"] for each in well)}
     others = [_with_own_step(finding) for finding in found if finding.state != State.WELL]
@@ -40,7 +40,7 @@ def _with_own_step(finding: Finding) -> Finding:
     return replace(finding, next=next_steps.log_of(f"relay-{finding.values['source']}"))
 
 
-def _stuck(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
+def find_stuck(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield a finding for each queue that does not start at the broker, and that the relays may not delete."""
     for each in statuses:
         for name in (each.status or {}).get("stuck", ()):
@@ -71,6 +71,9 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
 def _about_queue(queue: Mapping[str, Any], running: set[str]) -> Finding:
     name, count, dead = str(queue["queue"]), int(queue["waiting"]), int(queue["dead"])
     since = parse_time(queue["since"])
+    if since and (empty_at := parse_time(queue.get("empty_at"))):
+        # replayed events are old, but have waited only since they entered the queue
+        since = max(since, empty_at)
     service = name.split(".")[0]
     is_ours = service in topology.SERVICES
     reader = service if is_ours else name.split(".")[1]

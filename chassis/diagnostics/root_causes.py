@@ -29,6 +29,9 @@ def _explains(cause: Finding, effect: Finding) -> bool:
         return _stops_counting(cause) or (cause.code == "queue-stuck" and cause.values == effect.values)
     if effect.code == "deliveries-unseen":
         return _stops_sender(cause, effect.values["process"])
+    if effect.code in ("program-late", "program-stopped") and effect.values.get("is_webhook"):
+        # we read a webhook's queue ourselves
+        return cause.code in ("process-down", "process-missing") and cause.values["process"] == WEBHOOKS
     if effect.code == "messages-late":
         return cause.code == "part-fails" and cause.values["part"] == dependency_health.provider("mail")
     if effect.code == "parked-late":

@@ -23,6 +23,8 @@ class _Depth:
     shown_at: datetime
     filled_since: datetime | None = None
     oldest_at: datetime | None = None
+    empty_at: datetime | None = None
+    """When the queue was last seen empty, or did not exist yet."""
     position: int = -1
     is_untouched: bool = False
     before: deque[tuple[datetime, int]] = field(default_factory=deque)
@@ -35,10 +37,13 @@ class Depths:
     def __init__(self) -> None:
         self._queues: dict[str, _Depth] = {}
 
-    def record(self, queue: str, waiting: QueueCounts, now: datetime | None = None) -> None:
+    def record(self, queue: str, waiting: QueueCounts, now: datetime | None = None, *, is_new: bool = False) -> None:
+        """`is_new` says that the queue did not exist when this relay began to lead."""
         now = now or clock.now()
-        depth = self._queues.setdefault(queue, _Depth(waiting, waiting, now))
+        depth = self._queues.setdefault(queue, _Depth(waiting, waiting, now, empty_at=now if is_new else None))
         count = waiting.total
+        if not count:
+            depth.empty_at = now
         depth.is_untouched = _is_untouched(depth.waiting, waiting)
         depth.waiting = depth.shown = waiting
         depth.shown_at = now
@@ -91,6 +96,7 @@ def _view(name: str, depth: _Depth) -> dict[str, Any]:
         "in_hand": waiting.unacked,
         "dead": waiting.dead,
         "since": since.isoformat(timespec="seconds") if since and count else None,
+        "empty_at": depth.empty_at.isoformat(timespec="seconds") if depth.empty_at else None,
         "grown": count - depth.before[0][1],
         "at": depth.shown_at.isoformat(timespec="seconds"),
     }

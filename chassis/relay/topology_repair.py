@@ -53,6 +53,7 @@ class QueueMonitor:
         self._dead_positions = DeadLetterPositions(channel.connection, store)
         self._progress: defaultdict[str, ConsumerProgress] = defaultdict(ConsumerProgress)
         self._has_checked = False
+        self._at_first_check: set[str] = set()
         self._has_saved_types = False
         self._depths = Depths()
         self._checked: list[topology.Queue] = []
@@ -91,6 +92,8 @@ class QueueMonitor:
         if not self._has_saved_types and all(queue.name in intact for queue in queues if queue.name in known):
             self._store.save_types_bound()
             self._has_saved_types = True
+        if not self._has_checked:
+            self._at_first_check = {queue.name for queue in (*queues, *external)}
         self._has_checked = True
         self._checked = [*queues, *external]
         self._publisher.traffic = SubscriptionTraffic(queue for queue in queues if queue.name in intact)
@@ -278,7 +281,8 @@ class QueueMonitor:
         metrics.queue_in_hand.labels(queue.name).set(waiting.unacked)
         metrics.dead_letters.labels(queue.name).set(waiting.dead)
         metrics.queue_restored.labels(queue.name)
-        self._depths.record(queue.name, waiting)
+        is_new = self._has_checked and queue.name not in self._at_first_check
+        self._depths.record(queue.name, waiting, is_new=is_new)
 
     def _oldest_seconds(self, queue: topology.Queue, waiting: QueueCounts, position: int) -> float:
         """Return for how many seconds the oldest event in a queue has been waiting. This is infinite if the event is

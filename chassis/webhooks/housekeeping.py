@@ -113,7 +113,7 @@ class Housekeeping:
         for queue, values in measured.items():
             for gauge, value in zip(_GAUGES, values, strict=True):
                 gauge.labels(queue).set(value)
-        backlogs = [_describe_backlog(queue, *values[:3]) for queue, values in sorted(measured.items())]
+        backlogs = [_describe_backlog(queue, *values) for queue, values in sorted(measured.items())]
         statusz.show_measurement(statusz.WEBHOOKS, backlogs)
 
     def _forget(self, queues: set[str]) -> None:
@@ -122,10 +122,12 @@ class Housekeeping:
                 gauge.remove(queue)
 
 
-def _describe_backlog(queue: str, waiting: int, oldest_seconds: float, failed: int) -> dict[str, object]:
+def _describe_backlog(
+    queue: str, waiting: int, oldest_seconds: float, failed: int, _is_resting: bool, is_disabled: bool
+) -> dict[str, object]:
     oldest_at = clock.now() - timedelta(seconds=oldest_seconds)
     since = oldest_at.isoformat(timespec="seconds") if waiting else None
-    return {"queue": queue, "waiting": waiting, "since": since, "failed": failed}
+    return {"queue": queue, "waiting": waiting, "since": since, "failed": failed, "is_disabled": is_disabled}
 
 
 def prune(cursor: Any, days: int) -> None:

@@ -15,12 +15,14 @@ from chassis.config import settings
 from chassis.db.database import Database
 from chassis.diagnostics import parallel_checks, process_status
 from chassis.diagnostics.findings import Line, State
+from chassis.diagnostics.waiting_events import LATE_TO_PUBLISH
 from chassis.domain import case_trace
 from chassis.domain.case_trace import SOURCE, Observations, Progress, QueueCount
 from chassis.domain.inbox_progress import load_progress
 from chassis.domain.responses.case_trace import CaseEvents, InboxProgress, TracedEvent, TracedMessage
 from chassis.messaging import dead_letters
 from chassis.messaging.dead_letters import DeadLetters, Filter
+from chassis.util import clock
 from cli.commands.legacy_import import take_over
 from cli.common.output import print_and_exit, with_json
 from cli.common.settings_and_databases import cases_database
@@ -63,7 +65,7 @@ case.add_command(take_over)
 def show(number: str, as_json: bool) -> None:
     """Show each event of the case NUMBER, who has handled it, and each message about it.
 
-    The output has no names, addresses or answers of citizens. Exit code: 0 if everything has arrived, 1 if something
+    The output has no names, addresses or answers of citizens. Exit code: 0 if nothing is stuck, 1 if something
     has failed or waits for something that has failed, 2 if not everything could be checked.
     """
     number = typed.case_number(number, "/number")
@@ -155,11 +157,12 @@ def _event_line(event: TracedEvent, seen: Observations) -> Line:
     more |= {"request": event["request"], "trace": event["trace"]}
     cause = f" (request {event['request']})" if event["request"] else ""
     if not is_published:
-        return Line(State.WELL, what, f"not published yet{cause}", next="onehall events queues", more=more, at=at)
+        state = State.WRONG if clock.now() - at > LATE_TO_PUBLISH else State.WELL
+        return Line(state, what, f"not published yet{cause}", next="onehall events queues", more=more, at=at)
     located = case_trace.locate(event, seen)
     words = {name: WORDS[progress] for name, progress in located.items()}
     state = State.WELL
-    if {DEAD, PARKED} & set(words.values()):
+    if {DEAD, PARKED} & set(words.values()) or Progress.DISABLED in located.values():
         state = State.WRONG
     elif UNKNOWN in words.values():
         state = State.UNSEEN

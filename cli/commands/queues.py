@@ -11,7 +11,7 @@ import click
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.diagnostics import parallel_checks, process_status, queue_checks, waiting_events
+from chassis.diagnostics import delivery_checks, parallel_checks, process_status, queue_checks, waiting_events
 from chassis.diagnostics.findings import Finding, Line, State
 from chassis.diagnostics.process_status import ProcessesNotFound, ProcessStatus, parse_time
 from cli.common.i18n import ENGLISH, current_language, translate
@@ -38,6 +38,7 @@ def queues(as_json: bool) -> None:
     except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
     found += [*_outboxes(), *queue_checks.about_each_queue(statuses)]
+    found += [*queue_checks.find_stuck(statuses), *delivery_checks.about_webhooks(statuses)]
     language = ENGLISH if as_json else current_language()
     lines = [finding.to_line(language) for finding in found]
     lines.sort(key=lambda line: list(State).index(line.state))

@@ -123,6 +123,7 @@ _SAME: Final = {
     "replica-down": _Same("ProcessDown", {"process": "process"}),
     "outbox-late": _Same("OutboxTooOld", {"source": "service"}),
     "messages-late": _Same("MailPending"),
+    "webhook-disabled": _Same("WebhookLate", {"queue": "queue"}),
     "webhook-late": _Same("WebhookLate", {"queue": "queue"}),
     "parked-late": _Same("EventsParked", {"service": "service"}),
     "services-unstaffed": _Same("ServiceWithoutOfficer", {"department": "department", "region": "region"}),

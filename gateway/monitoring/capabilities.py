@@ -53,7 +53,7 @@ CAPABILITIES: Final = (
 
 _OF_KNOWN_REACH: Final = (
     *("process-down", "process-missing", "replica-down", "stand-ins-down", "database-fails", "part-fails"),
-    *("queue-late", "queue-dead-letters", "program-late", "program-stopped", "webhook-late"),
+    *("queue-late", "queue-dead-letters", "program-late", "program-stopped", "webhook-late", "webhook-disabled"),
 )
 """The faults whose effect `Capability.works` knows. Any other one, such as a full disk, may stop anything."""
 

@@ -107,8 +107,10 @@ class Diagram:
 
     @property
     def has_unknown_backlog(self) -> bool:
-        outboxes = [service.published for service in self.services if service.published]
-        return self.dead_letters is None or any(outbox.backlog is None for outbox in outboxes)
+        connections = [service.published for service in self.services]
+        connections += [worker.deliveries for service in self.services for worker in service.workers]
+        counted = [connection for connection in connections if connection and connection.has_backlog]
+        return self.dead_letters is None or any(connection.backlog is None for connection in counted)
 
     @property
     def subscribers_health(self) -> Health:
@@ -207,7 +209,7 @@ class DiagramBuilder:
             return Subscriber(queue, Health.UNKNOWN, events)
         if self._traffic.is_webhook(queue) and self._traffic.backlog(WEBHOOKS) is None:
             return Subscriber(queue, Health.UNKNOWN, events)
-        if events.backlog.dead or events.backlog.failed:
+        if queue in self._healths.noted_queues:
             return Subscriber(queue, Health.DEGRADED, events)
         return Subscriber(queue, Health.WELL, events)
 

@@ -48,6 +48,7 @@ class Healths:
         self._databases: dict[str, Health] = {}
         self._dependencies: dict[str, Health] = {}
         self._failing_queues: set[str] = set()
+        self.noted_queues: set[str] = set()
         self._without_broker: set[str] = set()
         for finding in findings:
             if finding.code in _OF_PROCESS:
@@ -64,6 +65,8 @@ class Healths:
                 self._dependencies[dependency_health.provider("mail")] = Health.DOWN
             elif finding.state == State.WRONG and "queue" in finding.values:
                 self._failing_queues.add(finding.values["queue"])
+            elif finding.state == State.NOTE and "queue" in finding.values:
+                self.noted_queues.add(finding.values["queue"])
 
     def process(self, name: str) -> Health:
         return self._processes.get(name, Health.UNKNOWN)

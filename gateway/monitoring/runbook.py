@@ -53,6 +53,7 @@ _ENTRY_BY_CODE: Final = {
     "staff-paused": "OfficeNotFollowed",
     "staff-without-token": "OfficeNotFollowed",
     "stand-ins-down": "ProcessDown",
+    "webhook-disabled": "WebhookLate",
     "webhook-failed": "WebhookLate",
     "webhook-late": "WebhookLate",
 }

@@ -26,7 +26,6 @@ class Backlog:
     peak: int
     age: timedelta
     dead: int
-    failed: int
 
     @property
     def is_draining(self) -> bool:
@@ -100,7 +99,6 @@ class Traffic:
             peak=max(map(_sum_waiting, earlier)),
             age=max((measured.age for measured in latest), default=timedelta()),
             dead=sum(measured.dead for measured in latest),
-            failed=sum(measured.failed for measured in latest),
         )
 
 

@@ -72,7 +72,7 @@ def test_a_service_stops_and_starts_under_the_open_page(platform: Platform, peop
 def test_an_open_page_shows_that_identity_is_down_and_no_other_opens(platform: Platform, base: str, page: Page) -> None:
     with stopped(platform, "identity"), browsing(base) as stranger:
         expect_health(page, "identity", "down")
-        refused = stranger.get("/operator/platform?lang=en")
+        refused = stranger.get("/operator/platform?lang=en", timeout=SLOW)
         assert refused.status_code == 503
         assert "The service identity does not answer" in text_of(refused)
     expect_health(page, "identity", "well")

@@ -141,10 +141,16 @@ _SETTLE = text(
     """
 )
 
+# A deferral overwrites the reason for which a message was held all night. So the first three count from their retry:
+# their pauses add up to less than the quarter of an hour after which a message is late
 _PENDING = text(
     """
     SELECT count(*) AS pending, COALESCE(EXTRACT(epoch FROM now() - min(
-        CASE WHEN is_put_off THEN next_attempt_at ELSE created_at END
+        CASE
+            WHEN is_put_off THEN next_attempt_at
+            WHEN last_error LIKE 'deferred %' AND attempts <= 3 THEN least(next_attempt_at, now())
+            ELSE created_at
+        END
     )), 0) AS oldest_seconds
     FROM deliveries
     CROSS JOIN LATERAL (

@@ -367,6 +367,19 @@ def test_pending_deliveries_are_measured(post):
     assert oldest_seconds == pytest.approx(60, abs=5)
 
 
+@pytest.mark.parametrize(("attempts", "waited"), [(1, 0), (4, 9 * 3600)])
+def test_a_message_that_is_deferred_after_the_night_is_late_only_if_that_goes_on(post, attempts, waited):
+    post.add("a")
+    post.run(
+        "UPDATE deliveries SET created_at = now() - interval '9 hours', last_error = 'deferred 451',"
+        " next_attempt_at = now() + interval '1 minute'"
+    )
+    for _ in range(attempts):
+        post.run("UPDATE deliveries SET attempts = attempts + 1")
+    with post.database.transaction() as session:
+        assert deliveries.count_pending(session) == (1, pytest.approx(waited, abs=5))
+
+
 # Several providers and channels
 
 

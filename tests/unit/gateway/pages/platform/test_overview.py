@@ -132,8 +132,9 @@ def ago(watched, **time):
         (lambda watched: watched.queue("notify.cases").update(at=ago(watched, hours=3)), ["queue-uncounted"]),
         (lambda watched: watched.statuses["relay-cases"]["queues"].pop(), []),
         (lambda watched: watched.statuses["webhooks-cases"].pop("webhooks"), ["deliveries-unseen"]),
+        (lambda watched: [watched.statuses["sender-notify"].pop(entry) for entry in ("counters", "messages")], []),
     ],
-    ids=["no relay leads", "old count", "queue not reported", "no dispatcher leads"],
+    ids=["no relay leads", "old count", "queue not reported", "no dispatcher leads", "sender of 0.6"],
 )
 def test_a_backlog_that_nobody_counts_is_no_all_clear(watched, blind, problems):
     blind(watched)
@@ -201,7 +202,7 @@ def test_a_departments_dead_letters_are_a_note_with_the_button(watched):
 
 
 def test_a_fault_that_can_no_longer_be_checked_has_not_ended(monkeypatch):
-    alert = Alert("DeadLettersWaiting", False, clock.now() - timedelta(minutes=5), {"queue": "notify.cases"})
+    alert = Alert("DeadLettersWaiting", False, clock.now(), {"queue": "notify.cases"})
     watched = with_alerts(monkeypatch, (alert,))
     watched.queue("notify.cases")["dead"] = 1
     assert watched.look().problems == ["queue-dead-letters"]
@@ -297,7 +298,7 @@ def test_an_alert_is_listed_unless_a_finding_names_its_cause(monkeypatch):
 
 
 def test_the_alerts_of_a_fault_that_has_just_ended_get_time_to_resolve(monkeypatch):
-    watched = with_alerts(monkeypatch, (Alert("BrokerUnreachable", True, clock.now() - timedelta(minutes=5)),))
+    watched = with_alerts(monkeypatch, (Alert("BrokerUnreachable", True, clock.now()),))
     watched.fail("gateway", "broker", "refuses-connections")
     watched.look()
     watched.statuses["gateway"] = watched.healthy("gateway")
@@ -306,6 +307,37 @@ def test_the_alerts_of_a_fault_that_has_just_ended_get_time_to_resolve(monkeypat
     assert (shown.verdict, shown.problems) == ("degraded", [])
     assert "Its cause has just ended" in shown.text
     assert watched.look(after=180).problems == ["BrokerUnreachable"]
+
+
+def test_a_restart_does_not_end_an_alert_that_fired_before_it(monkeypatch):
+    watched = with_alerts(monkeypatch, (Alert("ActsFailing", True, clock.now() - timedelta(hours=2), {"act": "file"}),))
+    watched.statuses["cases"] = None
+    watched.look()
+    watched.statuses["cases"] = watched.healthy("cases")
+    assert watched.look().problems == ["ActsFailing"]
+
+
+def test_replayed_events_are_late_only_after_they_have_waited_in_their_queue(watched):
+    queue = watched.queue("dept.new.cases")
+    queue.update(waiting=500, since=ago(watched, days=2), empty_at=ago(watched, seconds=20))
+    assert watched.look().verdict == "well"
+    queue["empty_at"] = ago(watched, minutes=16)
+    assert watched.look().problems == ["program-stopped"]
+
+
+def test_a_disabled_webhook_is_marked_at_once(watched):
+    watched.queue("dept.off.x").update(is_webhook=True)
+    disabled = {"queue": "dept.off.x", "waiting": 0, "since": None, "failed": 0, "is_disabled": True}
+    watched.statuses["webhooks-cases"]["webhooks"] = [disabled]
+    shown = watched.look()
+    assert shown.healths["dept.off.x"] == "degraded"
+    assert "the webhook of off is switched off" in shown.text
+
+
+def test_no_department_is_blamed_for_our_stopped_dispatcher(watched):
+    watched.queue("dept.a.x").update(is_webhook=True, waiting=3, since=ago(watched, hours=1))
+    watched.statuses["webhooks-cases"] = None
+    assert watched.look().problems == ["process-down"]
 
 
 def test_many_alerts_of_one_rule_are_one_problem(monkeypatch):
