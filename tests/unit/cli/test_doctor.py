@@ -323,10 +323,17 @@ def test_the_fullest_disk_of_a_city_s_platform_is_named(monkeypatch, free_gb, st
     assert not list(_about_disk([earlier_release, gone]))
 
 
+def test_another_program_at_the_port_of_a_process_is_no_response(monkeypatch):
+    response = httpx2.Response(200, json={"status": "ok"}, request=httpx2.Request("GET", "http://127.0.0.1"))
+    monkeypatch.setattr(httpx2, "get", lambda *_, **__: response)
+    assert [status.status for status in process_status.poll_local({"cases": 1})] == [None]
+
+
 def test_a_clock_is_compared_with_the_time_of_its_response(monkeypatch):
     then = NOW - timedelta(minutes=1)
     monkeypatch.setattr(process_status, "datetime", SimpleNamespace(now=lambda _: then))
-    response = httpx2.Response(200, json={"now": then.isoformat()}, request=httpx2.Request("GET", "http://127.0.0.1"))
+    reported = {"process": "cases", "now": then.isoformat()}
+    response = httpx2.Response(200, json=reported, request=httpx2.Request("GET", "http://127.0.0.1"))
     monkeypatch.setattr(httpx2, "get", lambda *_, **__: response)
     (status,) = process_status.poll_local({"cases": 1})
     assert status.status
