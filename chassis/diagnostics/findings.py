@@ -26,6 +26,8 @@ _SAME_FAULT = {
     "ConnectionResetError": "connection-lost",
     "SMTPServerDisconnected": "connection-lost",
     "StreamLostError": "connection-lost",
+    "ProbableAccessDeniedError": "no-permission",
+    "ProbableAuthenticationError": "no-permission",
     "ConnectTimeout": "timeout",
     "ReadTimeout": "timeout",
     "SMTPConnectTimeoutError": "timeout",

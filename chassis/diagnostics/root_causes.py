@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from chassis.diagnostics.backlogs import WEBHOOKS
 from chassis.diagnostics.findings import Finding, State
@@ -49,7 +50,7 @@ def _explains(cause: Finding, effect: Finding) -> bool:
 
 def _stops_relay(cause: Finding, service: str) -> bool:
     if cause.code == "part-fails":
-        return cause.values["part"] in (dependency_health.BROKER, dependency_health.BROKER_RESOURCES)
+        return keeps_from_broker(cause.values, f"relay-{service}")
     if cause.code in ("process-down", "process-missing"):
         return bool(cause.values["process"] == f"relay-{service}")
     if cause.code in _OF_DATABASE:
@@ -57,15 +58,22 @@ def _stops_relay(cause: Finding, service: str) -> bool:
     return cause.code == "platform-down"
 
 
+def keeps_from_broker(failure: Mapping[str, Any], process: str) -> bool:
+    """Whether the failure of a dependency keeps this process from using the broker. An alarm blocks all of them, but a
+    process that cannot connect explains nothing about the others."""
+    if failure["part"] == dependency_health.BROKER_RESOURCES or failure.get("fault") == dependency_health.BLOCKED:
+        return True
+    return failure["part"] == dependency_health.BROKER and process in failure["reporters"].split(", ")
+
+
 def _stops_counting(cause: Finding) -> bool:
-    """Whether the broker, its management plugin or its resources fail."""
-    return cause.code == "part-fails" and bool(cause.values["part"].startswith(dependency_health.BROKER))
+    return cause.code == "part-fails" and cause.values["part"] == dependency_health.BROKER_MANAGEMENT
 
 
 def _stops_sender(cause: Finding, process: str) -> bool:
     if cause.code in _OF_DATABASE:
         return process.endswith(f"-{cause.values['service']}")
-    return process == WEBHOOKS and _stops_counting(cause)
+    return process == WEBHOOKS and cause.code == "part-fails" and keeps_from_broker(cause.values, process)
 
 
 def _explains_part(cause: Finding, effect: Finding) -> bool:
@@ -77,7 +85,9 @@ def _explains_part(cause: Finding, effect: Finding) -> bool:
         (dependency_health.BROKER, dependency_health.BROKER_MANAGEMENT),
         (dependency_health.BROKER, dependency_health.BROKER_RESOURCES),
     )
-    return is_of_broker and not _is_blocked(cause)
+    if not is_of_broker or _is_blocked(cause):
+        return False
+    return all(keeps_from_broker(cause.values, process) for process in effect.values["reporters"].split(", "))
 
 
 def _is_blocked(broker: Finding) -> bool:

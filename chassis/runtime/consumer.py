@@ -16,11 +16,12 @@ import functools
 import logging
 import time
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from amqp.basic_message import Message as AmqpMessage
+from amqp.exceptions import AccessRefused
 from kombu import Connection, Queue
 from kombu.message import Message
 from nameko.exceptions import ContainerBeingKilled
@@ -134,6 +135,14 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         for queue, reader in zip(self.queues, readers, strict=True):
             reader.on_message = functools.partial(self._on_first, queue, reader)
         return readers
+
+    def consume(self, *args: Any, **kwargs: Any) -> Iterator[None]:
+        """kombu retries after a refused password, but does not call `on_connection_error` for it."""
+        try:
+            yield from super().consume(*args, **kwargs)
+        except AccessRefused:
+            dependency_health.mark_down(dependency_health.BROKER, "no-permission")
+            raise
 
     def on_iteration(self) -> None:
         self._last_iteration = time.monotonic()

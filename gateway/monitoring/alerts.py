@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Final, Protocol
 
+from chassis.diagnostics.root_causes import keeps_from_broker
 from chassis.observability import dependency_health
 from gateway.i18n import CATALOGUES, DEFAULT
 
@@ -16,7 +17,7 @@ _SUBJECT_LABELS: Final = (
 )
 _OF_PROCESS: Final = ("ProcessDown", "ProcessMissing")
 _NEED_BROKER: Final = (
-    *("BrokerUnreachable", "NoRelayLeader", "OutboxTooOld", "ReplayStuck"),
+    *("NoRelayLeader", "OutboxTooOld", "ReplayStuck"),
     *("QueuesUnwatched", "SubscribersUnwatched"),
 )
 _NEED_DATABASE: Final = (
@@ -100,7 +101,7 @@ def _explains(finding: Cause, alert: Alert) -> bool:
         case "database-fails" | "database-read-only" | "database-standby":
             return _follows_database(alert, values["service"])
         case "part-fails":
-            return _follows_dependency(alert, values["part"], values.get("fault"))
+            return _follows_dependency(alert, values)
         case "queue-late" | "queue-dead-letters" | "queue-stuck" | "program-late" | "program-stopped":
             return _follows_queue(alert, finding)
         case code if code in _SAME:
@@ -152,11 +153,12 @@ def _follows_service(alert: Alert, service: str) -> bool:
     return alert.name == "ActsFailing" and _SERVICE_BY_ACT.get(alert.labels.get("act", "")) == service
 
 
-def _follows_dependency(alert: Alert, dependency: str, fault: str | None) -> bool:
+def _follows_dependency(alert: Alert, failure: Mapping[str, Any]) -> bool:
+    dependency: str = failure["part"]
     upstream = alert.labels.get("upstream", "")
     match alert.name:
         case "BrokerAlarm":
-            return dependency == dependency_health.BROKER_RESOURCES or fault == dependency_health.BLOCKED
+            return dependency == dependency_health.BROKER_RESOURCES or failure.get("fault") == dependency_health.BLOCKED
         case "QueuesUnwatched" | "SubscribersUnwatched" if dependency == dependency_health.BROKER_MANAGEMENT:
             return True
         case "MailPending":
@@ -170,7 +172,9 @@ def _follows_dependency(alert: Alert, dependency: str, fault: str | None) -> boo
             return dependency == dependency_health.upstream(upstream)
         case "OfficeNotFollowed":
             return dependency == dependency_health.office(upstream)
-    return alert.name in _NEED_BROKER and dependency in (dependency_health.BROKER, dependency_health.BROKER_RESOURCES)
+        case "BrokerUnreachable":
+            return dependency == dependency_health.BROKER
+    return alert.name in _NEED_BROKER and keeps_from_broker(failure, alert.labels.get("process", ""))
 
 
 def _follows_queue(alert: Alert, finding: Cause) -> bool:

@@ -27,7 +27,7 @@ class Capability:
 
     def works(self, healths: Healths) -> bool:
         running = [healths.process(name) for name in (*self.services, *self.workers)]
-        if not {Health.WELL, Health.DEGRADED}.issuperset(running):
+        if not {Health.WELL, Health.DEGRADED}.issuperset(running) or healths.unanswering & set(self.services):
             return False
         if any(healths.database(service) != Health.WELL for service in self.services):
             return False
@@ -43,7 +43,7 @@ CAPABILITIES: Final = (
     Capability("sign-in", ("identity",)),
     Capability("cases", ("identity", "cases")),
     Capability("uploads", ("identity", "cases"), dependencies=(dependency_health.FILES, dependency_health.SCANNER)),
-    Capability("ratings", ("identity", "cases", "rating")),
+    Capability("ratings", ("identity", "cases", "rating"), queues=("rating.cases",)),
     Capability("codes", ("identity", "notify"), ("relay-identity", SENDER), ("notify.identity",), (_PROVIDERS,)),
     # the sender gets each message's content and address from the other services
     Capability("messages", ("identity", "cases", "notify"), ("relay-cases", SENDER), ("notify.cases",), (_PROVIDERS,)),

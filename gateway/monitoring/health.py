@@ -48,6 +48,8 @@ class Healths:
         self._databases: dict[str, Health] = {}
         self._dependencies: dict[str, Health] = {}
         self._failing_queues: set[str] = set()
+        self.unanswering: set[str] = set()
+        """The services that have not answered the call for their findings."""
         self.noted_queues: set[str] = set()
         self._without_broker: set[str] = set()
         for finding in findings:
@@ -61,6 +63,8 @@ class Healths:
                 self._dependencies[finding.values["part"]] = _OF_DEPENDENCY[finding.code]
                 if (finding.code, finding.values["part"]) == ("part-fails", dependency_health.BROKER):
                     self._without_broker = set(finding.values["reporters"].split(", "))
+            elif finding.code == "service-unseen":
+                self.unanswering.add(finding.values["service"])
             elif finding.code == "stand-ins-down":
                 self._dependencies[dependency_health.provider("mail")] = Health.DOWN
             elif finding.state == State.WRONG and "queue" in finding.values:

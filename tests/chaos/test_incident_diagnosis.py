@@ -22,7 +22,7 @@ import pytest
 from chassis.diagnostics import status_checks
 from cli.local.platform import Platform
 from cli.local.state import ROOT
-from tests.chaos.support.faults import memory_alarm, pids, stopped
+from tests.chaos.support.faults import locked_out_of_broker, memory_alarm, pids, stopped
 from tests.chaos.support.ports import OWN_PORT
 from tests.support.factories.demo_users import People
 from tests.support.fakes.smtp import Controller
@@ -94,6 +94,12 @@ def test_doctor_reports_a_broker_outage(platform: Platform, people: People) -> N
     require_healthy(platform)
     wait_until("all have heard of the case", lambda: has_arrived(platform, number))
     assert pids(platform) == before
+
+
+def test_doctor_reports_a_service_whose_password_the_broker_refuses(platform: Platform, people: People) -> None:
+    with locked_out_of_broker(platform, "rating"):
+        assert require_reported(platform, "broker")["broker"]["values"]["reporters"] == "rating"
+    require_healthy(platform)
 
 
 def test_doctor_reports_a_memory_alarm_of_an_idle_broker(platform: Platform, people: People) -> None:

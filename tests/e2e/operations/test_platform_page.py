@@ -28,5 +28,5 @@ def test_operators_begin_at_a_live_diagram_of_every_process(browser, base, peopl
 
         for connection in ("requests-api", "calls-cases", "published-cases", "consumed-notify"):
             expect(page.locator(f'.oh-wire--busy[data-connection="{connection}"]')).to_be_visible()
-        expect(page.locator("#snapshot details")).to_have_attribute("open", "")
+        expect(page.locator("#snapshot details[open]")).to_contain_text("All checks")
         require_for_everybody(page, "en")

@@ -413,7 +413,8 @@ def test_effects_of_a_lock_or_a_down_process_are_not_reported_separately():
     [
         (Finding(State.WRONG, "process-down", {"process": "relay-cases"}), {"outbox-late"}),
         (Finding(State.WRONG, "process-down", {"process": "relay-rating"}), set()),
-        (Finding(State.WRONG, "part-fails", {"part": "broker", "fault": "connection-lost"}), {"outbox-late"}),
+        (Finding(State.WRONG, "part-fails", {"part": "broker", "reporters": "cases, relay-cases"}), {"outbox-late"}),
+        (Finding(State.WRONG, "part-fails", {"part": "broker", "reporters": "gateway"}), set()),
         (Finding(State.WRONG, "part-fails", {"part": "files", "fault": "disk-full"}), set()),
         (Finding(State.WRONG, "database-read-only", {"service": "cases"}), {"outbox-late", "events-unseen"}),
         (Finding(State.WRONG, "queue-dead-letters", {"reader": "cases", "dead": 1}), {"parked-late"}),

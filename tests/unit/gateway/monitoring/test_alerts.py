@@ -24,7 +24,7 @@ def finding(code, **values):
     return SimpleNamespace(code=code, values=values)
 
 
-BROKER = finding("part-fails", part="broker", fault="refuses-connections")
+BROKER = finding("part-fails", part="broker", fault="refuses-connections", reporters="gateway, relay-cases")
 MAIL = finding("part-fails", part="provider mail", fault="refuses-connections")
 IDENTITY = finding("process-down", process="identity")
 READ_ONLY = finding("database-read-only", service="cases", source="database")
@@ -59,7 +59,7 @@ def test_every_alert_that_a_finding_can_explain_exists():
     ("cause", "effect"),
     [
         (BROKER, alert("BrokerUnreachable")),
-        (BROKER, alert("OutboxTooOld", source="cases")),
+        (BROKER, alert("OutboxTooOld", source="cases", process="relay-cases")),
         (finding("part-fails", part="broker-resources", fault="disk-alarm"), alert("BrokerAlarm", resource="disk")),
         (finding("part-fails", part="broker-management", fault="away"), alert("QueuesUnwatched", source="cases")),
         (finding("part-fails", part="upstream zlb", fault="away"), alert("UpstreamFails", upstream="zlb")),
@@ -84,6 +84,7 @@ def test_a_finding_explains_its_effects(cause, effect):
     [
         (BROKER, alert("DeadLettersWaiting", queue="notify.cases")),
         (BROKER, alert("MailPending")),
+        (BROKER, alert("OutboxTooOld", source="rating", process="relay-rating")),
         (MAIL, alert("OutboxTooOld", source="cases")),
         (finding("part-fails", part="register of persons", fault="away"), alert("RegistryQuestionsLate")),
         (finding("part-fails", part="upstream zlb", fault="away"), alert("UpstreamFails", upstream="wecom")),

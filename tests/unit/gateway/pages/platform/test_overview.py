@@ -45,7 +45,7 @@ def test_a_healthy_platform_shows_each_part_with_its_version(watched, language):
 
 
 def test_a_stopped_broker_is_one_problem_and_pages_still_work(watched):
-    for process in ("gateway", "cases", "relay-cases"):
+    for process in ("gateway", "cases", "relay-identity", "relay-cases", "relay-rating"):
         watched.fail(process, "broker", "refuses-connections")
     for relay in ("relay-identity", "relay-cases", "relay-rating"):
         del watched.statuses[relay]["queues"]
@@ -183,6 +183,24 @@ def test_one_service_without_the_broker_is_no_outage_of_the_broker(watched):
         "consumed-rating"
     ]
     assert "ratings" not in shown.working
+
+
+def test_a_gateway_that_is_locked_out_of_the_broker_hides_no_other_fault(monkeypatch):
+    stuck = Alert("NoRelayLeader", True, clock.now(), {"source": "cases", "process": "relay-cases"})
+    watched = with_alerts(monkeypatch, (stuck,))
+    watched.fail("gateway", "broker", "ProbableAuthenticationError")
+    late_outbox(watched)
+    without_leader(watched)
+    assert watched.look().problems == ["part-fails", "outbox-late", "NoRelayLeader", "queues-unseen"]
+
+    watched.fail("relay-rating", "broker-resources", "memory-alarm")
+    assert "memory alarm" in watched.look().text
+
+
+def test_a_service_that_answers_no_call_is_not_said_to_work(watched):
+    watched.rpc.answers["rating.list_findings"] = ServiceUnavailable("rating")
+    watched.statuses["logout-identity"] = None
+    assert watched.look().working == [name for name in EVERYTHING if name != "ratings"]
 
 
 def test_hundreds_of_stopped_subscribers_do_not_bury_our_own_fault(watched):
