@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+import httpx2
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from cli.local.platform import Platform
 from tests.chaos.support.faults import stopped
-from tests.support.browsers.page_client import browsing, text_of
+from tests.support.browsers.page_client import text_of
 from tests.support.e2e.pages import base, browser, open_signed_in, visiting
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import SLOW
@@ -70,9 +71,9 @@ def test_a_service_stops_and_starts_under_the_open_page(platform: Platform, peop
 
 
 def test_an_open_page_shows_that_identity_is_down_and_no_other_opens(platform: Platform, base: str, page: Page) -> None:
-    with stopped(platform, "identity"), browsing(base) as stranger:
+    with stopped(platform, "identity"):
         expect_health(page, "identity", "down")
-        refused = stranger.get("/operator/platform?lang=en", timeout=SLOW)
+        refused = httpx2.get(f"{base}/operator/platform?lang=en", headers={"Accept": "text/html"}, timeout=SLOW)
         assert refused.status_code == 503
         assert "The service identity does not answer" in text_of(refused)
     expect_health(page, "identity", "well")
