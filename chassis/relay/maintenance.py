@@ -200,3 +200,4 @@ class Maintenance:
         if time.monotonic() - self._retention_at > RETENTION_SECONDS:
             self._retention_at = time.monotonic()
             self._retention.maintain()
+            self._retention.prune_requests()

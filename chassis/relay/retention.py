@@ -5,7 +5,7 @@ queues and listings of dead letters."""
 from __future__ import annotations
 
 import logging
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -70,14 +70,24 @@ class Retention:
                 self._make_ahead(cursor, {partition.name for partition in partitions}, today)
                 if clock.is_in_sync():
                     self._drop_old(cursor, partitions, today)
-                for statement in (_PRUNE_REPLAYS, _PRUNE_REQUESTS, _PRUNE_LISTINGS):
-                    cursor.execute(statement)
+                cursor.execute(_PRUNE_REPLAYS)
             except (LockNotAvailable, QueryCanceled) as error:
                 log.warning(
                     "the tables of the event history are in use (%r), so new months are added and old ones "
                     "removed later",
                     error,
                 )
+
+    def prune_requests(self) -> None:
+        """Delete old requests about queues, and old listings of dead letters. If their tables are locked, that is left
+        for the next call."""
+        with closing(connect(self._url, "onehall-relay-history")) as connection:
+            connection.autocommit = True
+            cursor = connection.cursor()
+            cursor.execute("SET lock_timeout = '1s'; SET statement_timeout = '30s'")
+            with suppress(LockNotAvailable, QueryCanceled):
+                cursor.execute(_PRUNE_REQUESTS)
+                cursor.execute(_PRUNE_LISTINGS)
 
     def _make_ahead(self, cursor: Any, existing: set[str], today: date) -> None:
         for month in event_history.months(today, event_history.after(today, event_history.MONTHS_AHEAD)):

@@ -115,7 +115,7 @@ def test_old_requests_and_listings_of_dead_letters_are_pruned(servers, cursor):
         "INSERT INTO dead_letter_listings (queue, listed_at, requested_at) VALUES ('new', now(), NULL),"
         " ('old', now() - interval '25 hours', NULL), ('open', now() - interval '25 hours', now())"
     )
-    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=None).maintain()
+    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=None).prune_requests()
     for left in ("DELETE FROM queue_requests RETURNING queue", "DELETE FROM dead_letter_listings RETURNING queue"):
         cursor.execute(left)
         assert sorted(cursor.fetchall()) == [("new",), ("open",)]
