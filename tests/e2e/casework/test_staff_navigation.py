@@ -23,7 +23,7 @@ START_PAGES = {
     "officer": "/work",
     "supervisor": "/work",
     "clerk": "/hall/",
-    "operator": "/operator/staff",
+    "operator": "/operator/platform",
     "auditor": "/auditor/",
 }
 
