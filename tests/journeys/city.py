@@ -95,7 +95,7 @@ def found_city(platform: Platform, folder: Path) -> None:
             city.register(person)
         city.register(city.neighbour, hall=NEIGHBOUR_HALL)
         operator = Browser(city.site)
-        account = {"name": "王丽", "username": "wang.li", "password": PASSWORD, "again": PASSWORD}
+        account = {"name": "王丽", "username": city.operator.username, "password": PASSWORD, "again": PASSWORD}
         operator.post(str(platform.first_operator_link), account).require_ok()
         _open_line(operator)
 
@@ -119,6 +119,7 @@ class City:
         self.officer = self.usual_officer
         self._desks: set[Person] = set()
         self.clerk = Person.new(username="lin.tao", role="clerk")
+        self.operator = Person.new(username="wang.li", role="operator")
         self.stranger = Person.new(username="lu.ren")
         self.neighbour = Person.new(username="he.xi", role="officer")
         """An officer of the same department, in the township beside `TOWNSHIP`."""

@@ -479,6 +479,7 @@ def check_what_is_left(city: City, journeys: Sequence[Journey]) -> None:
         journey.record("clean.dead-letters", dead_letters == 0, f"the platform has {dead_letters}")
         if not journey.number:
             continue
+        _check_case_trace(journey, private)
         for text in (text for text in (*sent, *letters) if journey.number in text):
             journey.record("clean.messages", "广安" not in text, text)
             if journey.company:
@@ -487,6 +488,15 @@ def check_what_is_left(city: City, journeys: Sequence[Journey]) -> None:
             journey.record("leak.letter", person.street not in letter, letter)
         if person.is_closed:
             _check_closed_account(journey)
+
+
+def _check_case_trace(journey: Journey, private: Sequence[str]) -> None:
+    """An operator can follow the case, finds nothing stuck, and learns nothing about its people."""
+    city = journey.city
+    page = city.browser(city.operator).open(f"/operator/platform/case/rating?number={journey.number}")
+    has_events = translate("trace.written") in page.text
+    journey.record("clean.case-trace", has_events and translate("trace.verdict-stuck") not in page.text, page)
+    journey.record("leak.case-trace", not [value for value in private if value in page.text], page)
 
 
 def _print_letters(city: City) -> list[str]:
