@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from typing import Any
 
 from chassis.diagnostics import next_steps
@@ -12,6 +12,7 @@ from chassis.diagnostics.backlogs import find_age
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessStatus, parse_time
 from chassis.relay.queue_depths import WINDOW
+from chassis.util import clock
 from onehall.contracts import topology
 
 LATE = timedelta(minutes=15)
@@ -77,7 +78,7 @@ def _about_queue(queue: Mapping[str, Any], running: set[str]) -> Finding:
     service = name.split(".")[0]
     is_ours = service in topology.SERVICES
     reader = service if is_ours else name.split(".")[1]
-    is_late = bool(count and since and datetime.now(UTC) - since > LATE)
+    is_late = bool(count and since and clock.now() - since > LATE)
     values = dict(queue) | {"reader": reader, "grown_in": WINDOW}
     more = dict(queue) | {"reader": reader, "is_theirs": not is_ours}
     says = [f"queue.{'waits-for' if count else 'read-by'}-{'service' if is_ours else 'program'}"]

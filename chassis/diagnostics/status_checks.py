@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import UTC, date, datetime
+from datetime import date, datetime
 from typing import Any
 
 from chassis.diagnostics import (
@@ -22,6 +22,7 @@ from chassis.diagnostics.dependency_reports import DependencyReport, current_fai
 from chassis.diagnostics.findings import Finding, State, is_out_of_reach
 from chassis.diagnostics.process_status import ProcessStatus, parse_time
 from chassis.observability import dependency_health, disk_space, statusz
+from chassis.util import clock
 from onehall.contracts import topology
 
 PART_UNUSED = "part-unused"
@@ -137,7 +138,7 @@ def _about_calendar(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     November. Without them, deadlines may fall on a wrong day."""
     entry = statusz.CALENDAR_KNOWN_UNTIL
     known = [date.fromisoformat(each.status[entry]) for each in statuses if each.status and entry in each.status]
-    today = datetime.now(UTC).date()
+    today = clock.now().date()
     if known and min(known) < today + expiries.SOON:
         state = State.NOTE if min(known) >= today else State.WRONG
         yield Finding(state, "calendar-ends", {"year": min(known).year + 1})
@@ -201,7 +202,7 @@ def _about_dependency(dependency: str, seen: Sequence[DependencyReport]) -> Find
         last = max((each.at for each in seen), default=None)
         if last is None:
             return Finding(State.WELL, PART_UNUSED, values, what=name)
-        return Finding(State.WELL, "part-works", values | {"ago": datetime.now(UTC) - last}, what=name)
+        return Finding(State.WELL, "part-works", values | {"ago": clock.now() - last}, what=name)
     by = sorted({each.process for each in seen if each.error})
     return Finding(
         State.WRONG,

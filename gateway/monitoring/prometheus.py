@@ -6,7 +6,6 @@ import asyncio
 import json
 import logging
 import math
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -15,6 +14,7 @@ from typing import Any, Final
 import httpx2
 
 from chassis.net.ca_bundle import authorities_for
+from chassis.util import clock
 from gateway.monitoring import chart_queries
 from gateway.monitoring.alerts import Alert, merge_broker_alerts
 from gateway.monitoring.charts import Chart, ChartName, Point
@@ -58,7 +58,7 @@ async def read(url: str) -> Reading:
         _log_failure(error)
         return Reading(None, ())
     # whole steps, so that past values are the same in each reading
-    end = int(time.time()) // STEP_SECONDS * STEP_SECONDS
+    end = int(clock.now().timestamp()) // STEP_SECONDS * STEP_SECONDS
     times = range(end - _HOUR, end + 1, STEP_SECONDS)
     async with client:
         alerts, series = await asyncio.gather(

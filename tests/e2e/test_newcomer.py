@@ -160,7 +160,7 @@ def press(page: Page, words: str) -> None:
 def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path: Path) -> None:
     tour = (ROOT / "README.md").read_text("utf-8").split("## Two minutes with it")[1].split("\n## ")[0]
     first_page, sign_in_page, automatic_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
-    apply, as_citizen, as_officer, approve = re.findall('"([^"]+)"', " ".join(tour.split()))
+    apply, as_citizen, as_officer, approve, as_operator = re.findall('"([^"]+)"', " ".join(tour.split()))
 
     with english_window(browser, base) as citizen, english_window(browser, base) as officer:
         citizen.goto(first_page)
@@ -212,3 +212,9 @@ def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path
         anybody.get_by_label(translate("result.code")).fill(code)
         press(anybody, "Check")
         expect(anybody.get_by_text(translate("verify.is-valid"))).to_be_visible()
+
+    with english_window(browser, base) as operator:
+        operator.goto(sign_in_page)
+        press(operator, as_operator)
+        expect(operator.get_by_role("heading", level=1)).to_have_text("Platform")
+        require_english(operator)

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 def test_operators_begin_at_a_live_diagram_of_every_process(browser, base, people):
     with visiting(browser, base, news=True) as page:
         open_signed_in(page, "/operator/", "operator")
-        assert page.url == f"{base}/operator/platform"
+        expect(page).to_have_url(f"{base}/operator/platform")
         for part in ("broker", "database-cases", *(process.name for process in process_status.expected())):
             expect(page.locator(f'[data-part="{part}"]')).to_have_attribute("data-health", "well")
         expect(page.locator('[data-part="broker"]')).to_contain_text(re.compile(r"\d+\.\d+\.\d+"))

@@ -113,7 +113,11 @@ def test_small_skew_is_tolerated() -> None:
     assert world.clock.is_in_sync()
 
 
-THIS_MACHINE = {"chassis/util/clock.py", "chassis/observability/statusz.py", "chassis/tables.py"}
+THIS_MACHINE = {
+    *("chassis/util/clock.py", "chassis/observability/statusz.py", "chassis/tables.py"),
+    # these compare it with the clocks of other machines
+    *("chassis/diagnostics/clock_skew.py", "chassis/diagnostics/process_status.py"),
+}
 """These files ask for what this machine's clock shows, right or wrong."""
 
 
