@@ -11,7 +11,6 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from cli.local.platform import Platform
 from tests.chaos.support.faults import stopped
-from tests.support.browsers.page_client import text_of
 from tests.support.e2e.pages import base, browser, open_signed_in, visiting
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import SLOW
@@ -75,7 +74,7 @@ def test_an_open_page_shows_that_identity_is_down_and_no_other_opens(platform: P
         expect_health(page, "identity", "down")
         refused = httpx2.get(f"{base}/operator/platform?lang=en", headers={"Accept": "text/html"}, timeout=SLOW)
         assert refused.status_code == 503
-        assert "The service identity does not answer" in text_of(refused)
+        assert "The service identity does not answer" in refused.text
     expect_health(page, "identity", "well")
 
 
