@@ -80,6 +80,7 @@ class FirstHour:
         give_certificate(folder / "own").cert_pem.write_to_path(self.authorities)
         self.composed = Composed(folder, self.variables)
         self.citizen = httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30)
+        self.operator_cookies = httpx2.Cookies()
         self.link = ""
 
     def start(self) -> None:
@@ -100,6 +101,18 @@ class FirstHour:
             _post(browser, action, sealed=_found(r"name=\"sealed\" value=\"([^\"]+)\"", page), code=code)
             assert browser.get("/operator/").url.path == "/operator/checklist"
             assert "jane" in browser.get("/operator/staff").raise_for_status().text
+            self.operator_cookies = browser.cookies
+
+    def open_the_platform_page(self) -> None:
+        """The gateway finds every process by its name, and reads Prometheus."""
+
+        def is_all_seen() -> bool:
+            page = httpx2.get(f"{BASE}/operator/platform", cookies=self.operator_cookies, timeout=30).text
+            healths = dict(re.findall(r'data-part="([^"]+)" data-health="(\w+)"', page))
+            has_alerts = "prometheus" in LEFT_OUT or 'data-code="alerts-unseen"' not in page
+            return "relay-cases" in healths and set(healths.values()) == {"well"} and has_alerts
+
+        wait_until("the Platform page shows every part as healthy", is_all_seen)
 
     def copy_a_template(self) -> None:
         assert self.citizen.get("/api/v1/items").json()["items"] == [], "a new platform has nothing of the demo"
@@ -220,6 +233,7 @@ def main(folder: Path) -> None:
         hour.copy_a_template,
         hour.appoint_an_officer,
         hour.register_a_citizen,
+        hour.open_the_platform_page,
         hour.rotate_a_key,
         hour.let_a_department_in,
         hour.check_metrics,

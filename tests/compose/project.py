@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-_VARIABLE = re.compile(r"\$(?:(\$)|\{(\w+)(?:(:[-?])([^}]*))?\})")
+_VARIABLE = re.compile(r"\$(?:(\$)|\{(\w+)(?:(:[-?+])([^}]*))?\})")
 
 
 class ProjectBroken(Exception):
@@ -110,4 +110,6 @@ def _value(match: re.Match[str], variables: Mapping[str, str]) -> str:
     value = variables.get(name, "")
     if not value and how == ":?":
         raise ProjectBroken(f"{name}: {more}")
+    if how == ":+":
+        return more if value else ""
     return value or (more if how == ":-" else "")
