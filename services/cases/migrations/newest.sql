@@ -954,7 +954,8 @@ CREATE TABLE offer_lists (
     approved_by text,
     approved_at timestamp with time zone,
     cancelled_by text,
-    ticked text[]
+    ticked text[],
+    sheet_review jsonb
 );
 
 CREATE TABLE offers (
@@ -1450,7 +1451,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0129');
+INSERT INTO alembic_version VALUES ('0130');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
