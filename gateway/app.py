@@ -169,6 +169,7 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.ticket_cipher = make_cipher("phone-ticket")
     app.state.download_cipher = make_cipher("download")
     app.state.workbook_cipher = make_cipher("workbook")
+    app.state.table_cipher = make_cipher("table")
     app.state.web_sessions = WebSessions(rpc, tokens)
     app.state.visits = Visits(rpc, tokens)
     app.state.listeners = Listeners()

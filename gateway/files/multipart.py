@@ -46,7 +46,7 @@ class FileForm:
     """A form with files that is still being received. Its attributes describe the current file: `name` is the name of
     the file's field, `file_name` the name that the browser gives the file, and `pieces()` yields its bytes."""
 
-    def __init__(self, request: Request) -> None:
+    def __init__(self, request: Request, max_text_bytes: int = MAX_TEXT_BYTES) -> None:
         kind, options = parse_options_header(request.headers.get("content-type"))
         if kind != b"multipart/form-data" or b"boundary" not in options:
             raise HTTPException(415, headers={"Accept": "multipart/form-data"})
@@ -61,6 +61,7 @@ class FileForm:
         self._header = b""
         self._headers_read = 0
         self._text_bytes = 0
+        self._max_text_bytes = max_text_bytes
         self._is_empty = True
         # for each file: its part when it begins, then its bytes, and None when it ends
         self._ready: deque[_Part | bytes | None] = deque()
@@ -149,7 +150,7 @@ class FileForm:
             return
         self._part.value += data[start:end]
         self._text_bytes += end - start
-        if self._text_bytes > MAX_TEXT_BYTES:
+        if self._text_bytes > self._max_text_bytes:
             raise HTTPException(413)
 
     def on_part_end(self) -> None:

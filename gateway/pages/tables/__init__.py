@@ -1,0 +1,1 @@
+"""What every page that imports a table shares: the upload, and the review with its choices."""
