@@ -41,6 +41,7 @@ REASONS: Final = (
     "offer-unproved",
     "offer-name",
     "offer-outdated",
+    "offer-zero",
 )
 """A reason about a document is followed by a colon and the document's code. Only staff read reasons."""
 

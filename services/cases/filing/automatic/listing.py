@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from services.cases.casework.offer_amounts import grants_nothing
 from services.cases.casework.offer_views import fit_to_item
 from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import ServiceItem
@@ -49,6 +50,9 @@ def claim_listing(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[
     # a draft that was begun before the words changed is filed under its own version
     if granted is None or fit_to_item(tx, offer, tx.catalogue.get(case.item)) is None:
         return Listing(reasons=("offer-outdated",))
+    # release 0.6 saved such rows
+    if grants_nothing(item.description, granted):
+        return Listing(reasons=("offer-zero",))
     return Listing(granted=granted)
 
 

@@ -14,9 +14,9 @@ from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from onehall.contracts.listed_numbers import normalize_listed
 from onehall.contracts.responses.offers import BATCH_SIZE, MAX_DAYS, MAX_ROWS, MAX_TITLE, NewList, SheetRow
+from services.cases.casework.offer_amounts import grants_nothing, list_amounts
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import granted_in
 from services.cases.core.draft_access import require_id
 from services.cases.core.offers import list_store, store
 from services.cases.core.offers.domain import Entitlement, OfferList
@@ -68,10 +68,7 @@ def save_offer_rows(tx: Transaction, new: NewList, rows: Sequence[MatchedRow]) -
 def add_amounts(
     item: ServiceItem, totals: Mapping[str, str], entitlements: Iterable[Entitlement], factor: int = 1
 ) -> dict[str, str]:
-    fields = granted_in(item.description)
-    amounts = [
-        name for name, field in fields.items() if field.get("x-kind") == "amount" or money_format.is_amount(field)
-    ]
+    amounts = list_amounts(item.description)
     sums = {name: Decimal(total) for name, total in totals.items()}
     for entitlement in entitlements:
         for name in amounts:
@@ -132,4 +129,8 @@ def _list_granted_faults(item: ServiceItem, granted: Mapping[str, Any], pointer:
     questions = item.granted_validator.form.questions
     unknown = [f"{pointer}/{name}" for name, question in questions.items() if question.computed and name not in granted]
     faults = validation.errors_in(granted, item.granted_validator, pointer)
-    return [fault for fault in faults if fault["pointer"] not in unknown]
+    faults = [fault for fault in faults if fault["pointer"] not in unknown]
+    if not faults and grants_nothing(item.description, granted):
+        name = next(name for name in list_amounts(item.description) if name in granted)
+        return [field_error(f"{pointer}/{name}", "exclusiveMinimum", 0)]
+    return faults
