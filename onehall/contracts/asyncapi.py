@@ -15,6 +15,7 @@ from urllib.parse import urlsplit
 
 from onehall.contracts import topology
 from onehall.contracts.envelope import CONTENT_TYPE, MAX_TEXT, REPLAY_HEADER
+from onehall.contracts.event_catalogue import EVENT_TYPES
 from onehall.contracts.events import EVENTS, Event, name_of
 
 _SUBSCRIPTION = "subscription"
@@ -142,7 +143,7 @@ def _operation(event: type[Event]) -> tuple[str, dict[str, Any]]:
 
 
 def _message(event: type[Event]) -> dict[str, Any]:
-    return {
+    message: dict[str, Any] = {
         "name": event.type,
         "title": event.__name__,
         "summary": _summary(event),
@@ -158,6 +159,14 @@ def _message(event: type[Event]) -> dict[str, Any]:
         },
         "payload": {"$ref": f"#/components/schemas/{event.__name__}"},
     }
+    if event in _subscribable_events():
+        event_type = EVENT_TYPES[event.type]
+        message["description"] = " ".join((event.__doc__ or "").split())
+        message["tags"] = [{"name": event_type.group.value}]
+        message["examples"] = [{"payload": event_type.example.to_dict()}]
+        message["x-audience"] = event_type.audience.value
+        message["x-in-wildcard"] = event_type.is_in_wildcard
+    return message
 
 
 def _schema(event: type[Event]) -> dict[str, Any]:

@@ -7,7 +7,10 @@ from jsonschema import Draft7Validator, Draft202012Validator
 
 from onehall.contracts import topology
 from onehall.contracts.asyncapi import document
+from onehall.contracts.envelope import Envelope
+from onehall.contracts.event_catalogue import CATALOGUE
 from onehall.contracts.events import EVENTS, name_of
+from onehall.contracts.filters import TYPES
 from onehall.departments.credentials import RESOURCE, SCOPE
 from tests.node import MODULES
 from tests.support.repository import ROOT
@@ -73,3 +76,28 @@ def test_every_reference_resolves():
     text = json.dumps(DOCUMENT)
     for reference in {part.split('"')[0] for part in text.split('"$ref": "')[1:]}:
         assert resolve(reference)
+
+
+def test_the_catalogue_lists_each_subscribable_type_once():
+    assert sorted(event_type.name for event_type in CATALOGUE) == sorted(TYPES)
+
+
+def test_each_subscribable_event_has_an_example_that_fits_its_schema_and_that_the_library_reads():
+    for reference in DOCUMENT["channels"]["subscription"]["messages"].values():
+        message = resolve(reference["$ref"])
+        [example] = message["examples"]
+        Draft202012Validator(resolve(message["payload"]["$ref"])).validate(example["payload"])
+        assert Envelope.from_json(json.dumps(example["payload"])).type == message["name"]
+
+
+def test_the_document_says_which_types_the_wildcard_leaves_out_and_who_may_receive_them():
+    messages = DOCUMENT["components"]["messages"]
+    left_out = {name for name in TYPES if not messages[name]["x-in-wildcard"]}
+    assert left_out == {"question.asked", "question.answered", "step.returned", "step.changed", "collection.announced"}
+    audiences = {
+        "case.closed": "case",
+        "case.rated": "no-partner",
+        "step.returned": "named",
+        "evidence.overdue": "source",
+    }
+    assert {name: messages[name]["x-audience"] for name in audiences} == audiences

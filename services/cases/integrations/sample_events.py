@@ -20,6 +20,7 @@ from chassis.util import request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import InvalidInput, ItemNotOnline, SubscriptionEnded
+from onehall.contracts.event_catalogue import EVENT_TYPES
 from onehall.contracts.events import EVENT_OF_TYPE, CaseEvent, CaseSubmitted, EvidenceEvent, EvidenceRequested
 from onehall.contracts.filters import ANY, TYPES, matches
 from services.cases.catalogue.evidence_kinds import ID_NUMBER
@@ -67,7 +68,7 @@ def trigger_event(tx: Transaction, name: str, event_type: str) -> dict[str, Any]
     event, sequence, is_real = build(tx, kind, subscription)
     passes_filter = matches(subscription.queue.patterns, event.routing_key)
     if not is_real or not passes_filter:
-        actor = sample_event_payloads.role_of(kind)
+        actor = EVENT_TYPES[event_type].actor
         trace = request_context.traceparent.get(), request_context.correlation_id.get()
         envelope = Envelope(str(uuid.uuid4()), sequence, tx.now, _APPLICANT.channel, actor, event, *trace)
         queue_repair_requests.send(tx.session, subscription.queue, envelope)
