@@ -1324,6 +1324,8 @@ CREATE TABLE subscriptions (
     removed_at timestamp with time zone,
     dead bigint DEFAULT 0 NOT NULL,
     dead_since timestamp with time zone,
+    filter_changed_at timestamp with time zone,
+    readers integer,
     CONSTRAINT subscriptions_check CHECK (((ended_at IS NULL) = (end_reason IS NULL))),
     CONSTRAINT subscriptions_delivery_check CHECK ((delivery = ANY (ARRAY['amqp'::text, 'webhook'::text]))),
     CONSTRAINT subscriptions_end_reason_check CHECK ((end_reason = ANY (ARRAY['owner'::text, 'agreement'::text, 'operator'::text])))
@@ -1438,6 +1440,8 @@ CREATE TABLE webhooks (
     rests_until timestamp with time zone,
     disabled_at timestamp with time zone,
     resumed_at timestamp with time zone,
+    paused_at timestamp with time zone,
+    pause_ended_at timestamp with time zone,
     CONSTRAINT webhooks_check CHECK (((former_secret IS NULL) = (former_until IS NULL)))
 );
 
@@ -1451,7 +1455,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0130');
+INSERT INTO alembic_version VALUES ('0131');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

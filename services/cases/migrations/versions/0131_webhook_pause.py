@@ -1,0 +1,16 @@
+"""Let owners pause a webhook, and show them the readers and the latest events of a queue."""
+
+from alembic import op
+
+revision = "0131"
+down_revision = "0130"
+
+
+def upgrade() -> None:
+    op.execute("ALTER TABLE webhooks ADD COLUMN paused_at timestamptz, ADD COLUMN pause_ended_at timestamptz")
+    op.execute("ALTER TABLE subscriptions ADD COLUMN filter_changed_at timestamptz, ADD COLUMN readers integer")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE subscriptions DROP COLUMN filter_changed_at, DROP COLUMN readers")
+    op.execute("ALTER TABLE webhooks DROP COLUMN paused_at, DROP COLUMN pause_ended_at")
