@@ -8,6 +8,8 @@ from contextlib import suppress
 from itertools import islice
 from typing import IO, Final
 
+from chassis.util.spreadsheets.table_reader import SEPARATORS, BrokenTable, Table, tables
+from chassis.util.spreadsheets.transfer import dump_table, load_table
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
 
@@ -16,6 +18,39 @@ NumberedSheet = list[tuple[int, list[str]]]
 
 MAX_BYTES: Final = 2 * 2**20
 _MAX_SHEETS: Final = 10
+_GROWTH_BY_MARKS: Final = 3
+
+
+async def read_tables(content: bytes, max_rows: int, max_bytes: int, *, is_pasted: bool = False) -> list[Table]:
+    """Return the first filled rows of each sheet for `sheet_reader`, or nothing if the file is unreadable or too large."""
+    if len(content) > max_bytes:
+        return []
+    try:
+        result = await sandbox_runner.call(_dump, lambda: io.BytesIO(content), max_rows, max_bytes, is_pasted)
+    except FileRefused:
+        return []
+    return [load_table(table) for table in json.loads(result or b"[]")]
+
+
+def _dump(file: IO[bytes], max_rows: int, max_bytes: int, is_pasted: bool) -> bytes | None:
+    dumped = []
+    with suppress(BrokenTable):
+        for index, table in enumerate(islice(tables(file.read(), shows_errors=True), _MAX_SHEETS)):
+            # the clipboard separates cells by tabs, so a comma is part of a text
+            if is_pasted and not (table.is_text and SEPARATORS[index] == "\t"):
+                continue
+            filled = ((line, cells) for line, cells in table.rows if "".join(cells).strip())
+            try:
+                dumped.append(dump_table(table, islice(filled, max_rows)))
+            except BrokenTable:
+                # another separator may suit a text, but a workbook without one of its sheets would mislead
+                if not table.is_text:
+                    return None
+    if dumped and dumped[0]["is_text"]:
+        dumped = [max(dumped, key=lambda table: sum(len(cells) for _, cells in table["rows"]))]
+    result = json.dumps(dumped, ensure_ascii=False).encode()
+    # a picture can be decoded as some text, too
+    return result if len(result) <= max_bytes * _GROWTH_BY_MARKS and b"\\u0000" not in result else None
 
 
 async def read_sheets(content: bytes, max_rows: int, *, is_pasted: bool) -> list[Sheet]:
@@ -39,8 +74,6 @@ async def read_numbered_sheets(
 
 
 def _read(file: IO[bytes], max_rows: int, max_bytes: int, is_pasted: bool) -> bytes | None:
-    from chassis.util.spreadsheets.table_reader import SEPARATORS, BrokenTable, tables
-
     sheets = []
     is_text = False
     with suppress(BrokenTable):

@@ -37,6 +37,11 @@ def plain_code(text: str) -> str:
     return code.replace(",", "") if _IN_THOUSANDS.fullmatch(code) else code
 
 
+def ends_in_zeros(code: str) -> bool:
+    """Return whether a number has only zeros after its 15th digit, as all have that a spreadsheet has rounded."""
+    return code.isdigit() and set(code[_EXACT_DIGITS:]) == {"0"}
+
+
 def bare_number(code: str) -> str:
     """Return the number in a cell that shows this code, such as `123` for `000123` or `JZ-0123`. Releases up to 0.4
     stored that, and so does a spreadsheet that has opened a CSV file. Return an empty text if there is none."""

@@ -6,7 +6,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Sequence
-from itertools import dropwhile
+from itertools import dropwhile, islice
 from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified
@@ -37,6 +37,12 @@ _BEGINNING: Final = re.compile(
 )
 # a rule, a sentence, or the name of an office with the day
 _WHOLE: Final = re.compile(f"[-=+_| ]+|[^0-9]{{2,12}}:.*|.*。|{_OFFICE}")
+_MAY_BE_TOTAL: Final = re.compile("[计計总總]|total", re.IGNORECASE)
+_TOTAL_LABEL: Final = re.compile(
+    r"(?:[\u4e00-\u9fff]{0,10}(?:合计|总计|小计|共计)|累计|汇总|总(?=金?额))(?:金?额|人数|人民币)?(?![\u4e00-\u9fff])"
+    r"|(?:grand|sub)?total(?![a-z])",
+    re.IGNORECASE,
+)
 _MAX_LENGTH: Final = 500
 
 
@@ -58,6 +64,16 @@ def is_labelled(cells: Sequence[str]) -> bool:
         # a total has a date only if it is signed
         return any(map(_SIGNATURE.match, rest)) or not any(re.match(_DATE, text) for text in rest)
     return bool(_SIGNATURE.match(first))
+
+
+def is_total(cells: Sequence[str]) -> bool:
+    """Return whether a row states a total or a subtotal. Its label may follow a serial number or a place."""
+    first = islice((cell for cell in cells if cell.strip()), 2)
+    return any(_TOTAL_LABEL.match(_normalized(cell).replace(" ", "")) for cell in first if _MAY_BE_TOTAL.search(cell))
+
+
+def is_subtotal(cells: Sequence[str]) -> bool:
+    return any(re.search("小 *计|本页|subtotal", _normalized(cell), re.IGNORECASE) for cell in cells)
 
 
 def _normalized(cell: str) -> str:

@@ -8,19 +8,15 @@ import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import datetime
 from itertools import islice
-from typing import Any, Final
-
-from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, SheetVisibleEnum, ZipError
+from typing import Final
 
 from chassis.util.spreadsheets import ods_reader, xlsx_reader
-from chassis.util.spreadsheets.number_formats import text_of_moment, text_of_number
-from chassis.util.spreadsheets.xlsx_reader import Cells, Range, Sheet, with_merged
+from chassis.util.spreadsheets.xlsx_reader import Cells, Sheet
 from onehall.contracts.encodings import decode
 
 Row = tuple[int, list[str]]
-"""The number of the line or row, counted from 1, and the texts of its cells."""
+"""The number of the line or row, counted from 1, and the texts of its cells. Some are a `marks.Cell`."""
 
 SEPARATORS: Final = (",", "\t", ";", "|")
 MAX_BYTES: Final = 50_000_000
@@ -38,13 +34,15 @@ class Table:
     """One possible reading of a file. `is_text` says that the table comes from a text file, not from a workbook.
 
     In a text file one missing separator moves all cells after it. In a workbook each cell has its column.
-    `name` is that of a workbook's sheet. A hidden sheet has no rows.
+    `name` is that of a workbook's sheet. A hidden sheet has no rows. Without `knows_marks`, the workbook's format does
+    not tell us what is hidden or struck through, nor how numbers are shown.
     """
 
     rows: Iterator[Row]
     is_text: bool
     name: str = ""
     is_hidden: bool = False
+    knows_marks: bool = True
 
 
 def tables(content: bytes, *, shows_errors: bool = False) -> Iterator[Table]:
@@ -56,8 +54,8 @@ def tables(content: bytes, *, shows_errors: bool = False) -> Iterator[Table]:
     if len(content) > MAX_BYTES:
         raise BrokenTable(0, f"the file has more than {MAX_BYTES:,} bytes; split the list")
     if content.startswith(_WORKBOOKS):
-        for name, rows in _sheets(content, shows_errors):
-            yield Table(_rows(rows or iter(())), is_text=False, name=name, is_hidden=rows is None)
+        for name, rows, knows_marks in _sheets(content, shows_errors):
+            yield Table(_rows(rows or iter(())), False, name, is_hidden=rows is None, knows_marks=knows_marks)
         return
     try:
         text = decode(content)
@@ -128,10 +126,10 @@ def _sheets(content: bytes, shows_errors: bool) -> Iterator[Sheet]:
             if ods_reader.is_one(packed):
                 yield from ods_reader.sheets(packed)
                 return
-        book = CalamineWorkbook.from_filelike(io.BytesIO(content))
-        for sheet in book.sheets_metadata:
-            is_visible = sheet.visible == SheetVisibleEnum.Visible
-            yield Sheet(sheet.name, _rows_of_other_formats(book.get_sheet_by_name(sheet.name)) if is_visible else None)
+        # imported here, because the gateway uses this module's types and must not load calamine
+        from chassis.util.spreadsheets import other_formats
+
+        yield from other_formats.sheets(content)
 
 
 @contextmanager
@@ -140,7 +138,7 @@ def _translate_errors() -> Iterator[None]:
         yield
     except BrokenTable:
         raise
-    except (CalamineError, ZipError, *xlsx_reader.DAMAGED) as error:
+    except xlsx_reader.DAMAGED as error:
         if "limit exceeded" in str(error):
             raise BrokenTable(0, "a cell far away from the list has a text; save the list as .xlsx") from error
         raise BrokenTable(0, "the workbook cannot be read; save it again, without a password") from error
@@ -155,18 +153,3 @@ def _rows(rows: Iterator[tuple[int, Cells]]) -> Iterator[Row]:
     with _translate_errors():
         for number, cells in rows:
             yield number, [cells.get(column, "") for column in range(max(cells) + 1)]
-
-
-def _rows_of_other_formats(sheet: CalamineSheet) -> Iterator[tuple[int, Cells]]:
-    merged = [
-        Range(top + 1, left, bottom + 1, right) for (top, left), (bottom, right) in sheet.merged_cell_ranges or ()
-    ]
-    rows = enumerate(sheet.to_python(skip_empty_area=False), 1)
-    texts = ((number, {column: _text(cell) for column, cell in enumerate(row) if cell != ""}) for number, row in rows)
-    return with_merged((each for each in texts if each[1]), merged)
-
-
-def _text(cell: Any) -> str:
-    if isinstance(cell, datetime):
-        return text_of_moment(cell)
-    return text_of_number(cell) if isinstance(cell, float) else str(cell)

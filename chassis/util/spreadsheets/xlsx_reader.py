@@ -16,6 +16,7 @@ from datetime import datetime
 from typing import IO, Final, NamedTuple
 from xml.etree.ElementTree import Element, ParseError, iterparse
 
+from chassis.util.spreadsheets.marks import Mark, mark
 from chassis.util.spreadsheets.number_formats import (
     BUILT_IN,
     Format,
@@ -44,6 +45,7 @@ class Sheet(NamedTuple):
 
     name: str
     rows: Iterator[tuple[int, Cells]] | None
+    knows_marks: bool = True
 
 
 class _Shared(NamedTuple):
@@ -117,7 +119,10 @@ def with_merged(rows: Iterator[tuple[int, Cells]], ranges: list[Range]) -> Itera
         begun = [(merged, text) for merged, text in begun if merged.bottom >= number]
         for merged, text in begun:
             # stop at the last column in use, because a title may be merged over all columns that a sheet can have
-            cells |= dict.fromkeys(range(merged.left, min(merged.right, last) + 1), text)
+            first = mark(text, merged_from=merged.top) if merged.bottom > merged.top else text
+            cells |= dict.fromkeys(range(merged.left + 1, min(merged.right, last) + 1), mark(first, Mark.FROM_LEFT))
+            if merged.left <= last:
+                cells[merged.left] = first
         yield number, cells
 
 

@@ -1,0 +1,110 @@
+"""What an importer declares about its table: the columns, and what tells a row from a remark."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final, Literal, NamedTuple
+
+from chassis.util.spreadsheets.cells import word
+from chassis.util.spreadsheets.footers import is_footer, is_total
+from chassis.util.spreadsheets.review import Reason
+
+WITH_REMARK: Final = 1_000
+USUAL: Final = 2_000
+SIMILAR: Final = 3_000
+"""The ranks of headings that are not spelled as declared. The lowest rank wins."""
+MAX_HEADING: Final = 100
+_REMARK: Final = re.compile(r"\(.*\)|\[.*\]|【.*】|[★※]|/[十百千万亿]*元$")
+
+
+@dataclass(frozen=True, slots=True)
+class Column:
+    """A column that an importer reads. `title` names it in the review.
+
+    `headings` are its spellings, the best first. They also match with a remark or a unit in brackets. `usual` and
+    `similar` are patterns for a whole heading as `cells.word` spells it. A usual heading is taken if no other could be
+    meant. A similar one is only offered to the person. A declared heading wins over both, except for amounts.
+
+    An `amount` is converted to `unit`, such as 元 or 万元. A `number` has another `unit`, or none. The
+    totals of both are compared. In a `code` and a `text`, digits that a spreadsheet has lost are a fault; `is_valid`
+    says whether a code that ends in zeros is whole. The cells of `any` are not examined.
+
+    With `skips_zero`, a row is left out if all such columns have 0. With `repeats`, several columns may have the
+    heading, and `SheetReader.indexes` lists them all.
+    """
+
+    key: str
+    title: str
+    headings: Sequence[str] = ()
+    usual: str = ""
+    similar: str = ""
+    is_required: bool = False
+    kind: Literal["any", "text", "code", "amount", "number", "month"] = "any"
+    unit: str = ""
+    is_valid: Callable[[str], bool] | None = None
+    skips_zero: bool = False
+    repeats: bool = False
+
+
+class Match(NamedTuple):
+    """The heading in the sheet's column `at` may mean the importer's column `key`."""
+
+    rank: int
+    key: str
+    at: int
+
+
+class Layout:
+    """One kind of table. An importer that knows more about its headings or rows overrides the methods.
+
+    With `may_lack_headings`, a sheet without any known heading has the columns in their declared order.
+    """
+
+    def __init__(self, columns: Sequence[Column], *, may_lack_headings: bool = False) -> None:
+        self.columns = {column.key: column for column in columns}
+        self.may_lack_headings = may_lack_headings
+        self._required = [column.key for column in columns if column.is_required]
+        self._spellings: dict[str, list[tuple[int, str]]] = {}
+        for column in columns:
+            for rank, heading in enumerate(column.headings):
+                self._spellings.setdefault(word(heading), []).append((rank, column.key))
+
+    def fits(self, sheet_name: str) -> bool:
+        """Return whether a sheet with this name may have this table."""
+        return True
+
+    def match(self, headings: Sequence[str]) -> Iterator[Match]:
+        """Yield what each heading may mean. Keys must be those of `columns`."""
+        for at, heading in enumerate(headings):
+            if spelled := word(heading[:MAX_HEADING]):
+                yield from (Match(rank, key, at) for rank, key in self._match_heading(spelled))
+
+    def _match_heading(self, spelled: str) -> Iterator[tuple[int, str]]:
+        bare = _REMARK.sub("", spelled)
+        if spelled in self._spellings:
+            yield from self._spellings[spelled]
+        elif bare in self._spellings:
+            yield from ((WITH_REMARK + rank, key) for rank, key in self._spellings[bare])
+        else:
+            for column in self.columns.values():
+                if column.usual and re.fullmatch(column.usual, bare):
+                    yield USUAL, column.key
+                elif column.similar and (re.fullmatch(column.similar, bare) or re.fullmatch(column.similar, spelled)):
+                    yield SIMILAR, column.key
+
+    def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
+        """Return why a line is no row of the table, or None if it is one. `values` are its filled cells, by key."""
+        if is_total(cells):
+            return "total"
+        # a remark that is merged over the table has its text in each column
+        is_merged = len(values) > 1 and len({cell for cell in cells if cell.strip()}) == 1
+        is_complete = bool(values) and not is_merged and all(key in values for key in self._required)
+        if not is_complete and is_footer(cells):
+            return "footer"
+        return None if values else "empty"
+
+    def is_shifted(self, cells: Sequence[str], width: int) -> bool:
+        """Return whether a line of a text file has its cells in the wrong columns, as an unquoted 1,200 makes it."""
+        return any(map(str.strip, cells[width:]))

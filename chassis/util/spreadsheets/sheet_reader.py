@@ -1,0 +1,267 @@
+"""The one reader of tables. An importer declares its columns, and gets the rows as their owner sees them, and a review.
+
+    layout = Layout([
+        Column("name", "姓名", ["姓名"], usual=".*姓名", is_required=True),
+        Column("amount", "金额", ["补贴金额"], similar=".*金额", is_required=True, kind="amount", unit="元"),
+    ])
+    sheet = open_sheet(table_reader.tables(content, shows_errors=True), layout, choices)
+    rows = [(row.line, row["name"], row["amount"]) for row in sheet.rows()]
+    if not is_settled(sheet.review):
+        ...  # show the review, and read the same file again with the person's choices
+
+A page passes the person's `choices`, which are `{}` at first, and takes nothing until the review is settled. A choice
+may raise further doubts. A command passes None, because it cannot ask: it reads hidden and struck rows, and the first
+of two equal columns, and prints `review_text.describe_review`.
+
+Rows are streamed, so the review is complete only after the last one. The gateway gets its tables from the sandbox
+(`gateway.files.sheets.read_tables`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import chain
+from typing import Literal
+
+from chassis.util.spreadsheets import amounts
+from chassis.util.spreadsheets.cell_readers import AmountReader, make_cell_reader
+from chassis.util.spreadsheets.column_choice import ColumnChoice, has_mark, name_column
+from chassis.util.spreadsheets.doubts import Doubts, offer
+from chassis.util.spreadsheets.footers import is_subtotal, is_total
+from chassis.util.spreadsheets.headings import HEADING_ROWS, find_headings
+from chassis.util.spreadsheets.layouts import Layout
+from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_from, get_shown
+from chassis.util.spreadsheets.review import Choices, Doubt, Lines, Option, ReadColumn, Reason, Review
+from chassis.util.spreadsheets.table_reader import Table, read_ahead
+from chassis.util.spreadsheets.totals import ColumnSum
+
+
+@dataclass(frozen=True, slots=True)
+class SheetRow:
+    """`values` are the filled cells by the keys of their columns. `cells` are all of the line, as the file has them."""
+
+    line: int
+    values: dict[str, str]
+    cells: list[str]
+
+    def __getitem__(self, key: str) -> str:
+        return self.values.get(key, "")
+
+
+class SheetReader:
+    """One sheet whose headings are found. `indexes` has the sheet's columns for each key, of which the first is read.
+
+    `first` are its first rows with a text. If it has none, or no known heading, `headings.rows` is empty.
+    """
+
+    def __init__(self, table: Table, layouts: Sequence[Layout], choices: Choices | None, number: int = 0) -> None:
+        self.table = table
+        # spreadsheet programs save empty rows below a list as lines of commas
+        self.first, self._rest = read_ahead((row for row in table.rows if any(map(str.strip, row[1]))), HEADING_ROWS)
+        self.headings = find_headings(self.first, [layout for layout in layouts if layout.fits(table.name)] or layouts)
+        self.layout = self.headings.layout
+        self.review = _begin_review(table)
+        self._doubts = Doubts(self.review, choices, str(number))
+        self.indexes = ColumnChoice(self.headings, self._doubts).choose()
+        self._readers = {
+            key: make_cell_reader(self.layout.columns[key], self._doubts, "".join(self.headings.texts[at[0] :][:1]))
+            for key, at in self.indexes.items()
+        }
+        self._amounts = {key: reader for key, reader in self._readers.items() if isinstance(reader, AmountReader)}
+        self._sums = {key: ColumnSum(reader.column) for key, reader in self._amounts.items()}
+        self._last_merged: dict[str, int] = {}
+        self._describe_columns()
+
+    @property
+    def has_rows(self) -> bool:
+        """Whether a line follows the headings."""
+        return bool(self.first) and (self.first[-1][0] > self.headings.line or len(self.first) == HEADING_ROWS)
+
+    def rows(self) -> Iterator[SheetRow]:
+        """Yield the rows that are read, once. Raise `BrokenTable`."""
+        headings = [cells for _, cells in self.headings.rows]
+        width = len(self.headings.texts) or len(self.indexes)
+        titles = []
+        self._note_units([self.table.name])
+        for line, cells in chain(self.first, self._rest):
+            if line <= self.headings.line:
+                if cells not in headings:
+                    titles.append(cells)
+                    self._skip(line, "title", cells)
+            elif cells in headings or cells in titles:
+                # printed lists repeat them on each page
+                self.leave_out(line, "headings")
+            elif row := self._read_row(line, cells):
+                if self.table.is_text and self.layout.is_shifted(cells, width):
+                    self._doubts.note_fault("shifted", "", line)
+                self.review["rows"] += 1
+                yield row
+        self._finish()
+
+    def leave_out(self, line: int, reason: Reason) -> None:
+        _add_line(self.review["left_out"], reason, line)
+
+    def _describe_columns(self) -> None:
+        asked = {doubt["title"] for doubt in self.review["doubts"] if self._doubts.can_ask}
+        for key, column in self.layout.columns.items():
+            if key not in self.indexes and column.is_required and column.title not in asked:
+                self.review["missing"].append(column.title)
+        read = {(at, key) for key, indexes in self.indexes.items() for at in indexes[: self._count_read(key)]}
+        for at, key in sorted(read):
+            column = ReadColumn(
+                **name_column(self.headings, at),
+                key=key,
+                title=self.layout.columns[key].title,
+                unit=self._amounts[key].unit if key in self._amounts else "",
+                is_hidden=has_mark(self.headings, at, Mark.HIDDEN_COLUMN),
+            )
+            self.review["columns"].append(column)
+        used = {at for at, _ in read}
+        for at, text in enumerate(self.headings.texts):
+            if text.strip() and at not in used and not has_mark(self.headings, at, Mark.FROM_LEFT):
+                self.review["ignored"].append(name_column(self.headings, at))
+
+    def _count_read(self, key: str) -> int:
+        return len(self.indexes[key]) if self.layout.columns[key].repeats else 1
+
+    def _read_row(self, line: int, cells: list[str]) -> SheetRow | None:
+        values = {key: cells[at[0]] for key, at in self.indexes.items() if at[0] < len(cells) and cells[at[0]].strip()}
+        if reason := self.layout.reason_to_skip(values, cells):
+            self._skip(line, reason, cells)
+            return None
+        if Cell in map(type, cells) and (reason := self._apply_marks(line, values, cells)):
+            self.leave_out(line, reason)
+            return None
+        if self._has_only_zeros(values):
+            self.leave_out(line, "zero")
+            return None
+        values = {key: self._readers[key].read(cell, line) for key, cell in values.items()}
+        for key, column_sum in self._sums.items():
+            amount = amounts.parse_amount(values.get(key, ""))
+            if amount and not amount.unit:
+                column_sum.add(amount.number)
+        return SheetRow(line, values, cells)
+
+    def _has_only_zeros(self, values: dict[str, str]) -> bool:
+        payable = [reader for reader in self._amounts.values() if reader.column.skips_zero]
+        return bool(payable) and all(reader.parse(values.get(reader.column.key, "")) == 0 for reader in payable)
+
+    def _apply_marks(self, line: int, values: dict[str, str], cells: list[str]) -> Reason | None:
+        """Return why the row is left out, or change its values as the person has chosen."""
+        if any(Mark.HIDDEN_ROW in get_marks(cell) for cell in cells) and not self._keeps(line, "hidden"):
+            return "hidden"
+        if any(Mark.STRUCK in get_marks(cell) for cell in values.values()) and not self._keeps(line, "struck"):
+            return "struck"
+        for key, cell in values.items():
+            if Mark.PARTLY_STRUCK in get_marks(cell):
+                if self._doubts.ask("corrected", offer("without-struck", "with-struck"), line=line) == "without-struck":
+                    values[key] = get_shown(cell)
+        for key, reader in self._amounts.items():
+            merged_from = get_merged_from(values.get(key, ""))
+            if merged_from and self._last_merged.get(key) == merged_from:
+                if self._doubts.ask("merged", offer("once", "each"), reader.column, line) != "each":
+                    if reader.column.skips_zero:
+                        return "merged"
+                    del values[key]
+            self._last_merged[key] = merged_from
+        return None
+
+    def _keeps(self, line: int, reason: Literal["hidden", "struck"]) -> bool:
+        is_kept = not self._doubts.can_ask or self._doubts.ask(reason, offer("leave-out", "read"), line=line) == "read"
+        if is_kept:
+            _add_line(self.review["marked"], reason, line)
+        return is_kept
+
+    def _skip(self, line: int, reason: Reason, cells: list[str]) -> None:
+        """Leave out a line that is no row. It may state a total or a unit."""
+        if self._sums and is_total(cells):
+            self._note_totals(line, cells)
+        else:
+            self._note_units(cells)
+        self.leave_out(line, reason)
+
+    def _note_units(self, texts: list[str]) -> None:
+        for reader in self._amounts.values():
+            reader.note_units(texts)
+
+    def _note_totals(self, line: int, cells: list[str]) -> None:
+        money = [key for key, reader in self._amounts.items() if reader.column.kind == "amount"]
+        for key, reader in self._amounts.items():
+            at = self.indexes[key][0]
+            number = reader.parse(cells[at]) if at < len(cells) else None
+            if number is None and money == [key]:
+                written = [amount for cell in dict.fromkeys(cells) for amount in amounts.find_amounts(cell)]
+                number = amounts.convert(*written[-1], reader.column.unit) if written else None
+            if number is not None:
+                self._sums[key].state(line, number, is_partial=is_subtotal(cells))
+
+    def _finish(self) -> None:
+        for reader in self._readers.values():
+            reader.finish()
+        for key, column_sum in self._sums.items():
+            for total in column_sum.compare():
+                self.review["totals"].append(total)
+                if not total["agrees"]:
+                    self._doubts.ask("total", offer("rows"), self.layout.columns[key], total["line"])
+
+
+def open_sheets(tables: Iterable[Table], layouts: Sequence[Layout], choices: Choices | None) -> list[SheetReader]:
+    """Return each sheet of a workbook, also the hidden ones, or a text file with the separator that suits it best.
+
+    Each has the layout whose headings it has. Raise `BrokenTable`.
+    """
+    sheets = [SheetReader(table, layouts, choices, number) for number, table in enumerate(tables)]
+    if sheets and sheets[0].table.is_text:
+        return [max(sheets, key=lambda sheet: (sheet.headings.rank, sum(len(cells) for _, cells in sheet.first)))]
+    return sheets
+
+
+def open_sheet(tables: Iterable[Table], layout: Layout, choices: Choices | None) -> SheetReader:
+    """Return the sheet that has the table. If several have it, the review asks which one is meant.
+
+    If none has, the review of the most likely one says which columns are missing. Raise `BrokenTable`.
+    """
+    sheets = open_sheets(tables, [layout], choices) or [SheetReader(Table(iter(()), is_text=False), [layout], choices)]
+    filled = [sheet for sheet in sheets if sheet.has_rows]
+    best = max(filled or sheets, key=lambda sheet: sheet.headings.rank)
+    rivals = {
+        str(number): sheet
+        for number, sheet in enumerate(sheets)
+        if sheet.has_rows and (sheet.headings.rank[1] or sheet.headings.rank == best.headings.rank)
+    }
+    if len(rivals) > 1:
+        chosen = (choices or {}).get("sheet", "")
+        best = rivals.get(chosen, best)
+        options = [Option(value=number, text=sheet.table.name) for number, sheet in rivals.items()]
+        doubt = Doubt(id="sheet", kind="sheet", title="", lines=[], options=options, chosen=None)
+        doubt["chosen"] = chosen if chosen in rivals else None
+        best.review["doubts"].insert(0, doubt)
+    others = (sheet for sheet in sheets if sheet is not best and (sheet.first or sheet.table.is_hidden))
+    best.review["other_sheets"] = [sheet.table.name for sheet in others]
+    return best
+
+
+def _begin_review(table: Table) -> Review:
+    return Review(
+        sheet=table.name,
+        other_sheets=[],
+        columns=[],
+        ignored=[],
+        missing=[],
+        rows=0,
+        left_out=[],
+        marked=[],
+        totals=[],
+        faults=[],
+        doubts=[],
+        knows_marks=table.knows_marks,
+    )
+
+
+def _add_line(groups: list[Lines], reason: Reason, line: int) -> None:
+    for group in groups:
+        if group["reason"] == reason:
+            group["lines"].append(line)
+            return
+    groups.append(Lines(reason=reason, lines=[line]))
