@@ -22,6 +22,7 @@ from gateway.web.page import Page, text_in
 HELD: Final = "sealed_table"
 """Form recovery stores no field with such a name."""
 
+_CHOICE: Final = "choice."
 _HOLD_SECONDS: Final = 3_600
 
 
@@ -32,6 +33,15 @@ class Upload:
     posted: FormData
     content: bytes
     is_held: bool = False
+
+    @property
+    def choices(self) -> dict[str, str]:
+        """What was chosen for one file does not hold for the next."""
+        return read_choices(self.posted) if self.is_held else {}
+
+
+def read_choices(posted: FormData) -> dict[str, str]:
+    return {name.removeprefix(_CHOICE): text_in(posted, name) for name in posted if name.startswith(_CHOICE)}
 
 
 async def read_upload(page: Page, max_bytes: int) -> Upload:
