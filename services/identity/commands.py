@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis.db import cooldown_keys
+from chassis.db import cooldown_keys, feature_gates
 from chassis.db.database import Database, Session
 from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo
@@ -25,7 +25,8 @@ from services.identity.core import platform_clients, store
 from services.identity.core.account_creation import register_account, require_own_name
 from services.identity.core.accounts.domain import DemoDataInProduction
 from services.identity.core.assurance import CHECKED, IN_PERSON, REGISTRY
-from services.identity.core.clients.domain import Client, require_valid_client
+from services.identity.core.clients import store as client_store
+from services.identity.core.clients.domain import SECRET_OVERLAP, Client, require_valid_client
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.identifiers import invited
 from services.identity.core.identifiers import store as persons
@@ -96,6 +97,24 @@ def grant_to_client(session: Session, client_id: str, scopes: Collection[str], h
     return granted
 
 
+def rotate_client_secret(session: Session, client_id: str, now: datetime, *, immediately: bool = False) -> str:
+    """Give a client a new secret, and return it. The old one works for another day. With `immediately`, all older ones
+    stop now. Raise `InvalidInput`."""
+    client = _require_client(session, client_id)
+    # the platform's own secrets come from its settings, and a client that has registered itself keeps its own
+    if client.secret_hash is None or client.id in platform_clients.NAMES or client.has_registered_itself:
+        raise InvalidInput([Fault(pointer="/id", rule="rotation", value="impossible")])
+    # a form that is sent twice would otherwise end the secret that the program still uses
+    if not immediately and client.is_rotating(now):
+        raise InvalidInput([Fault(pointer="/immediately", rule="rotation", value="running")])
+    # Version skew with 0.6: its replicas would refuse the old secret.
+    if not immediately and not feature_gates.is_finished(session, "0.7"):
+        raise InvalidInput([Fault(pointer="/immediately", rule="rotation", value="upgrade")])
+    secret = new_secret()
+    client_store.replace_secret(session, client_id, hash_secret(secret), None if immediately else now + SECRET_OVERLAP)
+    return secret
+
+
 def disable_client(session: Session, client_id: str) -> None:
     """Disable a client. It gets no more tokens, and its connections to the message broker are closed. Raise
     `InvalidInput` for an unknown id."""
@@ -113,7 +132,7 @@ def enable_client(session: Session, client_id: str, ends_at: datetime | None, no
 
 
 def _require_client(session: Session, client_id: str) -> Client:
-    client = store.get_client(session, client_id)
+    client = client_store.lock_client(session, client_id)
     if client is None:
         raise InvalidInput([Fault(pointer="/id", rule="exists", value=client_id)])
     return client

@@ -29,6 +29,7 @@ from services.identity.authentication.upstreams import login_buttons
 from services.identity.broker import permissions
 from services.identity.broker.connections import ConnectionCloser
 from services.identity.broker.management import Management
+from services.identity.clients.service import ClientEntrypoints
 from services.identity.core import metrics
 from services.identity.core.audit_log.service import AccessLogEntrypoints
 from services.identity.delegation.companies.service import CompanyEntrypoints
@@ -69,6 +70,7 @@ class ConnectionCloserProvider(DependencyProvider):
 
 class IdentityService(
     AccessLogEntrypoints,
+    ClientEntrypoints,
     CodeEntrypoints,
     CompanyEntrypoints,
     DiagnosticEntrypoints,

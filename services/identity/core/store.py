@@ -181,11 +181,12 @@ def is_first_sign_in(session: Session, subject: str) -> bool:
 
 def get_client(session: Session, client_id: str) -> Client | None:
     row = _GET_CLIENT.execute(session, {"of": client_id}).first()
-    return _client_of(row) if row else None
+    return client_of(row) if row else None
 
 
-def _client_of(row: Any) -> Client:
-    values: dict[str, Any] = {name: tuple(v) if isinstance(v, list) else v for name, v in row._mapping.items()}
+def client_of(row: Any) -> Client:
+    stored = {column.name: getattr(row, column.name) for column in _CLIENT}
+    values: dict[str, Any] = {name: tuple(v) if isinstance(v, list) else v for name, v in stored.items()}
     return Client(**values)
 
 
@@ -230,8 +231,11 @@ def list_owned_clients(session: Session) -> list[Client]:
     expired."""
     client = tables.clients.c
     owned = or_(client.department.is_not(None), client.organisation.is_not(None))
-    return [_client_of(row) for row in session.execute(select(*_CLIENT).where(owned))]
+    return [client_of(row) for row in session.execute(select(*_CLIENT).where(owned))]
 
 
 def _client_row(client: Client) -> dict[str, Any]:
-    return {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(client).items()}
+    row = {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(client).items()}
+    # only `clients.store` writes these
+    del row["previous_secret_hash"], row["previous_secret_ends_at"], row["last_used_at"]
+    return row

@@ -94,6 +94,10 @@ clients = Table(
     Column("backchannel_logout_uri", Text),
     Column("registration_hash", Text),
     Column("hall", Text),
+    Column("previous_secret_hash", Text),
+    Column("previous_secret_ends_at", Moment),
+    Column("last_used_at", Moment),
+    Column("use_recorded_since", Moment, nullable=False, server_default=text("now()")),
 )
 
 browser_sessions = Table(

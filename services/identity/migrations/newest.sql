@@ -236,6 +236,10 @@ CREATE TABLE clients (
     backchannel_logout_uri text,
     registration_hash text,
     hall text,
+    previous_secret_hash text,
+    previous_secret_ends_at timestamp with time zone,
+    last_used_at timestamp with time zone,
+    use_recorded_since timestamp with time zone DEFAULT now() NOT NULL,
     CONSTRAINT clients_access_token_seconds_check CHECK ((access_token_seconds > 0)),
     CONSTRAINT clients_id_token_alg_check CHECK ((id_token_alg = ANY (ARRAY['ES256'::text, 'RS256'::text]))),
     CONSTRAINT clients_refresh_token_seconds_check CHECK ((refresh_token_seconds > 0)),
@@ -843,7 +847,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0056');
+INSERT INTO alembic_version VALUES ('0057');
 
 INSERT INTO history VALUES (0);
 

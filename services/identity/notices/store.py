@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import exists, func, select
 
 from chassis.db.database import Session
+from services.identity.authentication.sessions.store import IS_DELIVERABLE
 from services.identity.authentication.sessions.tables import logout_notices
 from services.identity.authentication.upstreams.store import LABELS
 from services.identity.people.staff.tables import offices
@@ -34,5 +35,5 @@ def load_snapshot(session: Session) -> Snapshot:
     oldest = func.min(logout_notices.c.created_at)
     has_offices = exists(select(offices.c.upstream)).select()
     found = select(func.count(), oldest, LABELS, has_offices.scalar_subquery()).select_from(logout_notices)
-    count, since, labels, has = session.execute(found).one()
+    count, since, labels, has = session.execute(found.where(IS_DELIVERABLE)).one()
     return Snapshot(count, since, labels or [], has)

@@ -46,13 +46,15 @@ class LiveToken:
 
 def find_live_token(server: Any, text: str) -> LiveToken | None:
     """Return the access token if it is valid, otherwise None. It must be from this provider and must not have expired.
-    Neither the token itself, nor the sign-in or the visit at the counter from which it comes, may have been ended."""
+    Neither the token itself, nor the sign-in or the visit at the counter from which it comes, may have been ended, and
+    its client must not be disabled."""
     claims = server.issuer.read_access_token(text, server.now)
     if claims is None:
         return None
     family_id = family_of(claims)
     if family_id is None:
-        return None if store.is_access_token_revoked(server.session, claims["jti"]) else LiveToken(claims)
+        is_live = store.is_client_token_live(server.session, claims["client_id"], claims["jti"])
+        return LiveToken(claims) if is_live else None
     visit = visit_of(claims)
     if visit is not None and not presence_store.is_visit_live(server.session, visit, server.now):
         return None

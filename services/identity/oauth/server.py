@@ -15,6 +15,7 @@ from authlib.oauth2.rfc6749 import (
 
 from services.identity.core import store
 from services.identity.core.clients.domain import SCOPES, Client
+from services.identity.core.clients.store import record_use
 from services.identity.core.encryption import hash_secret
 from services.identity.core.transaction import Transaction
 from services.identity.oauth import dpop, http, resource_indicators, tokens
@@ -80,7 +81,7 @@ class Provider(AuthorizationServer):
         """Return the client that has sent the request, after checking that it is authentic. It can use each method that
         it has registered, so the parameter `methods` of Authlib is ignored."""
         request.payload.require_well_formed()
-        client = authenticate_client(self.query_client, self._accept_assertion, request, self.limits)
+        client = authenticate_client(self.query_client, self._accept_assertion, request, self.now, self.limits)
         if endpoint == "token":
             self.dpop_jkt = dpop.prove_key(self, request, client.registration)
         return client
@@ -130,6 +131,7 @@ class Provider(AuthorizationServer):
     ) -> dict[str, Any]:
         registered, jkt = client.registration, self.dpop_jkt
         if user is None:
+            record_use(self.session, registered, self.now)
             return tokens.issue_client_token(self.issuer, registered, scope or "", self.now, jkt)
         return tokens.issue_tokens(self, registered, user, scope or "")
 

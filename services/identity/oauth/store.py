@@ -72,10 +72,13 @@ _SPEND_REFRESH_TOKEN = text(
     "UPDATE refresh_tokens SET spent_at = :now, successor = :successor WHERE token_hash = :token"
 )
 _GET_REVOKED = select(tables.revoked_access_tokens.c.jti).where(tables.revoked_access_tokens.c.jti == bindparam("jti"))
+_IS_DISABLED = exists().where(tables.clients.c.is_disabled)
 _GET_FAMILY_OF_TOKEN = Prepared.of(
     "family_of_token",
     _GET_FAMILY.add_columns(*ACCOUNT_DETAILS).where(
-        tables.token_families.c.revoked_at.is_(None), ~_GET_REVOKED.exists()
+        tables.token_families.c.revoked_at.is_(None),
+        ~_GET_REVOKED.exists(),
+        ~_IS_DISABLED.where(tables.clients.c.id == tables.token_families.c.client_id),
     ),
 )
 
@@ -135,7 +138,7 @@ def get_family(session: Session, family_id: str) -> TokenFamily | None:
 
 def get_family_of_token(session: Session, family_id: str, jti: str) -> tuple[TokenFamily, Account] | None:
     """Return the family of an access token, which is all tokens from the same sign-in, and the person's account. Return
-    None if the account is closed or disabled, or if this token or its family was revoked."""
+    None if the account is closed, the account or the client is disabled, or this token or its family was revoked."""
     row = _GET_FAMILY_OF_TOKEN.execute(session, {"of": family_id, "jti": jti}).first()
     return (TokenFamily(**_read(row, _FAMILY)), account_of(row)) if row else None
 
@@ -200,8 +203,10 @@ def revoke_access_token(session: Session, jti: str, expires_at: datetime) -> Non
     session.execute(upsert(tables.revoked_access_tokens).values(row).on_conflict_do_nothing())
 
 
-def is_access_token_revoked(session: Session, jti: str) -> bool:
-    return session.execute(_GET_REVOKED, {"jti": jti}).first() is not None
+def is_client_token_live(session: Session, client_id: str, jti: str) -> bool:
+    """Return whether a machine client's token is not revoked, and the client is not disabled."""
+    is_dead = or_(_GET_REVOKED.exists(), _IS_DISABLED.where(tables.clients.c.id == client_id))
+    return not session.execute(select(is_dead), {"jti": jti}).scalar_one()
 
 
 def add_pushed_request(session: Session, uri_hash: str, client_id: str, parameters: str, expires_at: datetime) -> None:

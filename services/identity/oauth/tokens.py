@@ -23,6 +23,7 @@ from onehall.contracts.events import EvidenceAnswered
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import TWO_FACTORS, level_of
 from services.identity.core.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client
+from services.identity.core.clients.store import record_use
 from services.identity.core.encryption import new_secret
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies.store import select_conflicts
@@ -166,6 +167,7 @@ def issue_tokens(provider: IssuingProvider, client: Client, grantee: Grantee, sc
     If the client has proved that it has a key, the access token works only with this key (RFC 9449).
     """
     session, issuer, now = provider.session, provider.issuer, provider.now
+    record_use(session, client, now)
     claims = _personal_claims(issuer, client, grantee)
     if claims["roles"] and (principals := _list_represented(session, grantee.account.subject, now)):
         # staff may not work on the cases of people and companies for whom they act

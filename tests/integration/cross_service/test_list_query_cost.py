@@ -509,6 +509,7 @@ OF_AREAS = {
         "list_licence_changes",
     ),
     *("list_staff_for_sheet", "list_invited_staff"),
+    *("list_clients", "list_event_clients"),
 }
 """The lists that are tested together with the rest of their area."""
 IN_MEMORY = {"list_items", "list_halls_for"}

@@ -257,11 +257,20 @@ def add_notices(session: Session, notices: list[dict[str, Any]]) -> None:
         session.execute(insert(logout_notices).values(rows))
 
 
+IS_DELIVERABLE = logout_notices.c.client_id.in_(
+    select(tables.clients.c.id).where(
+        ~tables.clients.c.is_disabled, tables.clients.c.backchannel_logout_uri.is_not(None)
+    )
+)
+"""The SQL condition for logout notices that the sender tries. The others wait for their client, and raise no alert."""
+
+
 def remove_notices(session: Session, before: datetime) -> list[str]:
     """Delete logout notices that are older than `before`, and return the clients that were not notified that a session
-    has ended."""
-    removed = delete(logout_notices).where(logout_notices.c.created_at < before).returning(logout_notices.c.client_id)
-    return list(session.execute(removed).scalars())
+    has ended. Disabled clients are left out, because nothing is sent to them."""
+    removed = delete(logout_notices).where(logout_notices.c.created_at < before)
+    rows = session.execute(removed.returning(logout_notices.c.client_id, IS_DELIVERABLE))
+    return [client_id for client_id, is_deliverable in rows if is_deliverable]
 
 
 def use_browser_session(

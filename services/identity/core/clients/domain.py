@@ -63,6 +63,10 @@ ACCESS_TOKEN_SECONDS = (60, 3_600)
 REFRESH_TOKEN_SECONDS = (3_600, int(REFRESH_TOKEN_ABSOLUTE.total_seconds()))
 """The shortest and the longest lifetime, in seconds, that a client can choose for its tokens."""
 
+SECRET_OVERLAP = timedelta(days=1)
+"""How long the previous secret works after a rotation, so that a running program can be given the new one."""
+LAST_USED_STEP = timedelta(hours=1)
+
 KIOSK = "kiosk"
 CLIENT_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9._~-]{0,99}")
 
@@ -122,6 +126,9 @@ class Client:
     backchannel_logout_uri: str | None = None
     registration_hash: str | None = None
     hall: str | None = None
+    previous_secret_hash: str | None = None
+    previous_secret_ends_at: datetime | None = None
+    last_used_at: datetime | None = None
 
     @property
     def is_public(self) -> bool:
@@ -151,6 +158,14 @@ class Client:
     def is_live(self, now: datetime) -> bool:
         """Return whether the client can get tokens now. If not, it is treated as if it did not exist."""
         return not self.is_disabled and not self.has_ended(now)
+
+    def is_rotating(self, now: datetime) -> bool:
+        """Return whether the secret before the last rotation still works."""
+        return self.previous_secret_ends_at is not None and now < self.previous_secret_ends_at
+
+    def list_secret_hashes(self, now: datetime) -> list[str]:
+        previous = self.previous_secret_hash if self.is_rotating(now) else None
+        return [secret_hash for secret_hash in (self.secret_hash, previous) if secret_hash is not None]
 
     def accepts_redirect_uri(self, uri: str) -> bool:
         """Return whether the client has registered this redirect URI.

@@ -96,7 +96,7 @@ ACCESS_DISPUTE = Rule("look-report", 10, timedelta(hours=2))
 every report."""
 
 STAFF_CHANGE = Rule("staff-change", 60, timedelta(minutes=1))
-"""The limit for changes to staff accounts that one operator makes on the pages."""
+"""The limit for changes to staff accounts and clients that one person makes on the pages."""
 
 PERSON_SEARCH = Rule("person-search", 30, timedelta(minutes=1))
 """The limit for ID numbers for which one member of staff searches cases. It is enough for the people who come, but too

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import datetime
 from urllib.parse import unquote_plus
 
 from authlib.oauth2 import OAuth2Error
@@ -56,6 +57,7 @@ def authenticate_client(
     find_client: FindClient,
     accept_assertion: AcceptAssertion,
     request: ProviderRequest,
+    now: datetime,
     limits: ClientLimits | None = None,
 ) -> RegisteredClient:
     """Authenticate the client that has sent the request, and return it. Set `request.auth_method` to the method that it
@@ -64,7 +66,7 @@ def authenticate_client(
     if limits is not None and given.client_id and given.proof is not None:
         limits.require_client(given.client_id)
     client = find_client(given.client_id) if given.client_id else None
-    if client is None or not _is_authentic(client.registration, given, accept_assertion):
+    if client is None or not _is_authentic(client.registration, given, accept_assertion, now):
         if limits is not None and given.client_id:
             limits.count_wrong_proof(given.client_id)
         raise ClientNotAuthentic
@@ -118,11 +120,12 @@ def _read_basic(header: str) -> Credentials:
 _NOBODY = Credentials("client_secret_basic", None)
 
 
-def _is_authentic(client: Client, given: Credentials, accept_assertion: AcceptAssertion) -> bool:
+def _is_authentic(client: Client, given: Credentials, accept_assertion: AcceptAssertion, now: datetime) -> bool:
     if given.method not in client.auth_methods:
         return False
     if given.method in KEY_AUTH_METHODS:
         return given.proof is not None and accept_assertion(client, given.proof)
     if client.secret_hash is None:
         return given.method == "none"
-    return any(secret is not None and is_secret(secret, client.secret_hash) for secret in (given.proof, given.verbatim))
+    secrets = [secret for secret in (given.proof, given.verbatim) if secret is not None]
+    return any(is_secret(secret, known) for secret in secrets for known in client.list_secret_hashes(now))

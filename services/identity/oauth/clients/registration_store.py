@@ -8,8 +8,7 @@ from datetime import datetime
 from sqlalchemy import delete, insert, select, update
 
 from chassis.db.database import Session
-from services.identity.core import store, tables
-from services.identity.core.clients.domain import Client
+from services.identity.core import tables
 
 
 def add_initial_access_token(session: Session, token_hash: str, uses: int, expires_at: datetime) -> None:
@@ -28,14 +27,6 @@ def lock_initial_access_token(session: Session, token_hash: str, now: datetime) 
 def spend_initial_access_token(session: Session, token_hash: str) -> None:
     token = tables.initial_access_tokens
     session.execute(update(token).where(token.c.token_hash == token_hash).values(uses_left=token.c.uses_left - 1))
-
-
-def lock_client(session: Session, client_id: str) -> Client | None:
-    """Return the client, and lock its row until the transaction ends. If it sends two changes with the same token at
-    the same time, the second one is refused, because the first one has replaced the token."""
-    client = tables.clients.c.id
-    session.execute(select(client).where(client == client_id).with_for_update())
-    return store.get_client(session, client_id)
 
 
 def end_grants(session: Session, client_id: str, now: datetime) -> None:

@@ -18,6 +18,7 @@ from authlib.oauth2.rfc6750.errors import InvalidTokenError
 from onehall.contracts.actors import new_client_id
 from services.identity.core import store
 from services.identity.core.clients.domain import SECRET_AUTH_METHODS, Client
+from services.identity.core.clients.store import lock_client
 from services.identity.core.encryption import hash_secret, is_secret, new_secret
 from services.identity.core.text_validation import is_text
 from services.identity.oauth.clients import registration_store
@@ -117,7 +118,8 @@ def _require_own(provider: Provider, request: HttpRequest) -> Client:
     client, the error is the same as for a wrong token (RFC 7592, section 2.1)."""
     client_id = unquote(urlsplit(request.url).path.removeprefix(f"{PATH}/"))
     token = _bearer_token(request)
-    client = registration_store.lock_client(provider.session, client_id) if is_text(client_id) else None
+    # of two changes with the same token, the second is refused, because the first has replaced the token
+    client = lock_client(provider.session, client_id) if is_text(client_id) else None
     if client is None or not client.is_live(provider.now) or client.registration_hash is None:
         raise InvalidTokenError
     if not is_secret(token, client.registration_hash):

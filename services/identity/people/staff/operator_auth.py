@@ -32,13 +32,22 @@ def require_fresh_operator(tx: Transaction, secret: str, *, counted: bool = Fals
     The errors are `NotPermitted`, `SessionEnded`, `SignInTooOld` and `TooManyAttempts`.
     """
     require_operator(tx.actor)
+    _require_still(require_fresh_staff(tx, secret))
+    if counted:
+        count_change(tx)
+
+
+def require_fresh_staff(tx: Transaction, secret: str) -> Account:
+    """Return the caller's account if they have just signed in, with the factors that their roles need."""
     signed_in = require_fresh_owner(tx, secret)
-    _require_still(signed_in.account)
     environment = tx.configuration.environment
     if needs_second_factor(signed_in.account.roles, environment) and not is_two_factors(signed_in.amr):
         raise SignInTooOld
-    if counted:
-        enforce_rate_limit(tx, [tx.keys.limits.bucket(STAFF_CHANGE, tx.actor.subject)])
+    return signed_in.account
+
+
+def count_change(tx: Transaction) -> None:
+    enforce_rate_limit(tx, [tx.keys.limits.bucket(STAFF_CHANGE, tx.actor.subject)])
 
 
 def _require_still(account: Account) -> None:
