@@ -32,11 +32,7 @@ class Headings:
 
     @property
     def rank(self) -> tuple[int, bool, int]:
-        """The sort key among possible headings: those that name more columns are more likely right."""
-        keys = {match.key for match in self.matches}
-        is_whole = all(column.key in keys for column in self.layout.columns.values() if column.is_required)
-        sure = {match.key for match in self.matches if match.rank < SIMILAR}
-        return len(sure), is_whole and bool(keys), len(keys)
+        return self.layout.rank(self.matches)
 
 
 def find_headings(rows: Sequence[Row], layouts: Sequence[Layout]) -> Headings:

@@ -32,7 +32,8 @@ class Column:
     says whether a code that ends in zeros is whole. The cells of `any` are not examined.
 
     With `skips_zero`, a row is left out if all such columns have 0. With `repeats`, several columns may have the
-    heading, and `SheetReader.indexes` lists them all.
+    heading, and `SheetReader.indexes` lists them all. A price has no total, and holds for each row over which it is
+    merged.
     """
 
     key: str
@@ -46,6 +47,7 @@ class Column:
     is_valid: Callable[[str], bool] | None = None
     skips_zero: bool = False
     repeats: bool = False
+    is_price: bool = False
 
 
 class Match(NamedTuple):
@@ -93,6 +95,16 @@ class Layout:
                     yield USUAL, column.key
                 elif column.similar and (re.fullmatch(column.similar, bare) or re.fullmatch(column.similar, spelled)):
                     yield SIMILAR, column.key
+
+    def rank(self, matches: Sequence[Match]) -> tuple[int, bool, int]:
+        """Return the sort key among possible headings: those that name more columns are more likely right."""
+        keys = {match.key for match in matches}
+        sure = {match.key for match in matches if match.rank < SIMILAR}
+        return len(sure), bool(keys) and keys.issuperset(self._required), len(keys)
+
+    def is_continuation(self, values: Mapping[str, str]) -> bool:
+        """Return whether a row only adds details to the one above."""
+        return False
 
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
         """Return why a line is no row of the table, or None if it is one. `values` are its filled cells, by key."""

@@ -27,6 +27,7 @@ from typing import Literal
 from chassis.util.spreadsheets import amounts
 from chassis.util.spreadsheets.cell_readers import AmountReader, make_cell_reader
 from chassis.util.spreadsheets.column_choice import ColumnChoice, has_mark, name_column
+from chassis.util.spreadsheets.ditto import Ditto
 from chassis.util.spreadsheets.doubts import Doubts, offer
 from chassis.util.spreadsheets.footers import is_subtotal, is_total
 from chassis.util.spreadsheets.headings import HEADING_ROWS, find_headings
@@ -35,6 +36,10 @@ from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_fr
 from chassis.util.spreadsheets.review import Choices, Doubt, Lines, Option, ReadColumn, Reason, Review
 from chassis.util.spreadsheets.table_reader import Table, read_ahead
 from chassis.util.spreadsheets.totals import ColumnSum
+
+
+class TooManyRows(ValueError):
+    """The argument is the line at which reading has stopped."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +58,7 @@ class SheetReader:
     """One sheet whose headings are found. `indexes` has the sheet's columns for each key, of which the first is read.
 
     `first` are its first rows with a text. If it has none, or no known heading, `headings.rows` is empty.
+    `marked_rows` are those that were left out because they are hidden or struck through.
     """
 
     def __init__(self, table: Table, layouts: Sequence[Layout], choices: Choices | None, number: int = 0) -> None:
@@ -69,7 +75,13 @@ class SheetReader:
             for key, at in self.indexes.items()
         }
         self._amounts = {key: reader for key, reader in self._readers.items() if isinstance(reader, AmountReader)}
-        self._sums = {key: ColumnSum(reader.column) for key, reader in self._amounts.items()}
+        self._sums = {
+            key: ColumnSum(reader.column) for key, reader in self._amounts.items() if not reader.column.is_price
+        }
+        self._ditto = Ditto()
+        self._skips_marked = False
+        self.marked_rows: list[SheetRow] = []
+        self._repeated = [at for key, indexes in self.indexes.items() for at in indexes[1 : self._count_read(key)]]
         self._last_merged: dict[str, int] = {}
         self._describe_columns()
 
@@ -78,13 +90,19 @@ class SheetReader:
         """Whether a line follows the headings."""
         return bool(self.first) and (self.first[-1][0] > self.headings.line or len(self.first) == HEADING_ROWS)
 
-    def rows(self) -> Iterator[SheetRow]:
-        """Yield the rows that are read, once. Raise `BrokenTable`."""
+    def rows(self, *, skips_marked: bool = False, max_rows: int | None = None) -> Iterator[SheetRow]:
+        """Yield the rows that are read, once. With `skips_marked`, a command leaves out hidden and struck rows.
+
+        Raise `BrokenTable`, and `TooManyRows` if more than `max_rows` are read, or more are left out.
+        """
+        self._skips_marked = skips_marked
         headings = [cells for _, cells in self.headings.rows]
         width = len(self.headings.texts) or len(self.indexes)
         titles = []
         self._note_units([self.table.name])
-        for line, cells in chain(self.first, self._rest):
+        for count, (line, cells) in enumerate(chain(self.first, self._rest), 1):
+            if max_rows is not None and count - self.review["rows"] > max_rows + HEADING_ROWS:
+                raise TooManyRows(line)
             if line <= self.headings.line:
                 if cells not in headings:
                     titles.append(cells)
@@ -96,8 +114,17 @@ class SheetReader:
                 if self.table.is_text and self.layout.is_shifted(cells, width):
                     self._doubts.note_fault("shifted", "", line)
                 self.review["rows"] += 1
+                if max_rows is not None and self.review["rows"] > max_rows:
+                    raise TooManyRows(line)
                 yield row
         self._finish()
+
+    def is_misaligned(self, row: SheetRow, needed: Iterable[str]) -> bool:
+        """Return whether a line of a text file has too many cells, or ends before one of the needed columns."""
+        if not self.table.is_text:
+            return False
+        is_short = any(self.indexes[key][0] >= len(row.cells) for key in needed if key in self.indexes)
+        return is_short or self.layout.is_shifted(row.cells, len(self.headings.texts))
 
     def leave_out(self, line: int, reason: Reason) -> None:
         _add_line(self.review["left_out"], reason, line)
@@ -126,12 +153,16 @@ class SheetReader:
         return len(self.indexes[key]) if self.layout.columns[key].repeats else 1
 
     def _read_row(self, line: int, cells: list[str]) -> SheetRow | None:
+        cells = self._ditto.resolve(cells)
         values = {key: cells[at[0]] for key, at in self.indexes.items() if at[0] < len(cells) and cells[at[0]].strip()}
         if reason := self.layout.reason_to_skip(values, cells):
             self._skip(line, reason, cells)
             return None
+        self._ditto.remember(cells, is_continuation=self.layout.is_continuation(values))
         if Cell in map(type, cells) and (reason := self._apply_marks(line, values, cells)):
             self.leave_out(line, reason)
+            if reason in ("hidden", "struck"):
+                self.marked_rows.append(SheetRow(line, values, cells))
             return None
         if self._has_only_zeros(values):
             self.leave_out(line, "zero")
@@ -151,7 +182,10 @@ class SheetReader:
         """Return why the row is left out, or change its values as the person has chosen."""
         if any(Mark.HIDDEN_ROW in get_marks(cell) for cell in cells) and not self._keeps(line, "hidden"):
             return "hidden"
-        if any(Mark.STRUCK in get_marks(cell) for cell in values.values()) and not self._keeps(line, "struck"):
+        repeated = (cell for at in self._repeated for cell in cells[at : at + 1])
+        if any(Mark.STRUCK in get_marks(cell) for cell in chain(values.values(), repeated)) and not self._keeps(
+            line, "struck"
+        ):
             return "struck"
         for key, cell in values.items():
             if Mark.PARTLY_STRUCK in get_marks(cell):
@@ -159,7 +193,7 @@ class SheetReader:
                     values[key] = get_shown(cell)
         for key, reader in self._amounts.items():
             merged_from = get_merged_from(values.get(key, ""))
-            if merged_from and self._last_merged.get(key) == merged_from:
+            if merged_from and key in self._sums and self._last_merged.get(key) == merged_from:
                 if self._doubts.ask("merged", offer("once", "each"), reader.column, line) != "each":
                     if reader.column.skips_zero:
                         return "merged"
@@ -168,6 +202,8 @@ class SheetReader:
         return None
 
     def _keeps(self, line: int, reason: Literal["hidden", "struck"]) -> bool:
+        if self._skips_marked:
+            return False
         is_kept = not self._doubts.can_ask or self._doubts.ask(reason, offer("leave-out", "read"), line=line) == "read"
         if is_kept:
             _add_line(self.review["marked"], reason, line)
@@ -186,8 +222,9 @@ class SheetReader:
             reader.note_units(texts)
 
     def _note_totals(self, line: int, cells: list[str]) -> None:
-        money = [key for key, reader in self._amounts.items() if reader.column.kind == "amount"]
-        for key, reader in self._amounts.items():
+        money = [key for key in self._sums if self.layout.columns[key].kind == "amount"]
+        for key in self._sums:
+            reader = self._amounts[key]
             at = self.indexes[key][0]
             number = reader.parse(cells[at]) if at < len(cells) else None
             if number is None and money == [key]:
