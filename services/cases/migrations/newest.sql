@@ -394,6 +394,7 @@ CREATE TABLE cases (
     is_for_township boolean DEFAULT false NOT NULL,
     is_automatic boolean DEFAULT false NOT NULL,
     referral_reasons text,
+    origins jsonb,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1455,7 +1456,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0131');
+INSERT INTO alembic_version VALUES ('0132');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
