@@ -22,7 +22,7 @@ _GROWTH_BY_MARKS: Final = 3
 
 
 async def read_tables(content: bytes, max_rows: int, max_bytes: int, *, is_pasted: bool = False) -> list[Table]:
-    """Return the first filled rows of each sheet for `sheet_reader`, or nothing if the file is unreadable or too large."""
+    """Return the first filled rows of each sheet, or nothing if the file is unreadable or too large."""
     if len(content) > max_bytes:
         return []
     try:

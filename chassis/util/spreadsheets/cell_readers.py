@@ -13,6 +13,7 @@ from chassis.util.spreadsheets.doubts import Doubts, offer
 from chassis.util.spreadsheets.layouts import Column
 from chassis.util.spreadsheets.marks import get_shown
 from chassis.util.spreadsheets.review import Option
+from onehall.contracts import typed
 
 _JANUARY_OR_OCTOBER: Final = re.compile(r"[0-9]{4}\.1")
 _LONG_NUMBER: Final = re.compile("[0-9]{16,}")
@@ -36,7 +37,10 @@ class MonthReader(CellReader):
     """A spreadsheet makes 2026.1 of 2026.10, so that number may be January or October."""
 
     def read(self, cell: str, line: int) -> str:
-        text = cell.strip()
+        text = typed.compact(cell)
+        if day := typed.day(text):
+            # a spreadsheet makes a date of 2026年3月
+            return day[: len("2026-03")]
         if not _JANUARY_OR_OCTOBER.fullmatch(text):
             return cell
         chosen = self._doubts.ask("month", offer("january", "october"), self.column, line)
@@ -52,9 +56,12 @@ class DigitsReader(CellReader):
         self._has_whole_number = False
 
     def read(self, cell: str, line: int) -> str:
-        code = plain_code(cell)
+        self._check_digits(plain_code(cell), line)
+        return get_shown(cell) if self.column.kind == "text" and self._doubts.can_ask else cell
+
+    def _check_digits(self, code: str, line: int) -> None:
         if not _WHOLE_CELL.fullmatch(code):
-            return cell
+            return
         is_valid = self.column.is_valid
         if ROUNDED.search(code) or (ends_in_zeros(code) and is_valid and not is_valid(code)):
             self._doubts.note_fault("lost-digits", self.column.title, line)
@@ -64,7 +71,6 @@ class DigitsReader(CellReader):
             self._cards_with_zero.append(line)
         elif not is_valid:
             self._doubts.ask("zeros", offer("right"), self.column, line)
-        return cell
 
     def finish(self) -> None:
         # every tenth number of 16 digits ends in a zero, so that alone means nothing beside numbers that do not

@@ -7,7 +7,7 @@ from typing import Final
 from chassis.util.spreadsheets.cells import folded
 from chassis.util.spreadsheets.doubts import Doubts, offer
 from chassis.util.spreadsheets.headings import Headings
-from chassis.util.spreadsheets.layouts import SIMILAR, USUAL, Column, Match
+from chassis.util.spreadsheets.layouts import SIMILAR, USUAL, WITH_REMARK, Column, Match
 from chassis.util.spreadsheets.marks import Mark, get_marks
 from chassis.util.spreadsheets.review import Option, SheetColumn
 
@@ -52,7 +52,8 @@ class ColumnChoice:
         if not matches:
             return self._ask(column, self._list_unknown()) if column.is_required and self._doubts.can_ask else []
         best = [match.at for match in matches if match.rank == matches[0].rank]
-        is_declared = matches[0].rank < USUAL
+        # 姓名（户主） is no better than 老人姓名, but a command goes on reading it
+        is_declared = matches[0].rank < (WITH_REMARK if self._doubts.can_ask else USUAL)
         rivals = best if is_declared and column.kind != "amount" else [match.at for match in matches]
         # a heading that is merged over two columns names them once
         rivals = [at for at in rivals if at == best[0] or not has_mark(self._headings, at, Mark.FROM_LEFT)]

@@ -29,7 +29,8 @@ class Column:
 
     An `amount` is converted to `unit`, such as 元 or 万元. A `number` has another `unit`, or none. The
     totals of both are compared. In a `code` and a `text`, digits that a spreadsheet has lost are a fault; `is_valid`
-    says whether a code that ends in zeros is whole. The cells of `any` are not examined.
+    says whether a code that ends in zeros is whole. On a page, a `text` is what its cell shows. The cells of `any` are
+    not examined.
 
     With `skips_zero`, a row is left out if all such columns have 0. With `repeats`, several columns may have the
     heading, and `SheetReader.indexes` lists them all. A price has no total, and holds for each row over which it is
@@ -48,6 +49,16 @@ class Column:
     skips_zero: bool = False
     repeats: bool = False
     is_price: bool = False
+
+
+def _may_have_other_unit(column: Column, heading: str) -> bool:
+    """Return whether the remark in a heading may be a unit that cannot be converted, as in 面积（亩）."""
+    remark = "".join(_REMARK.findall(heading)).strip("()[]【】★※").removeprefix("单位")
+    if column.kind == "number":
+        return remark not in ("", word(column.unit))
+    period = remark.partition("/")[2]
+    is_other_period = bool(period) and "/" in column.unit and period != column.unit.partition("/")[2]
+    return column.kind == "amount" and (is_other_period or bool(re.search("[a-z$€£]|^[角分]$", remark)))
 
 
 class Match(NamedTuple):
@@ -88,11 +99,12 @@ class Layout:
         if spelled in self._spellings:
             yield from self._spellings[spelled]
         elif bare in self._spellings:
-            yield from ((WITH_REMARK + rank, key) for rank, key in self._spellings[bare])
+            for rank, key in self._spellings[bare]:
+                yield SIMILAR if _may_have_other_unit(self.columns[key], spelled) else WITH_REMARK + rank, key
         else:
             for column in self.columns.values():
                 if column.usual and re.fullmatch(column.usual, bare):
-                    yield USUAL, column.key
+                    yield SIMILAR if _may_have_other_unit(column, spelled) else USUAL, column.key
                 elif column.similar and (re.fullmatch(column.similar, bare) or re.fullmatch(column.similar, spelled)):
                     yield SIMILAR, column.key
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from enum import IntFlag, auto
 
 
@@ -36,6 +37,15 @@ def mark(text: str, marks: Mark = Mark.NONE, *, shown: str | None = None, merged
     cell.shown = get_shown(text) if shown is None else shown
     cell.merged_from = merged_from or get_merged_from(text)
     return cell
+
+
+def join_runs(runs: Sequence[tuple[str, bool]]) -> str:
+    """Return the text of a cell from its parts, each with whether it is struck through."""
+    text = "".join(part for part, _ in runs)
+    rest = "".join(part for part, is_struck in runs if not is_struck)
+    if rest.split() == text.split():
+        return text
+    return mark(text, Mark.PARTLY_STRUCK, shown=rest.strip()) if rest.strip() else mark(text, Mark.STRUCK)
 
 
 def get_marks(text: str) -> Mark:

@@ -54,8 +54,8 @@ _QUESTIONS: Final[dict[DoubtKind, str]] = {
     "merged": "“{title}” is merged with the row above in {lines}. For whom is the number?",
     "rounded": "“{title}” is shown rounded in {lines}. Which number counts?",
     "month": "“{title}” ends in .1 in {lines}. Spreadsheets also shorten .10 to that. Which month is meant?",
-    "zeros": "“{title}” has only zeros after the 15th digit in {lines}. Spreadsheets do that to long numbers. If they are"
-    " wrong, format the column as text, and enter them again.",
+    "zeros": "“{title}” has only zeros after the 15th digit in {lines}. Spreadsheets do that to long numbers. If they"
+    " are wrong, format the column as text, and enter them again.",
     "total": "The total of “{title}” in {lines} is not the sum of the rows that are read. Correct the sheet, or go on"
     " with the rows.",
 }

@@ -32,7 +32,7 @@ from chassis.util.spreadsheets.doubts import Doubts, offer
 from chassis.util.spreadsheets.footers import is_subtotal, is_total
 from chassis.util.spreadsheets.headings import HEADING_ROWS, find_headings
 from chassis.util.spreadsheets.layouts import Layout
-from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_from, get_shown
+from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_from, get_shown, mark
 from chassis.util.spreadsheets.review import Choices, Doubt, Lines, Option, ReadColumn, Reason, Review
 from chassis.util.spreadsheets.table_reader import Table, read_ahead
 from chassis.util.spreadsheets.totals import ColumnSum
@@ -183,22 +183,21 @@ class SheetReader:
         if any(Mark.HIDDEN_ROW in get_marks(cell) for cell in cells) and not self._keeps(line, "hidden"):
             return "hidden"
         repeated = (cell for at in self._repeated for cell in cells[at : at + 1])
-        if any(Mark.STRUCK in get_marks(cell) for cell in chain(values.values(), repeated)) and not self._keeps(
-            line, "struck"
-        ):
+        is_struck = any(Mark.STRUCK in get_marks(cell) for cell in chain(values.values(), repeated))
+        if is_struck and not self._keeps(line, "struck"):
             return "struck"
         for key, cell in values.items():
             if Mark.PARTLY_STRUCK in get_marks(cell):
-                if self._doubts.ask("corrected", offer("without-struck", "with-struck"), line=line) == "without-struck":
-                    values[key] = get_shown(cell)
+                chosen = self._doubts.ask("corrected", offer("without-struck", "with-struck"), line=line)
+                values[key] = get_shown(cell) if chosen == "without-struck" else mark(cell, shown=str(cell))
         for key, reader in self._amounts.items():
             merged_from = get_merged_from(values.get(key, ""))
-            if merged_from and key in self._sums and self._last_merged.get(key) == merged_from:
-                if self._doubts.ask("merged", offer("once", "each"), reader.column, line) != "each":
-                    if reader.column.skips_zero:
-                        return "merged"
-                    del values[key]
+            is_repeated = merged_from and key in self._sums and self._last_merged.get(key) == merged_from
             self._last_merged[key] = merged_from
+            if is_repeated and self._doubts.ask("merged", offer("once", "each"), reader.column, line) != "each":
+                if reader.column.skips_zero:
+                    return "merged"
+                del values[key]
         return None
 
     def _keeps(self, line: int, reason: Literal["hidden", "struck"]) -> bool:

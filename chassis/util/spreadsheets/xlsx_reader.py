@@ -10,13 +10,13 @@ import posixpath
 import re
 import zipfile
 import zlib
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import IO, Final, NamedTuple
 from xml.etree.ElementTree import Element, ParseError, iterparse
 
-from chassis.util.spreadsheets.marks import Mark, mark
+from chassis.util.spreadsheets.marks import Mark, join_runs, mark
 from chassis.util.spreadsheets.number_formats import (
     BUILT_IN,
     Format,
@@ -32,8 +32,12 @@ DAMAGED: Final = (zipfile.BadZipFile, zlib.error, ParseError, LookupError, Value
 """The errors that reading raises if a workbook is damaged or has a password."""
 
 _MAIN_PART: Final = "xl/workbook.xml"
-_MERGED = re.compile(rb"<(?:\w+:)?mergeCell\s[^<>]*?ref=[\"']([A-Z]+[0-9]+):([A-Z]+[0-9]+)[\"']")
-_MAX_TAG_BYTES: Final = 200
+_SURVEYED = re.compile(rb"<(?:\w+:)?(mergeCell|col|cfRule)\s([^<>]{0,400})>")
+_ATTRIBUTE = re.compile(r"(\w+)=[\"']([^\"']*)")
+_MAX_TAG_BYTES: Final = 450
+_SMALLEST: Final = {"ht": 2, "width": 0.3}
+"""The least height in points, and width in characters, at which something can be seen."""
+MAX_COLUMNS: Final = 16_384
 _PIECE: Final = 1 << 20
 _ESCAPED = re.compile("_x([0-9A-Fa-f]{4})_")
 """The notation for characters that XML cannot contain, such as the end of a line in Windows (22.4.2.4)."""
@@ -48,11 +52,23 @@ class Sheet(NamedTuple):
     knows_marks: bool = True
 
 
-class _Shared(NamedTuple):
-    """What the cells of all sheets refer to by an index: texts, and the number format of each style."""
+_Text = str | list[tuple[str, bool | None]]
+"""A text, or its parts with whether each is struck through. None leaves that to the cell's font."""
 
-    texts: list[str]
+
+class _Styles(NamedTuple):
+    """The number format of each style, the styles that strike through, and the conditional ones that do."""
+
     formats: dict[str, Format]
+    struck: set[str]
+    struck_if: set[str]
+
+
+class _Shared(NamedTuple):
+    """What the cells of all sheets refer to by an index."""
+
+    texts: list[_Text]
+    styles: _Styles
     shows_errors: bool
 
 
@@ -62,6 +78,30 @@ class Range:
     left: int
     bottom: int
     right: int
+
+
+@dataclass(slots=True)
+class Hidden:
+    """The hidden rows and columns of a sheet. A row is added before it is yielded."""
+
+    rows: set[int] = field(default_factory=set)
+    columns: set[int] = field(default_factory=set)
+
+
+@dataclass(slots=True)
+class _Survey:
+    merged: set[Range] = field(default_factory=set)
+    hidden: Hidden = field(default_factory=Hidden)
+    conditional_styles: set[str] = field(default_factory=set)
+
+    def note(self, tag: str, attributes: dict[str, str]) -> None:
+        if tag == "cfRule":
+            self.conditional_styles.add(attributes.get("dxfId", ""))
+        elif tag == "col" and _is_hidden(attributes, "width"):
+            last = min(int(attributes["max"]), MAX_COLUMNS)
+            self.hidden.columns.update(range(max(int(attributes["min"]) - 1, 0), last))
+        elif found := re.fullmatch("([A-Z]+[0-9]+):([A-Z]+[0-9]+)", attributes.get("ref", "")):
+            self.merged.add(Range(*_coordinates(found[1]), *_coordinates(found[2])))
 
 
 def is_one(packed: zipfile.ZipFile) -> bool:
@@ -79,30 +119,51 @@ def sheets(packed: zipfile.ZipFile, *, shows_errors: bool = False) -> Iterator[S
         for each in _elements(packed, "xl/_rels/workbook.xml.rels", "Relationships", "Relationship")
     }
     texts = [
-        _text_of(each)
+        _read_text(each)
         for kind, part in parts.values()
         if kind == "sharedStrings"
         for each in _elements(packed, part, "sst", "si")
     ]
     styles = next((part for kind, part in parts.values() if kind == "styles"), "")
-    formats = _formats(packed, styles) if any(map(_names(styles), packed.namelist())) else {}
-    shared = _Shared(texts, formats, shows_errors)
+    has_styles = any(map(_names(styles), packed.namelist()))
+    shared = _Shared(texts, _read_styles(packed, styles) if has_styles else _Styles({}, set(), set()), shows_errors)
     for sheet in list(_elements(packed, _MAIN_PART, "sheets", "sheet")):
         kind, part = parts[next((value for name, value in sheet.items() if name.endswith("}id")), "")]
-        if kind == "worksheet":
-            is_visible = sheet.get("state", "visible") == "visible"
-            rows = with_merged(_rows(packed, part, shared), _merged_ranges(packed, part)) if is_visible else None
-            yield Sheet(sheet.get("name", ""), rows)
+        if kind != "worksheet":
+            continue
+        if sheet.get("state", "visible") != "visible":
+            yield Sheet(sheet.get("name", ""), None)
+            continue
+        survey = _survey(packed, part)
+        rows = with_merged(_rows(packed, part, shared, survey.hidden), list(survey.merged))
+        # the conditions under which a cell is struck through are formulas, which we do not compute
+        knows_marks = survey.conditional_styles.isdisjoint(shared.styles.struck_if)
+        yield Sheet(sheet.get("name", ""), with_hidden(rows, survey.hidden), knows_marks)
 
 
-def _formats(packed: zipfile.ZipFile, part: str) -> dict[str, Format]:
+def _read_styles(packed: zipfile.ZipFile, part: str) -> _Styles:
     settings = list(_elements(packed, _MAIN_PART, "workbook", "workbookPr"))
     is_1904 = any(each.get("date1904") in ("1", "true") for each in settings)
     own = _elements(packed, part, "numFmts", "numFmt")
     codes = BUILT_IN | {int(each.attrib["numFmtId"]): each.get("formatCode", "") for each in own}
     formats = {key: read_format(code, is_1904=is_1904) for key, code in codes.items()}
-    used = (int(each.get("numFmtId", 0)) for each in _elements(packed, part, "cellXfs", "xf"))
-    return {str(style): formats[key] for style, key in enumerate(used) if key in formats}
+    fonts = {at for at, font in enumerate(_elements(packed, part, "fonts", "font")) if _is_struck(font)}
+    conditional = enumerate(_elements(packed, part, "dxfs", "dxf"))
+    styles = _Styles({}, set(), {str(at) for at, style in conditional if _is_struck(style)})
+    for at, style in enumerate(_elements(packed, part, "cellXfs", "xf")):
+        styles.formats[str(at)] = formats.get(int(style.get("numFmtId", 0)), text_of_number)
+        if int(style.get("fontId", 0)) in fonts:
+            styles.struck.add(str(at))
+    return styles
+
+
+def with_hidden(rows: Iterator[tuple[int, Cells]], hidden: Hidden) -> Iterator[tuple[int, Cells]]:
+    """Mark the hidden cells. Do this after `with_merged`, because a range may be hidden only in part."""
+    for number, cells in rows:
+        marked = cells | {at: mark(cells[at], Mark.HIDDEN_COLUMN) for at in hidden.columns.intersection(cells)}
+        if number in hidden.rows:
+            marked = {at: mark(text, Mark.HIDDEN_ROW) for at, text in marked.items()}
+        yield number, marked
 
 
 def with_merged(rows: Iterator[tuple[int, Cells]], ranges: list[Range]) -> Iterator[tuple[int, Cells]]:
@@ -126,7 +187,7 @@ def with_merged(rows: Iterator[tuple[int, Cells]], ranges: list[Range]) -> Itera
         yield number, cells
 
 
-def _rows(packed: zipfile.ZipFile, part: str, shared: _Shared) -> Iterator[tuple[int, Cells]]:
+def _rows(packed: zipfile.ZipFile, part: str, shared: _Shared, hidden: Hidden) -> Iterator[tuple[int, Cells]]:
     number = 0
     for row in _elements(packed, part, "sheetData", "row"):
         number = int(row.get("r", number + 1))
@@ -137,14 +198,24 @@ def _rows(packed: zipfile.ZipFile, part: str, shared: _Shared) -> Iterator[tuple
             if len(cell) and (text := _text_of_cell(cell, shared)).strip():
                 cells[column] = text
         if cells:
+            if _is_hidden(row.attrib, "ht"):
+                hidden.rows.add(number)
             yield number, cells
 
 
 def _text_of_cell(cell: Element, shared: _Shared) -> str:
+    text = _read_value(cell, shared)
+    is_struck = cell.get("s", "0") in shared.styles.struck
+    if isinstance(text, str):
+        return mark(text, Mark.STRUCK) if is_struck else text
+    return join_runs([(part, is_struck if own is None else own) for part, own in text])
+
+
+def _read_value(cell: Element, shared: _Shared) -> _Text:
     kind, value = cell.get("t", "n"), None
     for part in cell:
         if part.tag.endswith("}is"):
-            return _text_of(part)
+            return _read_text(part)
         if part.tag.endswith("}v"):
             value = part.text
     if value is None or kind == "e":
@@ -154,7 +225,7 @@ def _text_of_cell(cell: Element, shared: _Shared) -> str:
     if kind == "s":
         return shared.texts[int(value)]
     if kind == "n":
-        return shared.formats.get(cell.get("s", "0"), text_of_number)(float(value))
+        return shared.styles.formats.get(cell.get("s", "0"), text_of_number)(float(value))
     return text_of_iso_date(value) if kind == "d" else _unescaped(value)
 
 
@@ -166,10 +237,14 @@ def text_of_iso_date(value: str) -> str:
         return value
 
 
-def _text_of(element: Element) -> str:
-    """Return the text of a cell. It may consist of parts with different fonts. Phonetic hints (`rPh`) are left out."""
-    runs = [element, *(part for part in element if part.tag.endswith("}r"))]
-    return _unescaped("".join(part.text or "" for run in runs for part in run if part.tag.endswith("}t")))
+def _read_text(element: Element) -> _Text:
+    """Return the text of a cell, or its parts if they have fonts. Phonetic hints (`rPh`) are left out."""
+    runs: list[tuple[str, bool | None]] = []
+    for run in (element, *(part for part in element if part.tag.endswith("}r"))):
+        font = next((part for part in run if part.tag.endswith("}rPr")), None)
+        text = _unescaped("".join(part.text or "" for part in run if part.tag.endswith("}t")))
+        runs.append((text, None if font is None else _is_struck(font)))
+    return runs if len(runs) > 1 else runs[0][0]
 
 
 def _unescaped(text: str) -> str:
@@ -185,19 +260,32 @@ def _coordinates(written: str) -> tuple[int, int]:
     return int(written[len(letters) :]), column - 1
 
 
-def _merged_ranges(packed: zipfile.ZipFile, part: str) -> list[Range]:
-    """Return all merged ranges of a sheet.
+def _survey(packed: zipfile.ZipFile, part: str) -> _Survey:
+    """Return what a sheet says outside its rows.
 
-    They are read before the rows, because the first row needs them already, although the file lists them after the
-    rows.
+    That is read first, because the first row needs it already, although the file lists most of it after the rows.
     """
-    found, before = set(), b""
+    survey = _Survey()
+    before = b""
     with _open(packed, part) as file:
         while piece := file.read(_PIECE):
-            for first, last in _MERGED.findall(before + piece):
-                found.add(Range(*_coordinates(first.decode()), *_coordinates(last.decode())))
+            for tag, written in _SURVEYED.findall(before + piece):
+                survey.note(tag.decode(), dict(_ATTRIBUTE.findall(written.decode())))
             before = piece[-_MAX_TAG_BYTES:]
-    return list(found)
+    return survey
+
+
+def _is_on(value: str | None) -> bool:
+    return value in ("1", "true")
+
+
+def _is_hidden(attributes: Mapping[str, str], size: str) -> bool:
+    """A row or column is also hidden if somebody has dragged it shut."""
+    return _is_on(attributes.get("hidden")) or float(attributes.get(size) or "inf") < _SMALLEST[size]
+
+
+def _is_struck(font: Element) -> bool:
+    return any(part.tag.endswith("}strike") and _is_on(part.get("val", "1")) for part in font.iter())
 
 
 def _names(part: str) -> Callable[[str], bool]:
