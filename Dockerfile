@@ -1,16 +1,20 @@
 # One image, several commands: `python -m gateway`, `python -m services.cases`, `python -m chassis.relay cases`,
 # `python -m chassis.migrate`, `onehall`. `make pin` pins the base by digest.
-ARG BASE=python:3.11-slim-trixie
+ARG BASE=python:3.13-slim-trixie
 
 FROM ${BASE} AS start
 # Old Docker refuses the system call clone3, and pip would only say "can't start new thread"
 RUN python -c 'import threading; threading.Thread().start()' \
     || { echo 'error: no thread can start. Docker 20.10.10 or later is needed' >&2; exit 1; }
-# Package mirrors. pip and npm read these variables, and ignore empty ones
+# Package mirrors. pip and npm read these variables, and ignore empty ones. Only BuildKit passes an ARG on to later
+# stages, so they become ENV. The last stage does not begin here, and so does not keep them
 ARG PIP_INDEX_URL=
 ARG PIP_TRUSTED_HOST=
 ARG NPM_CONFIG_REGISTRY=
-ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
+ENV PIP_INDEX_URL=$PIP_INDEX_URL \
+    PIP_TRUSTED_HOST=$PIP_TRUSTED_HOST \
+    NPM_CONFIG_REGISTRY=$NPM_CONFIG_REGISTRY \
+    PIP_DISABLE_PIP_VERSION_CHECK=1 \
     PIP_NO_CACHE_DIR=1 \
     PIP_ROOT_USER_ACTION=ignore \
     PYTHONUNBUFFERED=1

@@ -622,6 +622,27 @@ def test_the_image_is_built_from_every_package_and_locked_tools() -> None:
     assert {f"!{lock}" for lock in copied} <= set(let_in)
 
 
+def test_package_mirrors_reach_every_stage_that_downloads() -> None:
+    """Without BuildKit, a stage inherits ENV from its base, but no ARG."""
+    needs = {
+        r"pip install(?!.*--no-index)": {"PIP_INDEX_URL", "PIP_TRUSTED_HOST"},
+        "pip wheel": {"NPM_CONFIG_REGISTRY"},
+        "apt-get install": {"APT_MIRROR"},
+    }
+    inherited: dict[str, set[str]] = {}
+    checked = set()
+    for stage in re.split(r"(?m)^FROM ", (ROOT / "Dockerfile").read_text().replace("\\\n", " "))[1:]:
+        header = stage.splitlines()[0].split()
+        variables = re.findall(r"(\w+)=\$\1\b", " ".join(re.findall(r"(?m)^ENV .*", stage)))
+        inherited[header[-1]] = inherited.get(header[0], set()) | set(variables)
+        known = inherited[header[-1]] | set(re.findall(r"(?m)^ARG (\w+)", stage))
+        for command, arguments in needs.items():
+            if re.search(f"(?m)^RUN .*{command}", stage):
+                assert arguments <= known, header
+                checked.add(command)
+    assert checked == needs.keys()
+
+
 def test_the_image_runs_as_the_user_that_kubernetes_names() -> None:
     user = re.search(r"^USER (\d+):(\d+)$", (ROOT / "Dockerfile").read_text(), re.MULTILINE)
     assert user
