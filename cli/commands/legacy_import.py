@@ -19,6 +19,7 @@ from chassis.config import settings
 from chassis.db.database import Database, Session
 from chassis.domain.calendars import published
 from chassis.domain.deadline_settings import DeadlineSettings
+from chassis.domain.name_comparison import is_same_name
 from chassis.util import clock
 from chassis.util.spreadsheets import table_reader
 from chassis.util.spreadsheets.csv_writer import BYTE_ORDER_MARK, Identifier, lines
@@ -43,7 +44,6 @@ from services.cases.integrations.legacy_import.open_case_selection import find_r
 from services.cases.rules.workflow.deadlines import Escalation, Rules
 from services.identity.core.assurance import TAKE_OVER
 from services.identity.core.identifiers.unclaimed_accounts import find_accounts
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Call
 from services.identity.people.persons.account_provisioning import find_or_open
 from services.identity.people.persons.id_documents import Card, read_card

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import unicodedata
-
+from chassis.domain.name_comparison import is_same_name
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from onehall.contracts.identity_verification import Party
@@ -53,10 +52,6 @@ def list_other_names(file: CaseFile, translate: Catalogue) -> list[tuple[str, st
     for name, field in file["item"].get("form", {}).get("properties", {}).items():
         is_open = field.get("x-known") == "name" and filer["comparisons"].get(name) == "not-compared"
         answer = file["case"]["form"].get(name) if is_open else None
-        if answer and _letters(answer) != _letters(account["name"]):
+        if answer and not is_same_name(answer, account["name"]):
             warnings.append((translate.pick(field["x-title"]), translate("filed-by.other-name", name=account["name"])))
     return warnings
-
-
-def _letters(name: str) -> str:
-    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", name).casefold()))

@@ -9,6 +9,7 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.name_comparison import is_same_name
 from gateway import city
 from gateway.masking import mask_name
 from gateway.pages.counter import card_reader
@@ -121,10 +122,7 @@ def _is_caller(caller: Caller | None, search: str) -> bool:
     wanted = typed.compact(search).casefold()
     if not (caller and wanted):
         return False
-    return (
-        wanted == typed.compact(caller["name"]).casefold()
-        or wanted.replace("-", "").removeprefix("+86") == caller["phone"]
-    )
+    return is_same_name(search, caller["name"]) or wanted.replace("-", "").removeprefix("+86") == caller["phone"]
 
 
 def _show(page: Page, fault: str = "", **values: Any) -> Response:

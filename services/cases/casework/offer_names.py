@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.identity_verification import Comparison
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MARK, NAME, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.offers.domain import Entitlement
-from services.cases.core.offers.names import compare_company, is_same_name
+from services.cases.core.offers.names import compare_company
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.queries import get_filed_by

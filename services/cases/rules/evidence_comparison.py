@@ -15,6 +15,7 @@ from decimal import Decimal, InvalidOperation
 from enum import StrEnum
 from typing import Any, Final
 
+from chassis.domain.name_comparison import is_same_name, without_accents
 from onehall.contracts import typed
 
 Simplify = Callable[[str], str]
@@ -96,12 +97,14 @@ def is_same(entered: str, found: str, method: Method, simplify: Simplify) -> boo
     do not count if exactly one value has them. Two traditional texts are compared as they are, because 發 and 髮 are
     different characters there but the same one in simplified script.
     """
+    if method is Method.NAME:
+        return is_same_name(entered, found)
     one, other = _normal(entered, method), _normal(found, method)
     if one == other:
         return True
     if method in (Method.DATE, Method.NUMBER):
         return False
-    for plain in (_without_accents, _without_dots, simplify):
+    for plain in (without_accents, _without_dots, simplify):
         plain_one, plain_other = plain(one), plain(other)
         if (plain_one == one) is not (plain_other == other):
             one, other = plain_one, plain_other
@@ -131,8 +134,6 @@ def _normal(value: str, method: Method) -> str:
     plain = _without_widths(_VARIATION_SELECTORS.sub("", typed.text(value)).translate(_SIGNS)).translate(_SIGNS)
     text = _DOTS.sub("·", _SPACES.sub(" ", _WIDE_GAPS.sub("", plain)).strip())
     match method:
-        case Method.NAME:
-            return _SPACES.sub(" ", _BETWEEN_NAMES.sub(" ", _OF_PREFIX.sub(r"\1", text))).strip()
         case Method.DATE:
             return _date(text) or text
         case Method.NUMBER:
@@ -157,18 +158,6 @@ _WIDE_GAPS: Final = re.compile(rf"(?<=[{_CHINESE}])\s+|\s+(?=[{_CHINESE}])")
 # the dot in names such as 阿依古丽·买买提, in the variants that keyboards and older systems write; NFKC has unified
 # some of them
 _DOTS: Final = re.compile(rf"(?<=[{_CHINESE}])\s*[·•‧∙⋅・●⸱ꞏ.]\s*(?=[{_CHINESE}])")
-# passports and many registries have a blank for each of these: Jean-Luc, J. R. Smith, CHAN, Tai Man
-_BETWEEN_NAMES: Final = re.compile(rf"\s*(?<![{_CHINESE}])[-.,·•‧∙⋅・](?![{_CHINESE}])\s*")
-# passports write O'Brien as OBRIEN. In pinyin the apostrophe counts: Xi'an is not Xian
-_OF_PREFIX: Final = re.compile(r"(?<![^\W\d_])([odl])'(?=[^\W\d_])")
-# the umlaut counts: Müller is not Muller, and in pinyin Lü is not Lu
-_ACCENTS: Final = re.compile("(?<=[a-z])[\u0300-\u0307\u0309-\u036f]+")
-# letters with a stroke, which Unicode does not decompose: Đặng, Łukasz
-_STROKES: Final = str.maketrans("đðłøħŧı", "ddlohti")
-
-
-def _without_accents(text: str) -> str:
-    return unicodedata.normalize("NFC", _ACCENTS.sub("", unicodedata.normalize("NFD", text.translate(_STROKES))))
 
 
 def _without_dots(text: str) -> str:

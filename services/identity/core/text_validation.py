@@ -1,4 +1,4 @@
-"""Text validation: checks which texts can be stored and shown, and compares names."""
+"""Text validation: checks which texts can be stored and shown."""
 
 from __future__ import annotations
 
@@ -27,13 +27,3 @@ def is_name(text: str) -> bool:
 def is_text(text: str) -> bool:
     """Return whether the text is not empty, and contains no characters that are invisible or cannot be stored."""
     return bool(text) and all(unicodedata.category(character)[0] != "C" for character in text)
-
-
-def is_same_name(one: str, other: str) -> bool:
-    """Return whether two names have the same letters and digits. People write the rest in different ways, such as
-    `Anna-Maria SCHMIDT` and `Anna Maria Schmidt`."""
-    return letters_of(one) == letters_of(other)
-
-
-def letters_of(name: str) -> str:
-    return "".join(each for each in unicodedata.normalize("NFKC", name).casefold() if each.isalnum())

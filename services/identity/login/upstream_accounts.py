@@ -6,6 +6,7 @@ import uuid
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.name_comparison import is_same_name
 from chassis.messaging import outbox
 from onehall.contracts import identity_documents, typed
 from onehall.contracts.actors import SYSTEM
@@ -23,7 +24,7 @@ from services.identity.core.accounts.domain import Account, new_username, requir
 from services.identity.core.assurance import CHECKED, IN_PERSON
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import EMAIL, PHONE, Particulars, normalize
-from services.identity.core.text_validation import is_name, is_same_name
+from services.identity.core.text_validation import is_name
 from services.identity.core.transaction import Transaction
 from services.identity.login.pending_upstream_logins import document_of, take_arrival
 from services.identity.people.account_recovery import waiting_period

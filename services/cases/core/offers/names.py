@@ -1,16 +1,14 @@
-"""Compares the name on a list with the known one. Width, script, brackets and other punctuation make no difference."""
+"""Compares the name on a list with the known one."""
 
 from __future__ import annotations
 
-import unicodedata
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.util.chinese_scripts import to_simplified
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.identity_verification import Comparison
 from services.cases.core.offers.domain import Entitlement, list_verified_keys
 from services.cases.rules.company import Company
-from services.cases.rules.evidence_comparison import Method, is_same
 
 
 def is_entitled(entitlement: Entitlement, account: Mapping[str, Any] | None) -> bool:
@@ -25,11 +23,3 @@ def compare_company(entitlement: Entitlement, company: Company | None) -> Compar
         return "not-compared"
     is_known = any(is_same_name(entitlement.name, name) for name in (company.name, *company.former_names))
     return "same" if is_known else "differs"
-
-
-def is_same_name(listed: str, known: str) -> bool:
-    return listed == known or is_same(_letters(listed), _letters(known), Method.NAME, to_simplified)
-
-
-def _letters(name: str) -> str:
-    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", name).casefold()))

@@ -6,13 +6,12 @@ entered somebody else. A form for companies alone that asks for the company call
 
 from __future__ import annotations
 
-from chassis.util.chinese_scripts import to_simplified
+from chassis.domain.name_comparison import is_same_name
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MARK, NAME, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
-from services.cases.rules.evidence_comparison import Method, is_same
 
 
 def asks_for_handler(item: ServiceItem) -> bool:
@@ -33,4 +32,4 @@ def has_beneficiary(tx: Transaction, item: ServiceItem, found: LoadedCase) -> bo
     agent = record["filer"]["agent"] if record else None
     if agent is None or not agent["name"]:
         return False
-    return not is_same(find_answer(schema, found.form, NAME) or "", agent["name"], Method.NAME, to_simplified)
+    return not is_same_name(find_answer(schema, found.form, NAME) or "", agent["name"])

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.util.chinese_scripts import to_simplified
 from onehall.contracts.identity_verification import Person, Status
 from services.cases.catalogue.applicant_facts import OF_AGENT
 from services.cases.catalogue.in_memory import ServiceItem
@@ -77,4 +76,4 @@ def _is_verified(person: Person | None) -> bool:
 
 
 def _matches(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[list[str]]:
-    return find_matches(item.description["form"], answers, tx.account or {}, to_simplified)
+    return find_matches(item.description["form"], answers, tx.account or {})

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.util.chinese_scripts import to_simplified
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.in_memory import ServiceItem
@@ -17,7 +17,6 @@ from services.cases.documents.evidence.domain import Content, Evidence, Source
 from services.cases.documents.evidence.form_comparison import save_check
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.source_requests_and_history import take_back
-from services.cases.rules.evidence_comparison import Method, is_same
 from services.cases.rules.workflow.case import Case
 
 ANSWERS_CHANGED: Final = "answers-changed"
@@ -45,7 +44,7 @@ def fits(source: Source, form: Mapping[str, Any], content: Content) -> bool:
 
 def is_one(value: str, other: str) -> bool:
     """Return whether two values are equal as search keys, even if they are spelled differently."""
-    return is_same(value, other, Method.NAME, to_simplified)
+    return is_same_name(value, other)
 
 
 def is_outdated(source: Source | None, form: Mapping[str, Any], content: Content) -> bool:

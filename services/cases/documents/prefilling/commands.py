@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from chassis.util.chinese_scripts import to_simplified
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, MARK
 from services.cases.catalogue.in_memory import ServiceItem
@@ -19,7 +19,6 @@ from services.cases.documents.applicant_identity.account_comparison import find_
 from services.cases.documents.applicant_identity.commands import list_confirmed_fields, update_filer
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.id_card_waiver import is_about_account
-from services.cases.rules.evidence_comparison import Method, is_same
 from services.cases.rules.workflow.case import Case
 
 
@@ -71,7 +70,7 @@ def update_identified(tx: Transaction, case: Case, item: ServiceItem, answers: M
 
 
 def _differing(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:
-    return find_differing(item.description["form"], answers, tx.account or {}, to_simplified)
+    return find_differing(item.description["form"], answers, tx.account or {})
 
 
 def _require_own_company(
@@ -92,7 +91,7 @@ def _was_named(tx: Transaction, answer: str) -> bool:
     if company is None:
         return False
     # the copy may not have the new name yet
-    return any(is_same(answer, name, Method.NAME, to_simplified) for name in (company.name, *company.former_names))
+    return any(is_same_name(answer, name) for name in (company.name, *company.former_names))
 
 
 def _asked_of_applicant(tx: Transaction, joint: str, code: str) -> Collection[str]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.util.chinese_scripts import to_simplified
 from onehall.contracts.actors import IN_PERSON
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
 from services.cases.catalogue.in_memory import ServiceItem
@@ -40,7 +39,7 @@ def is_about_account(item: ServiceItem, answers: Mapping[str, Any], account: Map
     if ID_NUMBER in fields.values() and not account.get("documents"):
         return False
     confirmed = {**account, "is_name_confirmed": True}
-    return fields.keys().isdisjoint(find_differing(item.description["form"], answers, confirmed, to_simplified))
+    return fields.keys().isdisjoint(find_differing(item.description["form"], answers, confirmed))
 
 
 def _identifying(item: ServiceItem, answers: Mapping[str, Any]) -> dict[str, str]:

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from chassis.util.chinese_scripts import to_simplified
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.grounds.domain import DocumentProof, Ground, Source
 from services.cases.core.holdings.domain import Holder
@@ -69,7 +68,7 @@ def list_confirmed_answers(tx: Transaction, item: ServiceItem, form: Mapping[str
     if tx.account is None:
         return set()
     account = {**tx.account, "verification": True, "is_name_confirmed": bool(tx.account.get("name"))}
-    matches = find_matches(schema, form, account, to_simplified)
+    matches = find_matches(schema, form, account)
     return {name for name, fact, answer in list_comparable(schema, form) if [fact, answer] in matches}
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed, ItemNotOnline, NotPermitted, TooManyDrafts
 from onehall.contracts.questions import held_licence
@@ -21,7 +22,7 @@ from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.access import issuer_in, require_holder
 from services.cases.documents.results.licences import change_services, choices, family, values
-from services.cases.documents.results.licences.outdated import Outdated, is_same_value, list_outdated
+from services.cases.documents.results.licences.outdated import Outdated, list_outdated
 from services.cases.filing.drafts import commands, member_answers, store
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.filing.drafts.for_licence import begin_for_licence
@@ -141,7 +142,7 @@ def _list_updates(tx: Transaction, found: Outdated, draft: Draft) -> dict[str, s
     updates = {
         name: value
         for name, value in _list_answers(found, item).items()
-        if not is_same_value(str(draft.form.get(name, "")), value)
+        if not is_same_name(str(draft.form.get(name, "")), value)
     }
     if not updates:
         return {}

@@ -14,10 +14,10 @@ from typing import Final, NamedTuple
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.domain.name_comparison import is_same_name
 from services.identity.core.assurance import AUTHORITY, PARTNER, TAKE_OVER
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.vault import Vault
-from services.identity.core.text_validation import is_same_name
 
 Document = tuple[str, str]
 """The kind and the number of an identity document."""

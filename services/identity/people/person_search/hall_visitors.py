@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from onehall.contracts import typed
+from chassis.domain.name_comparison import is_same_name, name_key
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.responses.bookings import CardHolder, Principal, VisitorNames
@@ -66,9 +66,8 @@ def get_visitor_names(call: Call, subjects: list[str], search: str = "") -> Visi
 
 
 def _matches(subject: str, name: str, search: str) -> bool:
-    wanted = typed.compact(search).casefold()
-    known = typed.compact(name).casefold()
-    return wanted == known or (is_company(subject) and len(wanted) > 1 and wanted in known)
+    wanted = name_key(search)
+    return is_same_name(search, name) or (is_company(subject) and len(wanted) > 1 and wanted in name_key(name))
 
 
 def _load_principals(tx: Transaction, agents: list[str]) -> dict[str, list[Principal]]:

@@ -7,7 +7,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.util.chinese_scripts import to_simplified
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts import access, identity_documents
 from onehall.contracts.actors import IN_PERSON
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
@@ -16,7 +16,6 @@ from services.identity.core.accounts.roles import OFFICER
 from services.identity.core.audit_log.commands import record_accesses
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.identifiers.unclaimed_accounts import find_accounts
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Transaction
 
 _CHECKED_IN_PERSON: Final = text(
@@ -45,7 +44,7 @@ def get_listed_accounts(tx: Transaction, people: Sequence[Sequence[str]]) -> dic
             if not holder.is_confirmed:
                 continue
             numbers[document[1]] = holder.subject
-            if is_same_name(holder.name, name) or is_same_name(to_simplified(holder.name), to_simplified(name)):
+            if is_same_name(holder.name, name):
                 same_name.add(document[1])
     values = {"subjects": list(numbers.values()), "level": IN_PERSON}
     found = set(tx.session.execute(_CHECKED_IN_PERSON, values).scalars())

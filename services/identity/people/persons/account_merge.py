@@ -14,6 +14,7 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
+from chassis.domain.name_comparison import is_same_name
 from chassis.messaging import outbox
 from onehall.contracts import access, security
 from onehall.contracts.actors import SYSTEM
@@ -32,7 +33,6 @@ from services.identity.core.assurance import IN_PERSON
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.identifiers import store, unclaimed_accounts
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import members
 from services.identity.delegation.mandates import store as mandates

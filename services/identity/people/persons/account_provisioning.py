@@ -15,12 +15,12 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
+from chassis.domain.name_comparison import is_same_name
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account, new_username
 from services.identity.core.assurance import CHECKED
 from services.identity.core.identifiers import store as identifiers
 from services.identity.core.identifiers.unclaimed_accounts import Holder, find_accounts
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Transaction
 from services.identity.people.persons.id_documents import Card
 

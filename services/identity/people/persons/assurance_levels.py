@@ -10,6 +10,7 @@ from typing import Any
 from sqlalchemy import func, insert, select, update
 
 from chassis.db.database import Session
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts import access, typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.identity.authentication.counter_presence import enumeration_limit
@@ -22,7 +23,6 @@ from services.identity.core.audit_log.commands import record_access
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.identifiers import lookup, store
 from services.identity.core.identifiers.domain import ID_NUMBER, mask, require_document
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.persons import account_merge
 from services.identity.people.persons.contact_in_use_notices import notify_holder

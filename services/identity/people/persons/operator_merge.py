@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.authentication.upstreams import store as upstream_store
 from services.identity.authentication.upstreams.domain import NOT_FOR
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.identifiers import store as persons
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandates.store import has_guardian
 from services.identity.people.account_recovery import waiting_period

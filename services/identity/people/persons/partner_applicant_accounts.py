@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts import access
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.core.assurance import PARTNER
@@ -15,7 +16,6 @@ from services.identity.core.identifiers.unclaimed_accounts import find_accounts
 from services.identity.core.rate_limits import limiter
 from services.identity.core.rate_limits import store as limit_store
 from services.identity.core.rate_limits.domain import PARTNER_NAMES, PARTNER_PERSON
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.persons.account_provisioning import find_or_open
 from services.identity.people.persons.id_documents import Card, read_card

@@ -13,6 +13,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass, field, replace
 
 from chassis.db.database import Session
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.city import PostCount
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.responses.staff_import import (
@@ -30,7 +31,6 @@ from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.accounts.roles import Post, in_order
 from services.identity.core.identifiers.domain import Particulars
-from services.identity.core.text_validation import is_same_name
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.staff import bulk_store, commands, import_validation, invitations, onboarding
 from services.identity.people.staff.import_matching import Known, Matching, choose_usernames, wished_usernames
@@ -196,7 +196,7 @@ def _plan_changes(plan: _Plan, matching: Matching) -> None:
 
 
 def _differing(plan: _Plan, person: Person, known: Known, matching: Matching) -> list[StaffField]:
-    fields: list[StaffField] = [] if person.name == known.name or is_same_name(person.name, known.name) else ["name"]
+    fields: list[StaffField] = [] if is_same_name(person.name, known.name) else ["name"]
     fields += ["staff_number"] if matching.differs("staff_number", person, known) and not known.is_external else []
     for kind in _ADDRESSES:
         if not matching.differs(kind, person, known):

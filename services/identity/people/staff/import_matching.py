@@ -9,11 +9,11 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
+from chassis.domain.name_comparison import name_key
 from onehall.contracts.responses.staff_import import StaffError
 from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.identifiers.vault import Vault
-from services.identity.core.text_validation import letters_of
 from services.identity.people.staff.import_validation import Person, error, is_usable, workplace
 
 _TYPEABLE = re.compile(r"[a-z0-9][a-z0-9._-]*")
@@ -41,7 +41,7 @@ class Known:
 
     @property
     def key(self) -> str:
-        return letters_of(self.name) or self.name
+        return name_key(self.name)
 
     @property
     def workplace(self) -> str | None:

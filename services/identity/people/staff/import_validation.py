@@ -6,13 +6,14 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from chassis.domain.name_comparison import name_key
 from onehall.contracts import typed
 from onehall.contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from services.identity.core.accounts.domain import MAX_USERNAME, normalize_username
 from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post, in_order, staff_errors
 from services.identity.core.identifiers.domain import EMAIL, PHONE, Particulars, index_key, normalize
 from services.identity.core.identifiers.lookup import username_errors
-from services.identity.core.text_validation import is_name, is_text, letters_of
+from services.identity.core.text_validation import is_name, is_text
 
 MAX_NAME = 100
 _IDENTIFIERS = ("staff_number", PHONE, EMAIL)
@@ -70,7 +71,7 @@ def _read(row: StaffRow, errors: list[StaffError]) -> Person:
     username = stored("username", username, username and normalize_username(typed.text(username)))
     post = Post(in_order(row["roles"]), row.get("department") or None, row.get("hall") or None)
     keeps = tuple(kind for kind in ("department", "hall") if kind in row.get("keeps", ()))
-    return Person(row["row"], name, letters_of(name) or name, post, username, number, phone, email, keeps)
+    return Person(row["row"], name, name_key(name), post, username, number, phone, email, keeps)
 
 
 def is_usable(username: str, person: Person) -> bool:

@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from chassis.util.chinese_scripts import to_simplified
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.licence_changes import ChangedFact
 from services.cases.catalogue import applicant_facts as facts
@@ -23,7 +23,6 @@ from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import choices, family
 from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.case_number import filing_day
-from services.cases.rules.evidence_comparison import Method, is_same
 
 _OF_COMPANY: Final = (facts.COMPANY_NAME, "company-address", "representative")
 
@@ -59,10 +58,6 @@ def list_outdated(tx: Transaction, account: Mapping[str, Any] | None) -> list[Ou
     return outdated
 
 
-def is_same_value(stated: str, current: str) -> bool:
-    return is_same(stated, current, Method.NAME, to_simplified)
-
-
 def _list_current(account: Mapping[str, Any]) -> dict[str, str]:
     company = account.get("company")
     if company is None:
@@ -94,7 +89,7 @@ def _compare(tx: Transaction, licence: Licence, current: Mapping[str, str]) -> O
     changed = [
         ChangedFact(fact=fact, stated=value, current=current[fact])
         for fact, value in dict.fromkeys(values)
-        if fact in current and not is_same_value(value, current[fact])
+        if fact in current and not is_same_name(value, current[fact])
     ]
     return Outdated(licence, stated, changed)
 
