@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
@@ -22,6 +23,7 @@ VALID_UNTIL: Final = "valid_until"
 """The granted field with the last day of a result. It is no part of the content, because that day may change."""
 LICENCE_NUMBER: Final = "licence_number"
 """The granted field that a confirmed family adds, beside `VALID_UNTIL`."""
+_TITLE_OF_NUMBER: Final = re.compile("(?:许可证?|证书|证照|执照|登记证|备案)(?:编号|号码?)$")
 
 Fields = dict[str, dict[str, Any]]
 
@@ -41,6 +43,16 @@ def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
         if bound and kind_of(field) == "date" and found.get(bound) != VALID_UNTIL:
             found[bound] = name
     return found
+
+
+def list_licence_numbers(description: Mapping[str, Any]) -> list[str]:
+    """Return the granted fields that are the result's own number. The editor invents the names of its fields, so the
+    title tells."""
+    return [
+        name
+        for name, field in granted_in(description).items()
+        if name == LICENCE_NUMBER or _TITLE_OF_NUMBER.search(field["x-title"].get("zh-Hans", ""))
+    ]
 
 
 def is_free_entry(field: Mapping[str, Any]) -> bool:

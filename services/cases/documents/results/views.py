@@ -20,6 +20,7 @@ from services.cases.catalogue.result_fields import (
     granted_in,
     known_in,
     label_of,
+    list_licence_numbers,
 )
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
@@ -38,6 +39,7 @@ from services.cases.rules.workflow.case import Case
 
 _REFUSAL: Final = {"zh-Hans": "不予办理决定书", "zh-Hant": "不予辦理決定書", "en": "Decision: refused"}
 _GRANT: Final = {"zh-Hans": "准予办理决定书", "zh-Hant": "准予辦理決定書", "en": "Decision: granted"}
+_RESULT_NAME: Final = {"zh-Hans": "办理结果", "zh-Hant": "辦理結果", "en": "Result"}
 _COMPANY_NAME: Final = {"zh-Hans": "企业名称", "zh-Hant": "企業名稱", "en": "Name of the company"}
 _FILED_BY: Final = {"zh-Hans": "申请单位", "zh-Hant": "申請單位", "en": "Applied for by"}
 _CREDIT_CODE: Final = {"zh-Hans": "统一社会信用代码", "zh-Hant": "統一社會信用代碼", "en": "Unified social credit code"}
@@ -80,7 +82,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "reason": _reason(result, content),
         "legal_basis": item.description.get("legal_basis", {}),
         "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
-        "fields": _with_holder(result, content, item),
+        "fields": [*_with_holder(result, content, item), *_list_result_name(result, content, item)],
         "annex": annex_view(content),
         "person": content.person,
         "ended_licence": content.ended_licence,
@@ -243,8 +245,9 @@ def verified_view(
     A revocation reason such as "false statement" would harm the holder with everybody who has ever seen the
     certificate.
     """
+    public = stated_fields(_with_public_number(result, content, item), item, is_public=True)
     return _public(result, content, item, day, issuer) | {
-        "fields": stated_fields(_with_public_number(result, content, item), item, is_public=True),
+        "fields": [*_list_result_name(result, content, item), *public],
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
         # the API has had this member since release 0.1
         "end_reason": None,
@@ -254,14 +257,34 @@ def verified_view(
 def _with_public_number(result: Result, content: Content, item: ServiceItem) -> Content:
     """An inspector compares the number of a company's licence. That of a person's may contain their ID number, or lead
     to their full name in a public register."""
-    is_licence = result.form == domain.CERTIFICATE and item.result is not None and item.result.effect is not None
-    is_of_company = result.company is not None and not holder.has_beneficiary(result.company)
-    if not (is_licence and is_of_company and LICENCE_NUMBER in content.fields):
+    if result.company is None or holder.has_beneficiary(result.company):
         return content
-    number = content.schemas.get(LICENCE_NUMBER)
-    if number is None:
-        number = known_in(item.description)[LICENCE_NUMBER] | {"x-title": label_of(item.description, LICENCE_NUMBER)}
-    return replace(content, schemas={**content.schemas, LICENCE_NUMBER: {PUBLIC: True} | number})
+    is_licence = result.form == domain.CERTIFICATE and item.result is not None and item.result.effect is not None
+    names = [LICENCE_NUMBER] if is_licence else []
+    if _is_new(content):
+        names += list_licence_numbers(item.description)
+    schemas = dict(content.schemas)
+    for name in content.fields.keys() & names:
+        number = schemas.get(name) or known_in(item.description)[name] | {"x-title": label_of(item.description, name)}
+        schemas[name] = {PUBLIC: True} | number
+    return replace(content, schemas=schemas)
+
+
+def _list_result_name(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+    """Return the row by which a decision names a result that is not electronic. The name is not its title, because a
+    decision must not pass for the licence."""
+    declared = item.result
+    if declared is None or declared.is_electronic or result.decision != "approved" or not _is_new(content):
+        return []
+    name = declared.name["zh-Hans"]
+    if name == _GRANT["zh-Hans"] or not (declared.effect is None or result.paper == declared.code):
+        return []
+    return [_field("result_name", {"x-title": _RESULT_NAME}, name, {name: declared.name})]
+
+
+def _is_new(content: Content) -> bool:
+    """Results of releases up to 0.6 have no grounds. They may be sealed, so they go on showing what they showed."""
+    return content.grounds is not None
 
 
 def to_fetch_view(case: Case, item: ServiceItem, places: Places) -> dict[str, Any]:

@@ -452,6 +452,33 @@ def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_da
         assert [field["value"] for field in verified["fields"]] == public
 
 
+@pytest.mark.parametrize("is_company", [False, True])
+def test_a_result_on_paper_is_named_and_only_a_companys_number_is_public(cases_database, is_company):
+    result = {"name": "养殖证", "asks": {"q9": "许可证编号", "q8": "核定面积"}}
+    office = Ponds(
+        cases_database, [service("pond-paper", result, audience="any", applicant=["company_name", "credit_code"])]
+    )
+    answers = {}
+    if is_company:
+        company = {"name": "东塘公司", "credit_code": new_credit_code(), "is_deregistered": False}
+        company |= {"address": "幸福路5号", "representative": "王建国"}
+        office.citizen = replace(office.citizen, subject=f"company:{uuid.uuid4()}", act="bob")
+        office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
+        answers = {"company_name": company["name"], "credit_code": company["credit_code"]}
+    number = office.accepted("pond-paper", **answers)
+    office.act(number, "approve", granted={"q9": "养7", "q8": "三亩"})
+
+    ((printed, verified),) = office.documents(number)
+    document = template_data(printed, CATALOGUES["zh-Hans"], "https://hall.example")
+    assert (document["title"], document["rows"][-1]) == ("准予办理决定书", ("办理结果", "养殖证"))
+    assert [field["value"] for field in verified["fields"]] == (["养殖证", "养7"] if is_company else ["养殖证"])
+
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM decision_grounds WHERE result = :id"), {"id": printed["result"]})
+    ((printed_by_0_6, verified),) = office.documents(number)
+    assert (printed_by_0_6["fields"], verified["fields"]) == (printed["fields"][:-1], [])
+
+
 def test_a_cancellation_names_the_type_of_the_licence(office):
     on_paper = office.approve("pond-end", None, granted={"ended_number": "养1"})
     for number in (on_paper, office.approve("pond-end", office.issue())):
