@@ -362,6 +362,8 @@ cn-law-firm-licence:
   states: [company_address]
 cn-road-transport-licence:
   name: {zh-Hans: 道路运输经营许可证, zh-Hant: 道路運輸經營許可證, en: Road transport business licence}
+  spellings: [普通货物道路运输经营许可证, 道路普通货物运输经营许可证, 道路货物运输经营许可证, 道路货运经营许可证, 道路旅客运输经营许可证,
+    道路客运经营许可证]
   renew_before: {count: 30, unit: calendar} # 行政许可法, article 50; 道路运输条例 (2023) sets no other
   issuer: {zh-Hans: 交通运输部门, zh-Hant: 交通運輸部門, en: The transport office}
   held_by: either

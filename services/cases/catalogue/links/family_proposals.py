@@ -40,6 +40,8 @@ _DOCUMENT: Final = re.compile(
 )
 _QUOTED: Final = re.compile("《([^《》]+(?:证书?|[执护]照))》")
 _BRACKETS: Final = re.compile(r"\([^()]*\)")
+_PRACTICE: Final = re.compile("(?:专职|兼职|公司|公职|法律援助)?(.+执业)(?:许可|登记|注册|审批|审核)?")
+"""Each law has its own word for the admission to practise: 医师执业注册 issues the 医师执业证书."""
 _NAME_LENGTHS: Final = range(3, 25)
 
 
@@ -73,8 +75,8 @@ class FamilyProposer:
         for candidate in named[:1] or [
             *documents,
             *(text.removesuffix("许可") for text in documents),
-            _strip(name),
-            _strip(main_item),
+            *_list_stems(name),
+            *_list_stems(main_item),
         ]:
             if code := self._codes.get(_stem(candidate)):
                 return FamilyProposal(effects, code)
@@ -101,6 +103,12 @@ def _read_document(text: str) -> str:
     quoted = _QUOTED.search(word(text))
     found = _DOCUMENT.search(_strip(quoted[1] if quoted else text))
     return found[0].replace("、许可", "许可").upper() if found else ""
+
+
+def _list_stems(name: str) -> list[str]:
+    stripped = _strip(name)
+    practice = _PRACTICE.fullmatch(stripped)
+    return [stripped, practice[1], f"{practice[1]}许可"] if practice else [stripped]
 
 
 def _strip(text: str) -> str:
