@@ -50,7 +50,11 @@ _OF_DEPARTMENT: Final[Mapping[str, str]] = {
     "justice": "law",
 }
 
+_LEAVING: Final = re.compile("迁出|迁往|转出|注销")
+"""The lists' 迁居 means both directions, but our life event is moving here."""
+
 _IN_NAME: Final = {
+    "moving": re.compile("户[口籍]迁入|(?:市[内外]|省外)迁入|落户"),
     "old-age": re.compile("养老(?:保险|金|待遇)|退休|高龄|老年人"),
     "death": re.compile("丧葬|工亡|遗属|火化|死亡(?:证明|注销|登记)"),
     "registration": re.compile("户口|户籍|居住证|身份证|护照"),
@@ -65,7 +69,10 @@ _IN_NAME: Final = {
 
 def themes_of(description: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the life events and themes that an item names, or else those of its department and its name."""
-    if own := description.get("themes"):
+    own = description.get("themes", ())
+    if description.get("generated") and _LEAVING.search(description["name"]["zh-Hans"]):
+        own = [theme for theme in own if theme != "moving"]
+    if own:
         return tuple(own)
     name = " ".join(description[key]["zh-Hans"] for key in ("main_item", "name") if key in description)
     named = (theme for theme, words in _IN_NAME.items() if words.search(name))

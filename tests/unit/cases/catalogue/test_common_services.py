@@ -48,3 +48,25 @@ def test_a_list_may_have_only_a_broad_name_or_another_one():
     wanted = {"改名字": "户口变更", "给宝宝上户口": "户口登记", "健康证": "从业人员预防性体检合格证办理"}
     catalogue = catalogue_of(["注册建造师个人姓名变更", *wanted.values()])
     assert {query: catalogue.search(query).items[0].name["zh-Hans"] for query in wanted} == wanted
+
+
+@pytest.mark.parametrize(
+    ("query", "wanted"),
+    [
+        ("来本地居住", "户口迁入"),
+        ("刚搬来", "户口迁入"),
+        ("户口迁过来", "户口迁入"),
+        ("搬到外地居住", "户口迁出"),
+        ("户口迁走", "户口迁出"),
+    ],
+)
+def test_moving_here_is_not_moving_away(query, wanted):
+    found = catalogue_of(["户口迁出", "户口迁入", "结婚登记"]).search(query)
+    assert found.items[0].name["zh-Hans"] == wanted
+
+
+def test_the_life_event_of_moving_here_has_no_service_for_leaving():
+    described = [item.description | {"themes": ["moving"]} for item in catalogue_of(["户口迁出", "户口迁入"]).all()]
+    listed = Catalogue(map(ServiceItem, described))
+    assert [item.name["zh-Hans"] for item in listed.of_theme("moving")] == ["户口迁入"]
+    assert len(catalogue_of(["户口迁出", "户口迁入"]).of_theme("moving")) == 1
