@@ -8,6 +8,7 @@ from typing import Final
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.item_editing import BUNDLE, NewItemChoices, Source, new_code
+from services.cases.casework.standard_texts.commands import copy_texts
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Target
@@ -73,6 +74,7 @@ def _copy_stored_parts(tx: Transaction, original: str, copy: str) -> None:
     if original not in items:
         original = next(iter(items))
     blank_form_store.copy_all(tx.session, original, copy)
+    copy_texts(tx, original, copy)
     confirmed = link_store.load(tx.session).confirmed
     links = {Target(target.name, copy): link for target, link in confirmed.items() if target.item == original}
     link_store.save(tx.session, links, tx.actor.subject, tx.now)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import uuid
 from collections.abc import Mapping
 from typing import Any
 
@@ -51,6 +52,22 @@ def remove_text(tx: Transaction, text_id: str, versions: Versions) -> None:
     stored = _lock(tx, domain.require_writer(tx.actor), text_id)
     _require_version(stored, versions, "remove")
     store.remove(tx.session, stored.id)
+
+
+def copy_texts(tx: Transaction, original: str, copy: str) -> None:
+    """Give the copy of a service the original's texts. They are listed once the copy is published."""
+    department = str(tx.actor.department)
+    rows = store.list_of_item(tx.session, department, original)
+    if rows and not store.has_room(tx.session, department, len(rows)):
+        raise InvalidInput([validation.field_error("/name", "standardTexts", store.MAX_TEXTS)])
+    for row in rows:
+        content = Content(row.texts, copy, row.used_for)
+        store.add(tx.session, str(uuid.uuid4()), department, content, tx.actor.subject, tx.now)
+
+
+def discard_texts(tx: Transaction, item: str) -> None:
+    """Remove the texts of a copy that was never published."""
+    store.remove_of_item(tx.session, item)
 
 
 def _content_of(stored: Any) -> Content:

@@ -21,6 +21,8 @@ def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = Non
     says whether the officer may change them.
     """
     rows = store.list_of_department(tx.session, domain.require_reader(tx.actor))
+    # the copy of a service has its texts before it is published
+    rows = [row for row in rows if row.item is None or row.item in tx.catalogue]
     words = typed.text(q or "").casefold().split()
     fitting = [view(tx, row) for row in rows if used_for in (None, row.used_for) or row.used_for is None]
     found = [each for each in fitting if all(word in _searchable_text(each) for word in words)]

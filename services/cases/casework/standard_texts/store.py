@@ -48,6 +48,8 @@ _CHANGE = text(
     " revision = revision + 1, changed_at = :now, changed_by = :by WHERE id = CAST(:id AS uuid)"
 )
 _REMOVE = text("DELETE FROM standard_texts WHERE id = CAST(:id AS uuid)")
+_OF_ITEM = text("SELECT used_for, texts FROM standard_texts WHERE department = :department AND item = :item")
+_REMOVE_OF_ITEM = text("DELETE FROM standard_texts WHERE item = :item")
 
 
 def list_fitting(session: Session, department: str, item: str | None, uses: Sequence[str]) -> Sequence[Any]:
@@ -68,10 +70,14 @@ def lock(session: Session, department: str, text_id: str) -> Any:
     return session.execute(_LOCK, {"department": department, "id": text_id}).one_or_none()
 
 
-def has_room(session: Session, department: str) -> bool:
-    """Return whether the department may add another text. Other additions wait until this transaction ends."""
+def list_of_item(session: Session, department: str, item: str) -> Sequence[Any]:
+    return session.execute(_OF_ITEM, {"department": department, "item": item}).all()
+
+
+def has_room(session: Session, department: str, count: int = 1) -> bool:
+    """Return whether the department may add more texts. Other additions wait until this transaction ends."""
     session.execute(_LOCK_DEPARTMENT, {"department": department})
-    return int(session.execute(_COUNT, {"department": department}).scalar_one()) < MAX_TEXTS
+    return int(session.execute(_COUNT, {"department": department}).scalar_one()) + count <= MAX_TEXTS
 
 
 def add(session: Session, text_id: str, department: str, content: Content, by: str, now: datetime) -> bool:
@@ -86,6 +92,10 @@ def change(session: Session, text_id: str, content: Content, by: str, now: datet
 
 def remove(session: Session, text_id: str) -> None:
     session.execute(_REMOVE, {"id": text_id})
+
+
+def remove_of_item(session: Session, item: str) -> None:
+    session.execute(_REMOVE_OF_ITEM, {"item": item})
 
 
 def _values(content: Content) -> dict[str, Any]:

@@ -10,6 +10,7 @@ import pytest
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from services.cases.casework.standard_texts import store as standard_texts
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing import new_items, store
 from tests.support.cases.city import Replica
@@ -213,6 +214,20 @@ def test_a_copy_does_not_issue_the_originals_certificate(parks):
     assert "elderly-concession-card" in draft["certificates"]
     assert "elderly-concession-card" not in str(draft["source"])
     assert ("official_code" in draft["source"], draft["source"]["name"], draft["problems"]) == (False, "乘车卡申领", [])
+
+
+def test_a_copy_has_the_originals_standard_texts(parks):
+    def count_stored(code):
+        with parks.database.transaction() as session:
+            return len(standard_texts.list_of_item(session, parks.editor.department, code))
+
+    texts = {"zh-Hans": {"title": "照片不清", "text": "请重新上传犬只照片。"}}
+    parks.call("add_standard_text", str(uuid.uuid4()), {"item": parks.code, "texts": texts})
+    copy = parks.call("begin_item_draft", "养猫登记", "511602", "", parks.code)
+    assert count_stored(copy) == 1
+    assert [text["item"] for text in parks.call("list_standard_texts")["items"]] == [parks.code]
+    parks.call("discard_item_draft", copy, 1)
+    assert (count_stored(copy), count_stored(parks.code)) == (0, 1)
 
 
 def test_the_list_shows_drafts_first_and_to_other_officers_only_in_review(parks):
