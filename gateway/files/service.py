@@ -23,10 +23,18 @@ from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput, ServiceError
-from onehall.contracts.files import ENDINGS_OF_PICTURES, MAX_SENT, MEDIA_TYPES, PICTURES, most_sent, takes_pictures
+from onehall.contracts.files import (
+    ENDINGS_OF_PICTURES,
+    MAX_SENT,
+    MEDIA_TYPES,
+    PICTURES,
+    list_types,
+    most_sent,
+    takes_pictures,
+)
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
-_INTERNAL: Final = ("parts", "extension", "types", "legacy_types", "most_bytes", "is_printed", "is_there")
+_INTERNAL: Final = ("parts", "extension", "types", "legacy_types", "takes_text", "most_bytes", "is_printed", "is_there")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +96,8 @@ class Files:
             return public(record)
         record["is_from_page"] = is_from_page
         if only is not None:
-            record["types"] = [each for each in (*record["types"], *record.pop("legacy_types", ())) if each in only]
+            types = [each for each in list_types(record) if each in only]
+            record |= {"types": types, "legacy_types": [], "takes_text": False}
         max_bytes = min(room, max_upload_bytes(record))
         if actor.is_case_system:
             return await self._take_for_official(form, record, max_bytes, actor)

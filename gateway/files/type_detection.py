@@ -3,6 +3,7 @@ contradict the content, and the type that a browser names is ignored."""
 
 from __future__ import annotations
 
+import codecs
 import hashlib
 import re
 import warnings
@@ -32,6 +33,7 @@ from onehall.contracts.files import (
     PNG,
     PPTX,
     PRINTABLE,
+    TXT,
     XLS,
     XLSX,
     endings_taken,
@@ -65,6 +67,7 @@ _END_MARKERS = {"JPEG": b"\xff\xd9", "PNG": b"IEND\xaeB`\x82"}
 _SCAN = 0xDA
 """The code of the marker after which the pixels of a JPEG begin (ITU-T T.81, B.2.3). A second, small picture can only
 be before this marker."""
+_CONTROL = re.compile("[\x00-\x08\x0e-\x19]")
 _EXTENSION = re.compile(r"(?=.*[a-z])[a-z0-9_-]+")
 _LOCKED_OFFICE = (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "EncryptedPackage".encode("utf-16-le"))
 """How an Office document with a password begins, and the name of its encrypted content ([MS-OFFCRYPTO], 1.3.3).
@@ -109,6 +112,9 @@ def inspect(
     if not 0 < length <= (MAX_SENT if is_picture else max_bytes):
         raise FileRefused("empty" if not length else "too-large")
     kind = _kind_of(file, types)
+    # a text has no signature, so its name must say what it is
+    if kind == _OTHER and TXT in types and extension in EXTENSIONS[TXT] and _is_text(file):
+        kind = TXT
     if is_picture and (kind not in types or length > max_bytes):
         if extension is not None and extension not in ENDINGS_OF_PICTURES:
             raise FileRefused("extension")
@@ -174,6 +180,18 @@ def _kind_of(file: IO[bytes], types: Sequence[str]) -> str:
     if zipfile.is_zipfile(file):
         raise FileRefused("nested")
     return kind
+
+
+def _is_text(file: IO[bytes]) -> bool:
+    """Return whether a file is text in any encoding. Programs and archives have control characters."""
+    file.seek(0)
+    is_utf16 = file.read(2) in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
+    file.seek(0)
+    decoder = codecs.getincrementaldecoder("utf-16" if is_utf16 else "latin-1")(errors="replace")
+    while piece := file.read(_CHUNK):
+        if _CONTROL.search(decoder.decode(piece)):
+            return False
+    return not zipfile.is_zipfile(file)
 
 
 def _legacy_kind(file: IO[bytes]) -> str:

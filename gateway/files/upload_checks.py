@@ -27,7 +27,7 @@ from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, notify, rating
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ServiceError
-from onehall.contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_ONCE
+from onehall.contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_ONCE, list_types
 
 log = logging.getLogger(__name__)
 
@@ -87,7 +87,7 @@ class Checker:
     def _inspect(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         with self._store.open(file["id"], parts) as reader:
             max_bytes = file.get("most_bytes", MAX_BYTES)
-            types = [*file["types"], *file.get("legacy_types", ())]
+            types = list_types(file)
             found = type_detection.inspect(reader, type_detection.valid_extension(extension), types, max_bytes)
             # API clients could always send smaller photos, and go on doing so
             if found and found["media_type"] in _PICTURES and file.get("is_printed") and file.get("is_from_page"):

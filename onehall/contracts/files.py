@@ -3,8 +3,8 @@ names."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from typing import Final
+from collections.abc import Collection, Mapping
+from typing import Any, Final
 
 MAX_BYTES: Final = 20 * 1024 * 1024
 """The largest size, in bytes, of a file that is stored."""
@@ -19,6 +19,7 @@ UNCHECKED_AT_ONCE: Final = 20
 PDF, JPEG, PNG, DOCX, OFD = "pdf", "jpeg", "png", "docx", "ofd"
 XLSX, PPTX, MP4 = "xlsx", "pptx", "mp4"
 DOC, XLS = "doc", "xls"
+TXT = "txt"
 
 MEDIA_TYPES: Final = {
     PDF: "application/pdf",
@@ -32,6 +33,7 @@ MEDIA_TYPES: Final = {
     MP4: "video/mp4",
     DOC: "application/msword",
     XLS: "application/vnd.ms-excel",
+    TXT: "text/plain",
 }
 EXTENSIONS: Final = {
     PDF: ("pdf",),
@@ -47,6 +49,7 @@ EXTENSIONS: Final = {
     # WPS Office writes the same formats under its own extensions
     DOC: ("doc", "wps"),
     XLS: ("xls", "et"),
+    TXT: ("txt",),
 }
 """The file name extensions that each type of file may have. A file with another extension gets the first one when
 somebody downloads it."""
@@ -105,6 +108,11 @@ FAULTS: Final = (
 
 def takes_pictures(types: Collection[str]) -> bool:
     return not set(PICTURES).isdisjoint(types)
+
+
+def list_types(document: Mapping[str, Any]) -> list[str]:
+    """Return all types that a document of a response accepts."""
+    return [*document["types"], *document.get("legacy_types", ()), *([TXT] if document.get("takes_text") else [])]
 
 
 def endings_taken(types: Collection[str]) -> tuple[str, ...]:

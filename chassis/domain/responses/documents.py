@@ -41,6 +41,8 @@ class DocumentView(TypedDict):
     """the types in which files are kept. If these include jpeg or png, pictures in other formats are converted"""
     legacy_types: list[str]
     """further types for a form: `doc` (also .wps) and `xls` (also .et)"""
+    takes_text: NotRequired[bool]
+    """true if a `.txt` file is accepted, too, because the document's name asks for one"""
     most: int
     most_bytes: int
     """the most bytes of a file as it is kept. You may send a larger picture"""

@@ -31,7 +31,17 @@ from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import MandateChanged, Page, ThisPage
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.files import DOCX, FAULTS, MAX_ABSENCE_REASON, PICTURES, XLSX, accepted, takes_pictures
+from onehall.contracts.files import (
+    DOCX,
+    FAULTS,
+    MAX_ABSENCE_REASON,
+    PICTURES,
+    TXT,
+    XLSX,
+    accepted,
+    list_types,
+    takes_pictures,
+)
 from onehall.contracts.questions import Document, conditional_documents
 
 router = APIRouter()
@@ -112,7 +122,7 @@ def described(
                 "is_printed": code == printed,
                 "is_portrait": PORTRAIT in document.get("proofs", ()),
                 "earlier": earlier.get(code, []),
-                "accept": accepted([*by_code[code]["types"], *by_code[code]["legacy_types"]]),
+                "accept": accepted(list_types(by_code[code])),
                 "most": by_code[code]["most"],
                 "fault": upload_error_text(code, page) or errors.get(code, ""),
             }
@@ -132,7 +142,8 @@ def _accepted_files_text(document: DocumentView, translate: Catalogue) -> str:
     """Return a text that says which files may be uploaded for a document, and how large they may be. It names no limit
     for pictures, since large ones are made smaller."""
     names = {DOCX: "Word, WPS", XLSX: "Excel"} if document["legacy_types"] else {}
-    others = ", ".join(names.get(kind, kind.upper()) for kind in document["types"] if kind not in PICTURES)
+    types = [*document["types"], *([TXT] if document.get("takes_text") else [])]
+    others = ", ".join(names.get(kind, kind.upper()) for kind in types if kind not in PICTURES)
     kinds = [translate("document.any-picture")] if takes_pictures(document["types"]) else []
     if others:
         kinds.append(translate("document.up-to", types=others, size=document["most_bytes"] // 2**20))

@@ -153,6 +153,9 @@ class Attachment:
         return self.name.rpartition(".")[2].lower() if "." in self.name else ""
 
 
+_ASKS_FOR_TEXT: Final = re.compile("(?<![a-z])txt(?![a-z])|纯文本|文本文[件档]", re.IGNORECASE)
+
+
 @dataclass(frozen=True, slots=True)
 class Document:
     """The rules of one document of a service item. `types` are names from `contracts.files`.
@@ -169,6 +172,8 @@ class Document:
     source: str
     is_printed: bool = False
     legacy_types: tuple[str, ...] = ()
+    takes_text: bool = False
+    """Its name asks for a `.txt` file, such as the export of a ministry's program."""
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> Document:
@@ -177,6 +182,7 @@ class Document:
             code=described["code"],
             types=tuple(dict.fromkeys(types + FORM_TYPES)) if is_form else types,
             legacy_types=LEGACY_TYPES if is_form else (),
+            takes_text=bool(_ASKS_FOR_TEXT.search(described.get("name", {}).get("zh-Hans", ""))),
             max_files=int(described.get("files", MAX_FILES_PER_DOCUMENT)),
             max_bytes=int(described.get("megabytes", MAX_BYTES // 2**20)) * 2**20,
             is_required=bool(described["required"]),

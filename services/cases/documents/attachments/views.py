@@ -49,6 +49,7 @@ def to_check_view(attachment: Attachment, document: Document | None) -> dict[str
         "extension": attachment.extension,
         "types": list(document.types if document else DEFAULT_TYPES),
         "legacy_types": list(document.legacy_types if document else ()),
+        "takes_text": document is not None and document.takes_text,
         "most_bytes": document.max_bytes if document else MAX_BYTES,
         "is_printed": document is not None and document.is_printed,
     }

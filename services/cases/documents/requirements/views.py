@@ -71,6 +71,7 @@ def _list_uploads(item: Mapping[str, Any], files: Sequence[Attachment], member: 
             "code": document.code,
             "types": list(document.types),
             "legacy_types": list(document.legacy_types),
+            "takes_text": document.takes_text,
             "most": document.max_files,
             "most_bytes": document.max_bytes,
             "files": [listed_view(file, member) for file in files if file.document == document.code],

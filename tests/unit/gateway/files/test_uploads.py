@@ -32,11 +32,12 @@ from gateway.problems import Problem, problem_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 from onehall.contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE
+from services.cases.documents.attachments.domain import Document
 from tests.support.factories import sample_files, videos
 from tests.support.factories.sample_files import MEGABYTE, PDF
 from tests.support.gateway.fakes import FakeRpc
 
-ALL = tuple(kind for kind in MEDIA_TYPES if kind not in LEGACY_TYPES)
+ALL = tuple(kind for kind in MEDIA_TYPES if kind not in (*LEGACY_TYPES, "txt"))
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 ALGORITHMS = ("RC4-40", "RC4-128", "AES-128", "AES-256-R5", "AES-256")
 WHITE = b"\xff" * (3 * 1_240 * 1_754)
@@ -123,6 +124,21 @@ def put(store: FileStore, *contents: bytes) -> list[tuple[str, int]]:
 def test_file_type_is_detected_by_content(content: bytes, extension: str | None, kind: str) -> None:
     found = inspect(io.BytesIO(content), extension, ALL)
     assert found == {"media_type": MEDIA_TYPES[kind], "sha256": hashlib.sha256(content).hexdigest()}
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gb18030", "utf-16"])
+def test_a_document_that_asks_for_text_takes_it_in_any_encoding(encoding: str) -> None:
+    content = "台站名称\t频率\r\n广安站\t409.75\r\n".encode(encoding)
+    assert inspect(io.BytesIO(content), "txt", ["pdf", "txt"])["media_type"] == "text/plain"
+    for refused in ((content, "txt", ["pdf"]), (content, "bat", ["txt"]), (b"MZ\x90\x00", "txt", ["txt"])):
+        with pytest.raises(FileRefused):
+            inspect(io.BytesIO(refused[0]), *refused[1:])
+
+
+@pytest.mark.parametrize(("name", "is_taken"), [("《无线电频率使用申请表》(txt格式)", True), ("申请表", False)])
+def test_the_name_of_a_document_says_whether_it_takes_text(name: str, is_taken: bool) -> None:
+    described = {"code": "form", "name": {"zh-Hans": name}, "required": True, "source": "applicant"}
+    assert Document.of(described).takes_text is is_taken
 
 
 def test_only_a_plausible_suffix_counts_as_an_extension() -> None:
