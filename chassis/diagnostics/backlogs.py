@@ -29,6 +29,7 @@ class Measurement:
     failed: int = 0
     is_webhook: bool = False
     is_disabled: bool = False
+    is_paused: bool = False
 
 
 class Backlogs:
@@ -69,7 +70,8 @@ def _read_backlogs(status: Mapping[str, Any]) -> Iterator[tuple[str, Measurement
 def _read_queues(status: Mapping[str, Any], entry: str) -> Iterator[tuple[str, Measurement]]:
     for queue in status.get(entry, ()):
         if (age := find_age(status, queue.get("at") or status.get(f"{entry}_at"))) is not None:
-            counts = {name: queue[name] for name in ("dead", "failed", "is_webhook", "is_disabled") if name in queue}
+            optional = ("dead", "failed", "is_webhook", "is_disabled", "is_paused")
+            counts = {name: queue[name] for name in optional if name in queue}
             yield queue["queue"], Measurement(queue["waiting"], age, parse_time(queue["since"]), **counts)
 
 

@@ -34,7 +34,9 @@ def about_webhooks(statuses: Sequence[ProcessStatus]) -> Iterator[Finding]:
 
 def _about_webhook(queue: str, deliveries: Measurement) -> Iterator[Finding]:
     values = {"queue": queue, "reader": queue.split(".")[1], "waiting": deliveries.waiting, "failed": deliveries.failed}
-    if deliveries.is_disabled:
+    if deliveries.is_paused:
+        yield Finding(State.NOTE, "webhook-paused", values, more={"is_theirs": True})
+    elif deliveries.is_disabled:
         state = State.WRONG if _is_late(deliveries) else State.NOTE
         yield Finding(state, "webhook-disabled", values, deliveries.since, more={"is_theirs": True})
     elif _is_late(deliveries):

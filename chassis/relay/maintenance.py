@@ -118,8 +118,10 @@ class Maintenance:
         self._publisher.ready.wait()
         try:
             while not self._stopped.is_set():
-                if seconds := self._step():
-                    self._store.wait(seconds)
+                seconds = self._step()
+                if seconds and self._store.wait(seconds):
+                    # whoever has asked for something now watches the queue's numbers
+                    self._quiet_checks = 0
         except Exception as error:
             self._publisher.fail(error)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -72,6 +73,18 @@ class Management:
     def depths(self) -> dict[str, Depth | None]:
         """Return only the numbers of messages, which costs less than `poll`. A queue that is down may be missing."""
         return {queue["name"]: _depth(queue) for queue in self._get("queues", _TOTALS)}
+
+    def readers(self) -> Counter[str]:
+        """Count the connections that read each queue. Consumers would be too many, because a reader starts another one
+        when it renews its token."""
+        consumers = self._get("consumers", {"columns": "queue.name,channel_details.connection_name"})
+        # if a consumer's channel has just closed, the plugin returns an empty list instead of its details
+        reading = {
+            (consumer["queue"]["name"], consumer["channel_details"]["connection_name"])
+            for consumer in consumers
+            if consumer.get("channel_details")
+        }
+        return Counter(queue for queue, _connection in reading)
 
     def alarms(self) -> list[str]:
         """Return the resources of which the broker has too little: `memory` or `disk`."""

@@ -107,6 +107,15 @@ UPDATE subscriptions SET dead = changed.dead,
     dead_since = CASE WHEN changed.dead > 0 THEN coalesce(dead_since, now()) END
 FROM changed WHERE subscriptions.id = changed.id
 """  # noqa: S608
+_SAVE_READERS = f"""
+WITH changed AS (
+    SELECT subscriptions.id, new.readers FROM subscriptions
+    JOIN unnest(%s::text[], %s::integer[]) AS new (queue, readers) ON {OF_SUBSCRIPTION}
+    WHERE removed_at IS NULL AND subscriptions.readers IS DISTINCT FROM new.readers
+    ORDER BY subscriptions.id FOR NO KEY UPDATE OF subscriptions
+)
+UPDATE subscriptions SET readers = changed.readers FROM changed WHERE subscriptions.id = changed.id
+"""  # noqa: S608
 # an event that was made for one queue is sent after all events that happened before it
 _REQUESTS = (
     "SELECT id::text, queue, action, events, body, done FROM queue_requests WHERE finished_at IS NULL"
@@ -191,14 +200,17 @@ class ReplayStore:
         self._cursor.execute("LISTEN replays")
         self.filter_history = FilterHistory(self._cursor)
 
-    def wait(self, seconds: float) -> None:
-        """Wait until somebody asks for a replay or changes a filter, but no longer than `seconds`."""
+    def wait(self, seconds: float) -> bool:
+        """Wait until somebody asks for a replay or changes a filter, but no longer than `seconds`. Return whether
+        somebody has."""
         # a notification that arrived during a statement was read together with its result, and `select` would wait for
         # another one
         if not self._connection.notifies:
             select.select([self._connection], [], [], seconds)
             self._connection.poll()
+        is_woken = bool(self._connection.notifies)
         self._connection.notifies.clear()
+        return is_woken
 
     def close(self) -> None:
         self._connection.close()
@@ -305,6 +317,10 @@ class ReplayStore:
         `seconds_old`. Queues whose dead letters were settled within that time are left out, because their numbers are
         not right any more."""
         self._cursor.execute(_SAVE_DEAD, (list(dead), list(dead.values()), seconds_old))
+
+    def save_readers(self, readers: Mapping[str, int | None]) -> None:
+        """Save how many programs read the queues of subscriptions. None says that it is not known."""
+        self._cursor.execute(_SAVE_READERS, (list(readers), list(readers.values())))
 
     def position_before(self, types: Collection[str]) -> int | None:
         """Return the last position of the event history before the first event of these types. Return None if all

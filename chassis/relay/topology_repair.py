@@ -17,6 +17,7 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Any
 
+import httpx2
 from pika.exceptions import AMQPConnectionError
 
 from chassis.messaging import broker_topology
@@ -98,6 +99,7 @@ class QueueMonitor:
         self._checked = [*queues, *external]
         self._publisher.traffic = SubscriptionTraffic(queue for queue in queues if queue.name in intact)
         self._find_webhooks(queues)
+        self._count_readers()
         self._counted_at = clock.now()
         self._show_queues()
         return len(counted) == len(queues) and not any(waiting.total for _, waiting in counted)
@@ -124,6 +126,18 @@ class QueueMonitor:
         if not subscriptions <= self._subscriptions:
             self._webhooks = self._store.webhook_queues()
         self._subscriptions = subscriptions
+
+    def _count_readers(self) -> None:
+        queues = self._subscriptions - self._webhooks
+        if not queues:
+            return
+        try:
+            readers = self._management.readers()
+        except httpx2.HTTPError:
+            # only a page shows the number, so this must not fail the check
+            self._store.save_readers(dict.fromkeys(queues))
+        else:
+            self._store.save_readers({queue: readers[queue] for queue in queues})
 
     def _save_marks(self, counted: Iterable[tuple[topology.Queue, QueueCounts]], position: int) -> None:
         """Save how far queues have been handled, and which events are the dead letters of those that have any."""

@@ -23,9 +23,12 @@ MEASURE_SECONDS = 5.0
 PRUNE_SECONDS = 3600.0
 _PRUNE_BATCH = 5_000
 
-# each count uses its partial index and is done in one pass. Ids rise with time, so the lowest id is the oldest
+# each count uses its partial index and is done in one pass. Ids rise with time, so the lowest id is the oldest.
+# An event that waited during a pause is late only from the end of the pause
 _MEASURE = """
-SELECT owner, name, coalesce(pending.count, 0), coalesce(extract(epoch FROM now() - oldest.created_at), 0)::float,
+SELECT owner, name, paused_at IS NOT NULL, coalesce(pending.count, 0),
+    CASE WHEN oldest.id IS NULL THEN 0
+        ELSE extract(epoch FROM now() - greatest(oldest.created_at, pause_ended_at)) END::float,
     coalesce(failed.count, 0), disabled_at IS NULL AND coalesce(rests_until > now(), false), disabled_at IS NOT NULL
 FROM webhooks JOIN subscriptions ON subscriptions.id = subscription
 LEFT JOIN (
@@ -107,13 +110,22 @@ class Housekeeping:
 
     def _measure(self, cursor: Any) -> None:
         cursor.execute(_MEASURE)
-        measured = {topology.subscription_queue(owner, name).name: values for owner, name, *values in cursor.fetchall()}
+        measured = {}
+        backlogs = []
+        for owner, name, is_paused, *values in sorted(cursor.fetchall()):
+            queue = topology.subscription_queue(owner, name).name
+            backlog = _describe_backlog(queue, *values)
+            if is_paused:
+                # its owner wants the events to wait, so it has no metrics that could raise an alert
+                backlog |= {"since": None, "is_paused": True}
+            else:
+                measured[queue] = values
+            backlogs.append(backlog)
         self._forget(self._known - measured.keys())
         self._known = set(measured)
         for queue, values in measured.items():
             for gauge, value in zip(_GAUGES, values, strict=True):
                 gauge.labels(queue).set(value)
-        backlogs = [_describe_backlog(queue, *values) for queue, values in sorted(measured.items())]
         statusz.show_measurement(statusz.WEBHOOKS, backlogs)
 
     def _forget(self, queues: set[str]) -> None:

@@ -24,7 +24,7 @@ _LEADER_LOCK = 0x3EB0
 
 _ACTIVE = """
 SELECT owner, name, subscription::text, url, secret, CASE WHEN former_until > %s THEN former_secret END,
-    failures, rests_until
+    failures, rests_until, paused_at IS NOT NULL
 FROM webhooks JOIN subscriptions ON subscriptions.id = subscription
 WHERE disabled_at IS NULL AND ended_at IS NULL AND (ends_at IS NULL OR ends_at > %s)
 """
@@ -83,7 +83,10 @@ other."""
 
 @dataclass(frozen=True, slots=True)
 class Endpoint:
-    """A current webhook. Its secrets are encrypted, and the newest comes first."""
+    """A current webhook. Its secrets are encrypted, and the newest comes first.
+
+    While it is paused, its events are still saved in their order, so that its queue stays empty, but none is sent.
+    """
 
     queue: str
     owner: str
@@ -91,6 +94,7 @@ class Endpoint:
     url: str
     secrets: tuple[bytes, ...]
     breaker: CircuitBreaker
+    is_paused: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,8 +191,9 @@ def _active_endpoints(cursor: Any, now: datetime) -> dict[str, Endpoint]:
             url,
             tuple(bytes(secret) for secret in (newest, previous) if secret),
             CircuitBreaker(failures, rests_until),
+            is_paused,
         )
-        for owner, name, subscription, url, newest, previous, failures, rests_until in cursor.fetchall()
+        for owner, name, subscription, url, newest, previous, failures, rests_until, is_paused in cursor.fetchall()
     }
 
 
@@ -281,6 +286,7 @@ def _due(
             slots[delivery.subscription] -= 1
             owner_slots[owners[delivery.subscription]] -= 1
     free = {key: count for key, count in slots.items() if count > 0 and owner_slots[owners[key]] > 0}
+    free = {key: count for key, count in free.items() if not endpoints[key].is_paused}
     left = limit - len(in_flight)
     if not free or left <= 0:
         return []

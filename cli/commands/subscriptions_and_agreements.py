@@ -41,11 +41,15 @@ def end_of(context: click.Context, option: click.Parameter, text: str) -> dateti
 def _describe_filter(record: Record) -> str:
     """Name only the parts that leave something out."""
     parts = [f"{part}: {', '.join(values)}" for part, values in record["filter"].items() if values != [ANY]]
-    return "; ".join(parts) or "all"
+    if record["filter"]["types"] == [ANY]:
+        parts.insert(0, "types: * (no question.*, step.*, collection.*)")
+    return "; ".join(parts)
 
 
 def _describe_status(subscription: Record) -> str:
     reason = subscription["end_reason"]
+    if not reason and subscription["paused_at"]:
+        return "paused"
     return f"{subscription['status']} ({reason})" if reason else str(subscription["status"])
 
 
@@ -160,7 +164,7 @@ def end_agreement(grantee: str, reference: str) -> None:
 
 @click.group()
 def subscription() -> None:
-    """Subscriptions of departments and organisations. Their own clients create them with the API."""
+    """Subscriptions of departments and organisations. They create them on their page or with the API."""
 
 
 @subscription.command("list")

@@ -55,6 +55,7 @@ _ENTRY_BY_CODE: Final = {
     "stand-ins-down": "ProcessDown",
     "webhook-disabled": "WebhookLate",
     "webhook-failed": "WebhookLate",
+    "webhook-paused": "WebhookLate",
     "webhook-late": "WebhookLate",
 }
 _ENTRY_BY_DEPENDENCY: Final = {

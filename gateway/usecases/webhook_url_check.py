@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from chassis.webhooks import ssrf_guard
 from chassis.webhooks.ssrf_guard import AddressRefused, HostNotFound, Networks, Resolve, ResolverBusy, UrlRefused
-from onehall.contracts.errors import InvalidInput, ServiceUnavailable
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted, ServiceUnavailable
 
 
 class WebhookUrlChecker:
@@ -15,6 +16,19 @@ class WebhookUrlChecker:
         self._resolve = resolve
         self._networks = networks
         self._plain_at_loopback = plain_at_loopback
+
+    async def require_allowed_for(self, actor: Actor, url: str | None) -> None:
+        """Check the URL of a webhook, if a request has one. Raise `NotPermitted` for callers without a department or
+        organisation.
+
+        `cases` would refuse these callers as well. But the check looks up the host in DNS, and they must not be able to
+        start that.
+        """
+        owner = actor.department or actor.organisation
+        if owner is None:
+            raise NotPermitted("subscribe")
+        if url is not None:
+            await self.require_allowed(url, owner)
 
     async def require_allowed(self, url: str, owner: str) -> None:
         """Raise `InvalidInput` for a URL that webhooks must not call. The IP address is checked again for each

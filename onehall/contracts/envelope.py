@@ -13,7 +13,7 @@ from dataclasses import dataclass, fields
 from datetime import UTC, datetime
 from typing import Any
 
-from onehall.contracts.events import EVENT_OF, EVENT_OF_TYPE, Event
+from onehall.contracts.events import EVENT_OF, EVENT_OF_TYPE, Event, SubscriptionTested
 
 CONTENT_TYPE = "application/cloudevents+json"
 REPLAY_HEADER = "onehall-replay"
@@ -98,7 +98,8 @@ class Envelope:
 
     @classmethod
     def _from_dict(cls, envelope: dict[str, Any]) -> Envelope:
-        known = EVENT_OF_TYPE[envelope["type"]]
+        is_test = envelope["type"] == SubscriptionTested.type
+        known = SubscriptionTested if is_test else EVENT_OF_TYPE[envelope["type"]]
         data = _read_data(EVENT_OF.get((envelope["source"], known.type), known), envelope["data"])
         if (envelope["source"], envelope["subject"]) != (data.source, data.subject):
             raise ValueError("source or subject does not match data")

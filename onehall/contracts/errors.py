@@ -258,7 +258,11 @@ class DeliveryNotFailed(ServiceError):
 
 
 class WebhookTestUnderWay(ServiceError):
-    """Raised when a test event is already being sent to the webhook of a subscription. Args: the subscription."""
+    """Raised when a test event is already being sent to a subscription. Args: the subscription."""
+
+
+class PauseNotAvailable(ServiceError):
+    """Raised when somebody wants to pause a webhook before an upgrade is finished. Args: the subscription."""
 
 
 class WebhookJustResumed(ServiceError):
@@ -330,6 +334,7 @@ ERROR_OF_PATH: dict[str, type[ServiceError]] = {
         LocalRunsOnly,
         DeliveryNotFailed,
         WebhookTestUnderWay,
+        PauseNotAvailable,
         WebhookJustResumed,
         BulletinActionNotAllowed,
         BulletinChanged,

@@ -210,6 +210,10 @@ class Subscription(BaseModel):
     delivery: Literal["amqp", "webhook"]
     queue: str | None = Field(description="the queue that an AMQP subscriber reads")
     url: AnyUrl | None = Field(description="the URL that a webhook's events are posted to")
+    webhook_status: Literal["active", "resting", "disabled"] | None = Field(
+        default=None, description="the `status` of the webhook; null for a queue"
+    )
+    paused_at: datetime | None = Field(default=None, description="when you paused the webhook")
     secret: str | None = Field(
         default=None, description="the key that signs the webhook's events. Only the response that created it shows it"
     )

@@ -24,9 +24,7 @@ from gateway.api.department.subscription_schemas import (
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
-from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import NotPermitted
 
 router = make_router("subscriptions", "/subscriptions")
 
@@ -43,7 +41,7 @@ async def create_subscription(
     A department gets the events of its own cases. For those of other departments, it needs an agreement, and an
     organisation always needs one. You can have at most 100 subscriptions at a time, and create at most 200 in 24 hours.
     """
-    await _require_allowed(endpoints, actor, body.url if body.delivery == "webhook" else None)
+    await endpoints.require_allowed_for(actor, body.url if body.delivery == "webhook" else None)
     parts = body.filter.model_dump(exclude_unset=True)
     arguments: tuple[Any, ...] = (body.name, parts, body.delivery, body.url, body.start)
     subscription = await services.by(actor).call(cases.create_subscription, *arguments)
@@ -73,7 +71,7 @@ async def change_subscription(
     Events from before the change still follow the previous filter, even if they arrive later. Events after the response
     follow the new one.
     """
-    await _require_allowed(endpoints, actor, change.url)
+    await endpoints.require_allowed_for(actor, change.url)
     changes = change.model_dump(exclude_unset=True)
     return JSONResponse(await services.by(actor).call(cases.change_subscription, name, changes))
 
@@ -132,17 +130,3 @@ async def trigger_event(services: Services, actor: Subscriber, name: str, body: 
     This is for developers. It only works on a local platform; elsewhere the response is 403.
     """
     return JSONResponse(await services.by(actor).call(cases.trigger_event, name, body.type), 202)
-
-
-async def _require_allowed(endpoints: WebhookUrlChecker, actor: Actor, url: str | None) -> None:
-    """Check the URL of a webhook, if the request has one. Raise `NotPermitted` for callers without a department or
-    organisation.
-
-    `cases` would refuse these callers as well. But the check looks up the host in DNS, and they must not be able to
-    start that.
-    """
-    owner = actor.department or actor.organisation
-    if owner is None:
-        raise NotPermitted("subscribe")
-    if url is not None:
-        await endpoints.require_allowed(url, owner)

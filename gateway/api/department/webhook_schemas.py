@@ -14,12 +14,13 @@ DeliveryStatus = Literal["pending", "delivered", "failed"]
 class Webhook(BaseModel):
     url: AnyUrl
     status: Literal["active", "resting", "disabled"] = Field(
-        description="`resting`: paused after failures; `disabled`: stopped after the response 410 Gone, until you"
-        " resume it"
+        description="`resting`: waiting after failures; `disabled`: paused by you, or stopped after the response 410"
+        " Gone, until you resume it"
     )
     failures: int = Field(description="how many attempts in a row have failed")
     rests_until: datetime | None
     disabled_at: datetime | None
+    paused_at: datetime | None = Field(default=None, description="when you paused it")
     former_secret_until: datetime | None = Field(description="how long the previous secret signs events as well")
     pending: int = Field(description="events that wait to be delivered")
     failed: int = Field(description="events whose delivery was given up. You can send them again")
@@ -70,5 +71,5 @@ class DeliveryList(BaseModel):
 
 
 class TestEvent(BaseModel):
-    id: int = Field(description="the id of the delivery")
+    id: int = Field(description="the id of the delivery, or 0 for a queue, which has no deliveries")
     event_id: UUID

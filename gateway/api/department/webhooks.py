@@ -55,20 +55,35 @@ async def retry_delivery(services: Services, actor: Subscriber, name: str, deliv
     return JSONResponse(await services.by(actor).call(cases.retry_delivery, name, delivery), 202)
 
 
+@router.post("/deliveries/{delivery:id}/resend", status_code=202, response_model=Delivery)
+async def resend_delivery(services: Services, actor: Subscriber, name: str, delivery: int) -> Response:
+    """Send an event again, whatever has become of it. One that has arrived is sent as a replay, with a new `webhook-id`
+    and the header `onehall-replay`. One that is on its way is not sent twice."""
+    return JSONResponse(await services.by(actor).call(cases.resend_delivery, name, delivery), 202)
+
+
 @router.post("/secret", status_code=201, response_model=Secret)
 async def rotate_secret(services: Services, actor: Subscriber, name: str) -> Response:
     """Create a new secret for signing events. For 24 hours, they are signed with the previous secret, too."""
     return JSONResponse(await services.by(actor).call(cases.rotate_secret, name), 201)
 
 
+@router.post("/pause", status_code=204, response_class=Response)
+async def pause_webhook(services: Services, actor: Subscriber, name: str) -> Response:
+    """Send nothing to the endpoint until you resume it. The events wait in their order, and none is lost."""
+    await services.by(actor).call(cases.pause_webhook, name)
+    return Response(status_code=204)
+
+
 @router.post("/resume", status_code=204, response_class=Response)
 async def resume_webhook(services: Services, actor: Subscriber, name: str) -> Response:
-    """Start sending events to an endpoint again at once, if it is paused after failures or was disabled."""
+    """Start sending events to an endpoint again at once, if it is paused, rests after failures or was disabled."""
     await services.by(actor).call(cases.resume_webhook, name)
     return Response(status_code=204)
 
 
 @router.post("/test", status_code=202, response_model=TestEvent)
 async def send_test(services: Services, actor: Subscriber, name: str) -> Response:
-    """Send an event of type `onehall.test`. It is signed and retried like any other event."""
+    """Send an event of type `onehall.test` to this webhook or queue only. For a webhook, it is signed and retried like
+    any other event. Libraries before 0.7 cannot read it from a queue, and make it a dead letter."""
     return JSONResponse(await services.by(actor).call(cases.send_test, name), 202)

@@ -155,6 +155,7 @@ from onehall.contracts.events.reminders import (
 )
 from onehall.contracts.events.results import CaseResultRevoked, ResultIssued
 from onehall.contracts.events.staff import StaffAppointed, StaffEvent, StaffLeft
+from onehall.contracts.events.subscriptions import SubscriptionTested
 
 EVENTS: tuple[type[Event], ...] = (
     CaseSubmitted,
@@ -453,6 +454,7 @@ __all__ = [
     "StepChanged",
     "StepDue",
     "StepReturned",
+    "SubscriptionTested",
     "TicketChanged",
     "WorkAppointmentOff",
     "WorkBasisLost",

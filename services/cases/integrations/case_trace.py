@@ -19,7 +19,7 @@ from chassis.util.timestamps import time_view
 from onehall.contracts import filters, topology
 from onehall.contracts.errors import NotFound
 from services.cases.core.transaction import Transaction
-from services.cases.integrations.subscriptions.domain import BEGINNING, NOW
+from services.cases.integrations.subscriptions.domain import parse_start
 
 _CASE = text(
     """
@@ -47,7 +47,7 @@ _PREVIOUS_FILTERS = text(
 _DELIVERIES = text(
     """
     SELECT DISTINCT ON (subscription, event_id) subscription::text, event_id, status, attempts, finished_at,
-        next_attempt_at, disabled_at IS NOT NULL AS is_disabled
+        next_attempt_at, coalesce(disabled_at, paused_at) IS NOT NULL AS is_disabled
     FROM webhook_deliveries JOIN webhooks USING (subscription)
     WHERE subscription = ANY (CAST(:subscriptions AS uuid[])) AND event_id = ANY (CAST(:events AS text[]))
     ORDER BY subscription, event_id, status = 'delivered' DESC, id DESC
@@ -135,16 +135,10 @@ def _load_subscribers(session: Session) -> list[_Subscriber]:
     subscribers = []
     for row in session.execute(_SUBSCRIPTIONS):
         queue = topology.subscription_queue(row.owner, row.name).name
-        starts_at = _parse_start(row.start, row.created_at)
+        starts_at = parse_start(row.start, row.created_at)
         is_webhook = row.delivery == "webhook"
         subscribers.append(_Subscriber(row.id, queue, row.patterns, previous_filters[queue], starts_at, is_webhook))
     return subscribers
-
-
-def _parse_start(start: str, created_at: datetime) -> datetime | None:
-    if start == BEGINNING:
-        return None
-    return created_at if start == NOW else datetime.fromisoformat(start)
 
 
 def _load_deliveries(

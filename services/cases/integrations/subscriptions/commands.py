@@ -79,7 +79,8 @@ def create_subscription(
 
 
 def _url(session: Session, subscription: Subscription) -> str | None:
-    return webhooks.urls(session, [subscription.id]).get(subscription.id)
+    endpoint = webhooks.load_endpoints(session, [subscription.id]).get(subscription.id)
+    return endpoint.url if endpoint else None
 
 
 def _add(session: Session, request: Request, now: datetime) -> Subscription:
@@ -186,6 +187,18 @@ def replay_subscription(tx: Transaction, name: str, start: str, end: str | None)
     until = replays.last_position(tx.session) if last is None else _position_before(tx.session, last)
     replay = replays.repeat(tx.session, subscription.queue, after, max(after, until), "asked for")
     return replay_view(queue_state.load_replay(tx.session, replay), replays.last_position(tx.session))
+
+
+def resend_event(tx: Transaction, name: str, position: int) -> None:
+    """Replay the one event at this position of the history. The relay sends it only if it passes the filter."""
+    store.lock_owner(tx.session, domain.owner_of(tx.actor, tx.catalogue.all()).name)
+    subscription = queries.require_visible(tx, name)
+    if not store.lock_if_active(tx.session, subscription):
+        raise SubscriptionEnded(name)
+    if not 0 < position <= replays.last_position(tx.session):
+        raise NotFound("event", str(position))
+    _require_may_replay(tx.session, subscription, tx.now)
+    replays.repeat(tx.session, subscription.queue, position - 1, position, "asked for")
 
 
 def _require_may_replay(session: Session, subscription: Subscription, now: datetime) -> None:

@@ -247,6 +247,12 @@ def require_start(start: str, now: datetime) -> str:
     return start if start in (NOW, BEGINNING) else require_time(start, "/start", now).isoformat()
 
 
+def parse_start(start: str, created_at: datetime) -> datetime | None:
+    if start == BEGINNING:
+        return None
+    return created_at if start == NOW else datetime.fromisoformat(start)
+
+
 def require_range(start: str, end: str | None, now: datetime) -> tuple[datetime | None, datetime | None]:
     """Return the first and the last time of the requested range.
 

@@ -87,10 +87,16 @@ def views(session: Session, subscriptions: Iterable[Subscription]) -> list[dict[
     )
     running = {replay.queue: replay for replay in open_replays}
     waiting = queue_state.count_waiting(session, [*queues.values()])
-    urls = webhooks.urls(session, queues)
+    endpoints = webhooks.load_endpoints(session, queues)
     last = replays.last_position(session)
     return [
-        subscription_view(each, urls.get(each.id), running.get(queues[each.id]), last, waiting.get(queues[each.id]))
+        subscription_view(
+            each,
+            endpoints.get(each.id),
+            running.get(queues[each.id]),
+            last,
+            waiting.get(queues[each.id]),
+        )
         for each in subscriptions
     ]
 

@@ -24,6 +24,7 @@ from sqlalchemy import (
 )
 
 from chassis.db.database import Session
+from chassis.messaging.queue_repair_requests import SEND
 from onehall.contracts.dead_letters import DROP, RETRY
 from services.cases.integrations.subscriptions.domain import Subscription
 
@@ -133,6 +134,14 @@ def has_open_dead_letter_request(session: Session, queue: str) -> bool:
         queue_requests.c.queue == queue,
         queue_requests.c.action.in_((RETRY, DROP)),
         queue_requests.c.finished_at.is_(None),
+    )
+    return bool(session.execute(select(of_queue)).scalar_one())
+
+
+def is_sending(session: Session, queue: str) -> bool:
+    """Return whether an event that was made for this queue alone has not reached it yet."""
+    of_queue = exists().where(
+        queue_requests.c.queue == queue, queue_requests.c.action == SEND, queue_requests.c.finished_at.is_(None)
     )
     return bool(session.execute(select(of_queue)).scalar_one())
 

@@ -11,7 +11,7 @@ from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from chassis.webhooks import signing_secrets
 from services.cases.core.base import CasesBase, rpc_in_transaction
-from services.cases.integrations.subscriptions import commands, queries, webhooks
+from services.cases.integrations.subscriptions import choices, commands, queries, webhooks
 
 
 class SubscriptionEntrypoints(CasesBase):
@@ -29,6 +29,7 @@ class SubscriptionEntrypoints(CasesBase):
 
     list_subscriptions = rpc_in_transaction(queries.list_subscriptions)
     get_subscription = rpc_in_transaction(queries.get_subscription)
+    get_subscription_choices = rpc_in_transaction(choices.get_choices)
 
     @rpc
     def change_subscription(self, name: str, changes: dict[str, Any]) -> dict[str, Any]:
@@ -38,6 +39,7 @@ class SubscriptionEntrypoints(CasesBase):
 
     end_subscription = rpc_in_transaction(commands.end_subscription)
     replay_subscription = rpc_in_transaction(commands.replay_subscription)
+    resend_event = rpc_in_transaction(commands.resend_event)
     list_replays = rpc_in_transaction(queries.list_replays)
     settle_dead_letters = rpc_in_transaction(commands.settle_dead_letters)
     get_settling = rpc_in_transaction(queries.get_settling)

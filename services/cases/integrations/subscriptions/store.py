@@ -11,6 +11,7 @@ from sqlalchemy import (
     BigInteger,
     Column,
     DateTime,
+    Integer,
     MetaData,
     Row,
     Select,
@@ -18,6 +19,7 @@ from sqlalchemy import (
     Text,
     Update,
     Uuid,
+    case,
     func,
     insert,
     select,
@@ -87,6 +89,8 @@ subscriptions = Table(
     Column("removed_at", DateTime(timezone=True)),
     Column("dead", BigInteger, nullable=False, server_default=text("0")),
     Column("dead_since", DateTime(timezone=True)),
+    Column("filter_changed_at", DateTime(timezone=True)),
+    Column("readers", Integer),
 )
 
 agreements = Table(
@@ -181,10 +185,13 @@ def save_previous_filter(session: Session, subscription: Subscription) -> bool:
 def change(session: Session, subscription: Subscription) -> None:
     """Save the filter and the agreement of a subscription."""
     statement = update(subscriptions).where(subscriptions.c.id == subscription.id)
+    patterns = _bound_patterns(session, subscription.owner, subscription.filter, subscription.agreement)
+    is_changed = subscriptions.c.patterns != patterns
     session.execute(
         statement.values(
             filter=filter_to_dict(subscription.filter),
-            patterns=_bound_patterns(session, subscription.owner, subscription.filter, subscription.agreement),
+            patterns=patterns,
+            filter_changed_at=case((is_changed, func.now()), else_=subscriptions.c.filter_changed_at),
             agreement=subscription.agreement,
             ends_at=subscription.ends_at,
         )
@@ -295,6 +302,14 @@ def agreements_of(session: Session, grantee: str) -> list[Agreement]:
     """Return the grantee's agreements and lock them, so that none ends while a subscription is created under it."""
     statement = select(*_AGREEMENT).where(agreements.c.grantee == grantee).with_for_update(read=True)
     return [_from_row(Agreement, row) for row in session.execute(statement)]
+
+
+def list_valid_agreements(session: Session, grantee: str, now: datetime) -> list[Agreement]:
+    statement = select(*_AGREEMENT).where(
+        agreements.c.grantee == grantee, agreements.c.ended_at.is_(None), agreements.c.ends_at > now
+    )
+    rows = session.execute(statement.order_by(agreements.c.reference, agreements.c.id))
+    return [_from_row(Agreement, row) for row in rows]
 
 
 def list_agreements(session: Session) -> list[Agreement]:

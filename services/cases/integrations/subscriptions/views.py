@@ -15,10 +15,15 @@ from services.cases.integrations.subscriptions.domain import (
 )
 from services.cases.integrations.subscriptions.filters import filter_to_dict
 from services.cases.integrations.subscriptions.queue_state import DeadLetterRequest, Replay
+from services.cases.integrations.subscriptions.webhooks import Endpoint
 
 
 def subscription_view(
-    subscription: Subscription, url: str | None, replay: Replay | None, last_position: int, waiting: int | None
+    subscription: Subscription,
+    endpoint: Endpoint | None,
+    replay: Replay | None,
+    last_position: int,
+    waiting: int | None,
 ) -> dict[str, Any]:
     """Return a subscription as plain JSON.
 
@@ -32,7 +37,9 @@ def subscription_view(
         "filter": filter_to_dict(subscription.filter),
         "delivery": subscription.delivery,
         "queue": subscription.queue.name if subscription.delivery == AMQP else None,
-        "url": url,
+        "url": endpoint and endpoint.url,
+        "webhook_status": endpoint and endpoint.status,
+        "paused_at": endpoint and time_view(endpoint.paused_at),
         "start": subscription.start,
         "status": _status(subscription, replay),
         "created_at": time_view(subscription.created_at),

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import datetime
 
 from sqlalchemy import text
 
@@ -30,7 +31,10 @@ _RETRY_NOW = text(
     "UPDATE webhook_deliveries SET attempts = 0, next_attempt_at = now() WHERE id IN (SELECT id FROM webhook_deliveries"
     " WHERE subscription = :subscription AND next_attempt_at IS NOT NULL FOR UPDATE SKIP LOCKED)"
 )
-_URLS = text("SELECT subscription::text, url FROM webhooks WHERE subscription = ANY(CAST(:subscriptions AS uuid[]))")
+_ENDPOINTS = text(
+    "SELECT subscription::text, url, paused_at, disabled_at, CASE WHEN rests_until > now() THEN rests_until END"
+    " FROM webhooks WHERE subscription = ANY(CAST(:subscriptions AS uuid[]))"
+)
 _COUNT_UNSENT = text(
     "SELECT count(*) FROM (SELECT FROM webhook_deliveries"
     " WHERE subscription = :subscription AND status = 'pending' LIMIT :most) AS unsent"
@@ -44,6 +48,23 @@ class NewWebhook:
     url: str
     secret: str
     encrypted: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class Endpoint:
+    """Where a webhook's events are posted, and what keeps us from it."""
+
+    url: str
+    paused_at: datetime | None
+    disabled_at: datetime | None
+    rests_until: datetime | None
+
+    @property
+    def status(self) -> str:
+        # released clients know no other status for an endpoint that gets nothing until it is resumed
+        if self.paused_at is not None or self.disabled_at is not None:
+            return "disabled"
+        return "active" if self.rests_until is None else "resting"
 
 
 def prepare(url: str | None, cipher: DataCipher, *, plain_at_loopback: bool) -> NewWebhook | None:
@@ -77,10 +98,10 @@ def add(session: Session, subscription: str, url: str, encrypted_secret: bytes) 
     session.execute(_ADD, {"subscription": subscription, "url": url, "secret": encrypted_secret})
 
 
-def urls(session: Session, subscriptions: Iterable[str]) -> dict[str, str]:
-    """Map each subscription that has a webhook to its URL."""
-    rows = session.execute(_URLS, {"subscriptions": list(subscriptions)})
-    return {row.subscription: row.url for row in rows}
+def load_endpoints(session: Session, subscriptions: Iterable[str]) -> dict[str, Endpoint]:
+    """Map each subscription that has a webhook to its endpoint."""
+    rows = session.execute(_ENDPOINTS, {"subscriptions": list(subscriptions)})
+    return {subscription: Endpoint(*values) for subscription, *values in rows}
 
 
 def count_unsent(session: Session, subscription: str, limit: int) -> int:

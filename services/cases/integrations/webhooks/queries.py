@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.db import feature_gates
+from chassis.domain.responses.subscriptions import LatestDeliveries, LatestDelivery, SubscriptionDetails
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.subscriptions import queries as subscriptions
+from services.cases.integrations.subscriptions import queue_activity
 from services.cases.integrations.subscriptions.domain import WEBHOOK, Subscription
+from services.cases.integrations.subscriptions.webhooks import Endpoint
 from services.cases.integrations.webhooks import store
-from services.cases.integrations.webhooks.store import Attempt, Delivery, Webhook
+from services.cases.integrations.webhooks.store import Attempt, Delivery
 
 PENDING, DELIVERED, FAILED = "pending", "delivered", "failed"
 STATUSES = {PENDING: ("pending", "requested"), DELIVERED: ("delivered",), FAILED: ("failed",)}
@@ -19,8 +23,6 @@ STATUSES = {PENDING: ("pending", "requested"), DELIVERED: ("delivered",), FAILED
 
 _LATEST_REPLAYS = 5
 _PAGE = 20
-
-ACTIVE, RESTING, DISABLED = "active", "resting", "disabled"
 
 
 def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
@@ -30,22 +32,59 @@ def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
         raise NotFound("webhook", name)
     return {
         "url": webhook.url,
-        "status": _status(webhook),
+        "status": Endpoint(webhook.url, webhook.paused_at, webhook.disabled_at, webhook.rests_until).status,
         "failures": webhook.failures,
         "rests_until": time_view(webhook.rests_until),
         "disabled_at": time_view(webhook.disabled_at),
+        "paused_at": time_view(webhook.paused_at),
         "former_secret_until": time_view(webhook.former_until),
         "pending": webhook.pending,
         "failed": webhook.failed,
     }
 
 
-def get_overview(tx: Transaction, name: str, cursor: str | None) -> dict[str, Any]:
-    """Return everything that the page of a subscription shows, in one RPC.
+def is_upgraded(tx: Transaction) -> bool:
+    # Version skew with 0.6: its dispatcher would send to a paused webhook, and its relay counts no readers
+    return feature_gates.is_finished(tx.session, "0.7")
 
-    `cursor` is for further pages of the attempts. `webhook`, `failed` and `attempts` are None if the subscription is
-    not delivered by webhook.
-    """
+
+def get_details(tx: Transaction, name: str, cursor: str | None, only_failed: bool) -> SubscriptionDetails:
+    """Return everything that the page of a subscription shows. `cursor` and `only_failed` select the deliveries."""
+    subscription = subscriptions.require_visible(tx, name)
+    details: SubscriptionDetails = {
+        "subscription": subscriptions.views(tx.session, [subscription])[0],
+        "item_names": {
+            item.code: item.description["name"] for item in tx.catalogue.all() if item.code in subscription.filter.items
+        },
+        "replays": subscriptions.list_replays(tx, name, None, _LATEST_REPLAYS)["items"],
+        "webhook": None,
+        "deliveries": None,
+        "activity": None,
+        "can_pause": False,
+    }
+    if subscription.delivery != WEBHOOK:
+        if subscription.ended_at is None:
+            activity = queue_activity.load_activity(tx.session, subscription, tx.now)
+            activity["readers"] = activity["readers"] if is_upgraded(tx) else None
+            details["activity"] = activity
+    elif details["subscription"]["url"] is not None:
+        # the webhook of an ended subscription is deleted before the subscription
+        details["webhook"] = get_webhook(tx, name)
+        details["deliveries"] = _list_latest(tx, subscription, cursor, only_failed)
+        details["can_pause"] = is_upgraded(tx)
+    return details
+
+
+def _list_latest(
+    tx: Transaction, subscription: Subscription, cursor: str | None, only_failed: bool
+) -> LatestDeliveries:
+    rows = store.list_latest(tx.session, subscription.id, _before(cursor), _PAGE + 1, only_failed=only_failed)
+    listed = page(rows, _PAGE, key=lambda row: str(row.id), view=_latest_view)
+    return {"items": listed["items"], "next": listed["next"]}
+
+
+def get_overview(tx: Transaction, name: str, cursor: str | None) -> dict[str, Any]:
+    # Version skew with 0.6: its gateways show a subscription with this
     subscription = subscriptions.get_subscription(tx, name)
     replays = subscriptions.list_replays(tx, name, None, _LATEST_REPLAYS)
     shown = {"subscription": subscription, "replays": replays["items"]}
@@ -125,10 +164,20 @@ def _attempt_view(attempt: Attempt) -> dict[str, Any]:
     }
 
 
-def _status(webhook: Webhook) -> str:
-    if webhook.disabled_at is not None:
-        return DISABLED
-    return RESTING if webhook.rests_until is not None else ACTIVE
+def _latest_view(row: Any) -> LatestDelivery:
+    return {
+        "id": row.id,
+        "type": row.type,
+        "subject": row.subject,
+        "case": row.number,
+        "at": time_view(row.created_at),
+        "status": shown_status(row.status),
+        "is_replay": bool(row.replay),
+        "attempts": row.attempts,
+        "next_attempt_at": time_view(row.next_attempt_at),
+        "status_code": row.status_code,
+        "error": row.error,
+    }
 
 
 def _before(cursor: str | None) -> int:

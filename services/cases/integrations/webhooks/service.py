@@ -10,15 +10,18 @@ from services.cases.integrations.webhooks import commands, queries
 
 class WebhookEntrypoints(SubscriptionEntrypoints):
     get_subscription_overview = rpc_in_transaction(queries.get_overview)
+    get_subscription_details = rpc_in_transaction(queries.get_details)
     get_webhook = rpc_in_transaction(queries.get_webhook)
     list_attempts = rpc_in_transaction(queries.list_attempts)
     list_deliveries = rpc_in_transaction(queries.list_deliveries)
     retry_delivery = rpc_in_transaction(commands.retry_delivery)
+    resend_delivery = rpc_in_transaction(commands.resend_delivery)
 
     @rpc
     def rotate_secret(self, name: str) -> dict[str, str]:
         with self.transaction() as tx:
             return commands.rotate_secret(tx, name, self._webhook_cipher())
 
+    pause_webhook = rpc_in_transaction(commands.pause_webhook)
     resume_webhook = rpc_in_transaction(commands.resume_webhook)
     send_test = rpc_in_transaction(commands.send_test)

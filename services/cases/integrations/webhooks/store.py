@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, fields
 from datetime import datetime
+from typing import Any
 
 from sqlalchemy import text
 
@@ -28,7 +29,7 @@ class Delivery:
 # each status is counted separately, because each has its own partial index
 _LOAD = text(
     "SELECT url, CASE WHEN former_until > now() THEN former_until END, failures,"
-    " CASE WHEN rests_until > now() THEN rests_until END, disabled_at,"
+    " CASE WHEN rests_until > now() THEN rests_until END, disabled_at, paused_at,"
     " (SELECT count(*) FROM webhook_deliveries WHERE subscription = :subscription AND status = 'pending')"
     " + (SELECT count(*) FROM webhook_deliveries WHERE subscription = :subscription AND status = 'requested'),"
     " (SELECT count(*) FROM webhook_deliveries WHERE subscription = :subscription AND status = 'failed')"
@@ -41,6 +42,11 @@ _ROTATE = text(
 _RESUME = text(
     "UPDATE webhooks SET disabled_at = NULL, failures = GREATEST(failures, 1), rests_until = NULL, resumed_at = :now"
     " WHERE subscription = :subscription AND (resumed_at IS NULL OR resumed_at <= :since)"
+)
+_PAUSE = text("UPDATE webhooks SET paused_at = coalesce(paused_at, :now) WHERE subscription = :subscription")
+_END_PAUSE = text(
+    "UPDATE webhooks SET paused_at = NULL, pause_ended_at = :now"
+    " WHERE subscription = :subscription AND paused_at IS NOT NULL"
 )
 _RETRY_NOW = text(
     "UPDATE webhook_deliveries SET next_attempt_at = :now WHERE subscription = :subscription AND next_attempt_at > :now"
@@ -69,6 +75,25 @@ _ADD_DELIVERY = text(
     " (subscription, event_id, replay, type, subject, sequence, body, status, created_at)"
     " VALUES (:subscription, :event_id, '', :type, :subject, 1, :body, 'requested', :now) RETURNING id"
 )
+_ADD_COPY = text(
+    "INSERT INTO webhook_deliveries"
+    " (subscription, event_id, replay, type, subject, sequence, body, status, created_at)"
+    " SELECT subscription, event_id, gen_random_uuid()::text, type, subject, sequence, body, 'requested', :now"
+    " FROM webhook_deliveries WHERE id = :id RETURNING id"
+)
+_UNFINISHED_COPY = text(
+    f"{_DELIVERY} AND event_id = :event_id AND status IN ('pending', 'requested') ORDER BY id LIMIT 1"
+)
+_LATEST = """
+SELECT id, type, subject, body::json -> 'data' ->> 'number' AS number, created_at, status, replay, next_attempt_at,
+    (SELECT count(*) FROM webhook_attempts WHERE delivery = webhook_deliveries.id) AS attempts, status_code, error
+FROM webhook_deliveries LEFT JOIN LATERAL (
+    SELECT status_code, error FROM webhook_attempts WHERE delivery = webhook_deliveries.id ORDER BY id DESC LIMIT 1
+) AS last ON true
+WHERE subscription = :subscription AND id < :before {only} ORDER BY id DESC LIMIT :limit
+"""
+_LATEST_ALL = text(_LATEST.format(only=""))
+_LATEST_FAILED = text(_LATEST.format(only="AND status = 'failed'"))
 _IS_UNFINISHED = text(
     "SELECT EXISTS (SELECT FROM webhook_deliveries WHERE subscription = :subscription AND subject = :subject"
     " AND status IN ('pending', 'requested'))"
@@ -86,6 +111,7 @@ class Webhook:
     failures: int
     rests_until: datetime | None
     disabled_at: datetime | None
+    paused_at: datetime | None
     pending: int
     failed: int
 
@@ -130,6 +156,21 @@ def resume(session: Session, subscription: str, now: datetime, since: datetime) 
     return True
 
 
+def pause(session: Session, subscription: str, now: datetime) -> None:
+    session.execute(_PAUSE, {"subscription": subscription, "now": now})
+
+
+def end_pause(session: Session, subscription: str, now: datetime) -> bool:
+    """Return whether the webhook was paused."""
+    return session.execute(_END_PAUSE, {"subscription": subscription, "now": now}).rowcount == 1
+
+
+def list_latest(session: Session, subscription: str, before: int, limit: int, *, only_failed: bool) -> list[Any]:
+    """List deliveries, the newest first, each with its case and the result of its last attempt."""
+    values = {"subscription": subscription, "before": before, "limit": limit}
+    return list(session.execute(_LATEST_FAILED if only_failed else _LATEST_ALL, values))
+
+
 def list_attempts(session: Session, subscription: str, before: int, limit: int) -> list[Attempt]:
     """List the attempts to deliver events to a webhook, the newest first."""
     values = {"subscription": subscription, "before": before, "limit": limit}
@@ -162,6 +203,16 @@ def add_requested(
 ) -> int:
     values = {"subscription": subscription, "event_id": event_id, "type": type_, "subject": subject, "body": body}
     return int(session.execute(_ADD_DELIVERY, values | {"now": now}).scalar_one())
+
+
+def request_copy(session: Session, subscription: str, original: Delivery, now: datetime) -> Delivery:
+    """Ask the dispatcher to send a delivery's event again as a replay, unless the event is on its way already."""
+    of_event = {"subscription": subscription, "event_id": original.event_id}
+    row = session.execute(_UNFINISHED_COPY, of_event).one_or_none()
+    if row is None:
+        copy = session.execute(_ADD_COPY, {"id": original.id, "now": now}).scalar_one()
+        row = session.execute(_GET_DELIVERY, {"subscription": subscription, "id": copy}).one()
+    return Delivery(*row)
 
 
 def mark_failed(session: Session, subscription: str, subject: str, now: datetime) -> None:
