@@ -27,6 +27,7 @@ SHEETS = (
     "board",
     "certificates",
     "mending",
+    "snippet",
     "item-preview",
     "statistics",
     "operator",

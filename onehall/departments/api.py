@@ -1462,6 +1462,10 @@ class Subscription(TypedDict):
     """the queue that an AMQP subscriber reads"""
     url: str | None
     """the URL that a webhook's events are posted to"""
+    webhook_status: NotRequired[Literal["active", "resting", "disabled"] | None]
+    """the `status` of the webhook; null for a queue"""
+    paused_at: NotRequired[str | None]
+    """when you paused the webhook"""
     secret: NotRequired[str | None]
     """the key that signs the webhook's events. Only the response that created it shows it"""
     start: str
@@ -1537,11 +1541,14 @@ class Triggered(TypedDict):
 class Webhook(TypedDict):
     url: str
     status: Literal["active", "resting", "disabled"]
-    """`resting`: paused after failures; `disabled`: stopped after the response 410 Gone, until you resume it"""
+    """`resting`: waiting after failures; `disabled`: paused by you, or stopped after the response 410 Gone,
+    until you resume it"""
     failures: int
     """how many attempts in a row have failed"""
     rests_until: str | None
     disabled_at: str | None
+    paused_at: NotRequired[str | None]
+    """when you paused it"""
     former_secret_until: str | None
     """how long the previous secret signs events as well"""
     pending: int
@@ -1592,7 +1599,7 @@ class Secret(TypedDict):
 
 class TestEvent(TypedDict):
     id: int
-    """the id of the delivery"""
+    """the id of the delivery, or 0 for a queue, which has no deliveries"""
     event_id: str
 
 
@@ -1966,14 +1973,24 @@ class Api(Caller):
         compare `sequence`."""
         return self.request("POST", f"/subscriptions/{_part(name)}/deliveries/{_part(delivery)}/retry")
 
+    def resend_delivery(self, name: str, delivery: int) -> Delivery:
+        """Send an event again, whatever has become of it. One that has arrived is sent as a replay, with a new
+        `webhook-id` and the header `onehall-replay`. One that is on its way is not sent twice."""
+        return self.request("POST", f"/subscriptions/{_part(name)}/deliveries/{_part(delivery)}/resend")
+
     def rotate_secret(self, name: str) -> Secret:
         """Create a new secret for signing events. For 24 hours, they are signed with the previous secret, too."""
         return self.request("POST", f"/subscriptions/{_part(name)}/secret")
 
+    def pause_webhook(self, name: str) -> None:
+        """Send nothing to the endpoint until you resume it. The events wait in their order, and none is lost."""
+        return self.request("POST", f"/subscriptions/{_part(name)}/pause")
+
     def resume_webhook(self, name: str) -> None:
-        """Start sending events to an endpoint again at once, if it is paused after failures or was disabled."""
+        """Start sending events to an endpoint again at once, if it is paused, rests after failures or was disabled."""
         return self.request("POST", f"/subscriptions/{_part(name)}/resume")
 
     def send_test(self, name: str) -> TestEvent:
-        """Send an event of type `onehall.test`. It is signed and retried like any other event."""
+        """Send an event of type `onehall.test` to this webhook or queue only. For a webhook, it is signed and
+        retried like any other event. Libraries before 0.7 cannot read it from a queue, and make it a dead letter."""
         return self.request("POST", f"/subscriptions/{_part(name)}/test")
