@@ -8,12 +8,11 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.db.database import Database
-from chassis.domain.responses.offers import MatchedRow
+from chassis.domain.responses.offers import MatchedRow, ReviewedList
 from chassis.util import clock
 from cli.common.identity_context import identity_call, keys_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.id_numbers import with_check_digit
-from onehall.contracts.responses.offers import NewList
 from services.cases.catalogue.cache import load
 from services.cases.catalogue.source.file_reader import ItemFile
 from services.cases.core.encryption import ciphers_of
@@ -63,7 +62,7 @@ def seed_offer(database: Database) -> None:
         editor = Actor("demo-editor", "web", roles=("officer", "editor"), department=SOURCE["department"])
         tx = Transaction(session, editor, clock.now(), ciphers_of(*keys), lambda: catalogue)
         rows = _list_rows()
-        new: NewList = {
+        new: ReviewedList = {
             "id": LIST_ID,
             "item": ITEM,
             "item_version": catalogue.get(ITEM).version,

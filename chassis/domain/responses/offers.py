@@ -4,8 +4,14 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
+from chassis.util.spreadsheets.review import Review
 from onehall.contracts.identity_verification import Comparison
-from onehall.contracts.responses.offers import CaseOffer, SheetRow
+from onehall.contracts.responses.offers import CaseOffer, NewList, SheetRow
+
+
+class ReviewedList(NewList):
+    sheet_review: NotRequired[Review]
+    """How the sheet was read. It comes with the last batch."""
 
 
 class MatchedRow(SheetRow):
@@ -52,6 +58,8 @@ class ListReview(TypedDict):
     names: dict[Comparison, int]
     other_names: list[OtherName]
     """As many as a page has rows, from its first line on."""
+    sheet: Review | None
+    """None if release 0.6 has saved the list, or no sheet was uploaded."""
 
 
 class Ticks(TypedDict):

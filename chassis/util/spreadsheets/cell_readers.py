@@ -94,13 +94,17 @@ class AmountReader(CellReader):
         self._units = dict.fromkeys(in_heading or [column.unit])
         self._units_of_cells: dict[str, None] = {}
         self._has_bare_numbers = False
+        # an English heading has its unit in words
+        self._is_noted = bool(re.search(r"\(.*[a-z].*\)", heading))
         chosen = doubts.get_choice("unit", column) or ""
         self.unit = chosen if self._is_money and amounts.is_unit(f"({chosen})") else next(iter(self._units))
 
     def note_units(self, texts: Sequence[str]) -> None:
         """Take note of a title, a remark or the name of the sheet."""
         if self._is_money:
-            self._units |= dict.fromkeys(unit for text in texts for unit in amounts.find_units(text))
+            noted = dict.fromkeys(unit for text in texts for unit in amounts.find_units(text))
+            self._units |= noted
+            self._is_noted |= bool(noted)
 
     def parse(self, cell: str) -> Decimal | None:
         amount = self._parse(cell)
@@ -132,6 +136,9 @@ class AmountReader(CellReader):
 
     def finish(self) -> None:
         units = self._units if self._is_stated else self._units | self._units_of_cells
+        if self.column.skips_zero and not (self._is_stated or self._is_noted):
+            # a list that names no unit may well count in yuan, although its service pays in 万元
+            units[re.sub(f"^{amounts.MULTIPLE}", "", self.column.unit)] = None
         differ = any(amounts.convert(Decimal(1), unit, self.unit) != 1 for unit in units)
         if differ and self._has_bare_numbers:
             self._doubts.ask("unit", [Option(value=unit, text=unit) for unit in units], self.column)

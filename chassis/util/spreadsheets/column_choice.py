@@ -40,9 +40,12 @@ class ColumnChoice:
         columns = self._headings.layout.columns
         if not self._headings.rows:
             return {key: [at] for at, key in enumerate(columns)} if self._headings.layout.may_lack_headings else {}
-        indexes = {}
+        indexes: dict[str, list[int]] = {}
         for key, column in columns.items():
-            if chosen := self._choose(column, sorted(match for match in self._headings.matches if match.key == key)):
+            if column.belongs_to and column.belongs_to not in indexes:
+                continue
+            matches = self._headings.layout.narrow(column, self._headings.matches, self._headings.texts, indexes)
+            if chosen := self._choose(column, sorted(matches)):
                 indexes[key] = chosen
         return indexes
 

@@ -34,7 +34,7 @@ class Column:
 
     With `skips_zero`, a row is left out if all such columns have 0. With `repeats`, several columns may have the
     heading, and `SheetReader.indexes` lists them all. A price has no total, and holds for each row over which it is
-    merged.
+    merged. A column that `belongs_to` an earlier one is only looked for once that one is found.
     """
 
     key: str
@@ -49,6 +49,7 @@ class Column:
     skips_zero: bool = False
     repeats: bool = False
     is_price: bool = False
+    belongs_to: str = ""
 
 
 def _may_have_other_unit(column: Column, heading: str) -> bool:
@@ -81,8 +82,8 @@ class Layout:
         self._required = [column.key for column in columns if column.is_required]
         self._spellings: dict[str, list[tuple[int, str]]] = {}
         for column in columns:
-            for rank, heading in enumerate(column.headings):
-                self._spellings.setdefault(word(heading), []).append((rank, column.key))
+            for rank, heading in enumerate(dict.fromkeys(map(word, column.headings))):
+                self._spellings.setdefault(heading, []).append((rank, column.key))
 
     def fits(self, sheet_name: str) -> bool:
         """Return whether a sheet with this name may have this table."""
@@ -117,6 +118,12 @@ class Layout:
     def is_continuation(self, values: Mapping[str, str]) -> bool:
         """Return whether a row only adds details to the one above."""
         return False
+
+    def narrow(
+        self, column: Column, matches: Sequence[Match], headings: Sequence[str], chosen: Mapping[str, Sequence[int]]
+    ) -> list[Match]:
+        """Return those of all matches that may be this column. `chosen` has the indexes of the columns before it."""
+        return [match for match in matches if match.key == column.key]
 
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
         """Return why a line is no row of the table, or None if it is one. `values` are its filled cells, by key."""

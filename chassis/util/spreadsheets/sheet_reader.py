@@ -132,6 +132,9 @@ class SheetReader:
     def _describe_columns(self) -> None:
         asked = {doubt["title"] for doubt in self.review["doubts"] if self._doubts.can_ask}
         for key, column in self.layout.columns.items():
+            owner = self.layout.columns.get(column.belongs_to)
+            if owner and owner.key not in self.indexes and owner.title in asked:
+                continue
             if key not in self.indexes and column.is_required and column.title not in asked:
                 self.review["missing"].append(column.title)
         read = {(at, key) for key, indexes in self.indexes.items() for at in indexes[: self._count_read(key)]}
@@ -190,15 +193,18 @@ class SheetReader:
             if Mark.PARTLY_STRUCK in get_marks(cell):
                 chosen = self._doubts.ask("corrected", offer("without-struck", "with-struck"), line=line)
                 values[key] = get_shown(cell) if chosen == "without-struck" else mark(cell, shown=str(cell))
+        is_paid_above = False
         for key, reader in self._amounts.items():
             merged_from = get_merged_from(values.get(key, ""))
             is_repeated = merged_from and key in self._sums and self._last_merged.get(key) == merged_from
             self._last_merged[key] = merged_from
             if is_repeated and self._doubts.ask("merged", offer("once", "each"), reader.column, line) != "each":
-                if reader.column.skips_zero:
-                    return "merged"
                 del values[key]
-        return None
+                if reader.column.skips_zero:
+                    # the row may have another amount of its own
+                    values[key] = "0"
+                    is_paid_above = True
+        return "merged" if is_paid_above and self._has_only_zeros(values) else None
 
     def _keeps(self, line: int, reason: Literal["hidden", "struck"]) -> bool:
         if self._skips_marked:
@@ -253,12 +259,13 @@ def open_sheets(tables: Iterable[Table], layouts: Sequence[Layout], choices: Cho
     return sheets
 
 
-def open_sheet(tables: Iterable[Table], layout: Layout, choices: Choices | None) -> SheetReader:
+def open_sheet(tables: Iterable[Table], layout: Layout, choices: Choices | None, *alternatives: Layout) -> SheetReader:
     """Return the sheet that has the table. If several have it, the review asks which one is meant.
 
     If none has, the review of the most likely one says which columns are missing. Raise `BrokenTable`.
     """
-    sheets = open_sheets(tables, [layout], choices) or [SheetReader(Table(iter(()), is_text=False), [layout], choices)]
+    sheets = open_sheets(tables, [layout, *alternatives], choices)
+    sheets = sheets or [SheetReader(Table(iter(()), is_text=False), [layout], choices)]
     filled = [sheet for sheet in sheets if sheet.has_rows]
     best = max(filled or sheets, key=lambda sheet: sheet.headings.rank)
     rivals = {

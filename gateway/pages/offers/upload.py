@@ -7,19 +7,20 @@ import hashlib
 import uuid
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.offers import MatchedRow
-from gateway.files.sheets import read_numbered_sheets
+from chassis.domain.responses.offers import MatchedRow, ReviewedList
+from chassis.util.spreadsheets.review import Review, is_settled, list_open_doubts
+from gateway.files.sheets import read_tables
 from gateway.files.xlsx import workbooks
-from gateway.pages.filing.row_import import read_form_with_file
 from gateway.pages.offers.export import send_workbook
 from gateway.pages.offers.lists import HERE
 from gateway.pages.offers.sheet import MAX_LINES, ListReader, ListRefused, ReadList
+from gateway.pages.tables.upload import Upload, hold, read_upload
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
@@ -31,6 +32,13 @@ router = APIRouter(prefix=f"{HERE}/new")
 
 _MAX_MEGABYTES: Final = 20
 _MAX_BYTES: Final = _MAX_MEGABYTES * 2**20
+
+
+class _Problems(NamedTuple):
+    """`faults` are those of the form's fields. `errors` are pairs of a line of the sheet and what is wrong with it."""
+
+    faults: dict[str, str]
+    errors: Sequence[tuple[int, str]] = ()
 
 
 @router.get("/{code:code}")
@@ -47,47 +55,60 @@ async def download_blank_list(page: ThisPage, code: str) -> Response:
 @router.post("/{code:code}")
 async def upload_offer_list(page: ThisPage, code: str) -> Response:
     item = await page.call(cases.get_listed_item, code)
-    posted, content = await read_form_with_file(page, _MAX_BYTES)
+    upload = await read_upload(page, _MAX_BYTES)
     reader = ListReader(item, page.translate)
     try:
-        found = await _read(page, reader, content)
-        new = _describe_list(page, item, posted, content, len(found.rows))
-        errors = [*found.errors, *await _check(page, new, found.rows, reader.headings)]
+        found = await _read(page, reader, upload)
     except ListRefused as refusal:
-        return _render(page, item, posted, {"file": str(refusal)})
-    except InvalidInput as error:
-        faults = {fault["pointer"][1:]: describe_error(fault, page.translate) for fault in error.faults}
-        if "last_day" in faults:
-            faults["last_day"] = page.translate("list-offer.last-day-wrong")
-        return _render(page, item, posted, faults)
-    if errors:
-        return _render(
-            page, item, posted, {"file": page.translate("list-offer.refused", count=len(dict(errors)))}, errors
-        )
-    await _save(page, new, found.rows)
+        return _render(page, item, upload.posted, {"file": str(refusal)})
+    new = _describe_list(page, item, upload, found)
+    problems = await _find_problems(page, new, found, reader.headings)
+    if problems.faults or not is_settled(found.review):
+        held = await hold(page, upload.content)
+        return _render(page, item, upload.posted, problems.faults, problems.errors, found.review, held)
+    await _save(page, new, found)
     return RedirectResponse(f"{HERE}/{new['id']}", 303)
 
 
-async def _read(page: Page, reader: ListReader, content: bytes) -> ReadList:
-    sheets = await read_numbered_sheets(content, MAX_LINES, _MAX_BYTES) if content else []
-    if not sheets:
+async def _read(page: Page, reader: ListReader, upload: Upload) -> ReadList:
+    tables = await read_tables(upload.content, MAX_LINES, _MAX_BYTES) if upload.content else []
+    if not tables:
         raise ListRefused(page.translate("list-offer.unreadable", size=_MAX_MEGABYTES))
-    return await asyncio.to_thread(reader.read, sheets)
+    return await asyncio.to_thread(reader.read, tables, upload.choices)
 
 
-def _describe_list(page: Page, item: ListedItem, posted: FormData, content: bytes, row_count: int) -> NewList:
+async def _find_problems(page: Page, new: NewList, found: ReadList, headings: Mapping[str, str]) -> _Problems:
+    """Rows are checked only when it is decided how they are read."""
+    translate = page.translate
+    if found.review["missing"] or list_open_doubts(found.review):
+        return _Problems({})
+    if not found.rows:
+        return _Problems({"file": translate("list-offer.no-rows")})
+    try:
+        errors = [*found.errors, *await _check(page, new, found.rows, headings)]
+    except InvalidInput as error:
+        faults = {fault["pointer"][1:]: describe_error(fault, translate) for fault in error.faults}
+        if "last_day" in faults:
+            faults["last_day"] = translate("list-offer.last-day-wrong")
+        return _Problems(faults)
+    lines = {line for line, _ in errors}.union(*(fault["lines"] for fault in found.review["faults"]))
+    return _Problems({"file": translate("list-offer.refused", count=len(lines))} if lines else {}, errors)
+
+
+def _describe_list(page: Page, item: ListedItem, upload: Upload, found: ReadList) -> NewList:
+    posted = upload.posted
     title = text_in(posted, "title")
     last_day = text_in(posted, "last_day")
     # idempotency: pressing the button twice saves one list
-    sent = (page.actor.subject, text_in(posted, "key"), item["code"], item["version"], title, last_day)
-    digest = hashlib.sha256(ascii(sent).encode() + content).hexdigest()
+    sent = (page.actor.subject, text_in(posted, "key"), item["code"], item["version"], title, last_day, upload.choices)
+    digest = hashlib.sha256(ascii(sent).encode() + upload.content).hexdigest()
     return {
         "id": str(uuid.uuid5(uuid.NAMESPACE_OID, digest)),
         "item": item["code"],
         "item_version": item["version"],
         "title": title,
         "last_day": last_day,
-        "row_count": row_count,
+        "row_count": len(found.rows),
     }
 
 
@@ -108,11 +129,15 @@ async def _check(page: Page, new: NewList, rows: list[SheetRow], headings: Mappi
     return errors
 
 
-async def _save(page: Page, new: NewList, rows: list[SheetRow]) -> None:
-    for batch in _split(rows):
+async def _save(page: Page, new: NewList, found: ReadList) -> None:
+    batches = _split(found.rows)
+    for batch in batches:
+        sent: ReviewedList = {**new}
+        if batch is batches[-1]:
+            sent["sheet_review"] = found.review
         people = [row for row in batch if not row["is_company"]]
         accounts = await page.call(identity.get_listed_accounts, [[row["number"], row["name"]] for row in people])
-        await page.call(cases.save_offer_rows, new, [_match(row, accounts) for row in batch])
+        await page.call(cases.save_offer_rows, sent, [_match(row, accounts) for row in batch])
 
 
 def _match(row: SheetRow, accounts: Mapping[str, str | None]) -> MatchedRow:
@@ -133,17 +158,25 @@ def _group(errors: Sequence[tuple[int, str]]) -> dict[str, list[list[int]]]:
 
 
 def _render(
-    page: Page, item: ListedItem, posted: FormData, faults: dict[str, str], errors: Sequence[tuple[int, str]] = ()
+    page: Page,
+    item: ListedItem,
+    posted: FormData,
+    faults: dict[str, str],
+    errors: Sequence[tuple[int, str]] = (),
+    review: Review | None = None,
+    held: str = "",
 ) -> Response:
     return page.render(
         "offers/upload.html",
-        422 if faults else 200,
+        422 if faults or review else 200,
         listed=item,
         headings=list(ListReader(item, page.translate).headings.values()),
         typed=posted,
         key=str(uuid.uuid4()),
         faults=faults,
         wrong_lines=_group(errors),
+        review=review,
+        held=held,
         max_rows=MAX_ROWS,
         max_title=MAX_TITLE,
     )

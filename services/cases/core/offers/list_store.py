@@ -11,6 +11,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from chassis.util.spreadsheets.review import Review
 from services.cases.core.offers.domain import OfferList
 
 _NAMES: Final = [field.name for field in fields(OfferList)]
@@ -37,6 +38,8 @@ _UPDATE: Final = text(
     WHERE id = :id
     """
 )
+_LOAD_SHEET_REVIEW: Final = text("SELECT sheet_review FROM offer_lists WHERE id = :id")
+_SAVE_SHEET_REVIEW: Final = text("UPDATE offer_lists SET sheet_review = :review WHERE id = :id")
 _DELETE: Final = text("DELETE FROM offer_lists WHERE id = :id")
 
 
@@ -76,6 +79,16 @@ def insert(session: Session, offer_list: OfferList) -> bool:
 
 def update(session: Session, offer_list: OfferList) -> None:
     session.execute(_UPDATE, _to_values(offer_list))
+
+
+def load_sheet_review(session: Session, list_id: str) -> Review | None:
+    """It may name thousands of lines, so it is not loaded with its list."""
+    review: Review | None = session.execute(_LOAD_SHEET_REVIEW, {"id": list_id}).scalar_one()
+    return review
+
+
+def save_sheet_review(session: Session, list_id: str, review: Review) -> None:
+    session.execute(_SAVE_SHEET_REVIEW, {"id": list_id, "review": json.dumps(review)})
 
 
 def delete(session: Session, list_id: str) -> None:

@@ -68,6 +68,7 @@ def get_offer_list_review(tx: Transaction, list_id: str, first_line: int = 0) ->
         "ticked": [titles.get(group) for group in ticked],
         "names": names,
         "other_names": other_names,
+        "sheet": list_store.load_sheet_review(tx.session, offer_list.id),
     }
 
 

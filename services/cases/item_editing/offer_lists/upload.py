@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from chassis.db import job_scheduler
-from chassis.domain.responses.offers import MatchedRow
+from chassis.domain.responses.offers import MatchedRow, ReviewedList
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from onehall.contracts.listed_numbers import normalize_listed
@@ -38,7 +38,7 @@ def get_offer_faults(tx: Transaction, new: NewList, rows: Sequence[SheetRow]) ->
     return _read_rows(tx.item(offer_list.item, offer_list.item_version), rows)[1]
 
 
-def save_offer_rows(tx: Transaction, new: NewList, rows: Sequence[MatchedRow]) -> None:
+def save_offer_rows(tx: Transaction, new: ReviewedList, rows: Sequence[MatchedRow]) -> None:
     """This is idempotent, so an upload that was interrupted can be sent again."""
     sent = _require_valid(tx, new, rows)
     item = tx.item(sent.item, sent.item_version)
@@ -62,6 +62,8 @@ def save_offer_rows(tx: Transaction, new: NewList, rows: Sequence[MatchedRow]) -
         raise InvalidInput([field_error("/rows", "maxItems", saved.row_count)])
     if count == saved.row_count:
         saved = replace(saved, status="in-review")
+        if "sheet_review" in new:
+            list_store.save_sheet_review(tx.session, saved.id, new["sheet_review"])
     list_store.update(tx.session, saved)
 
 

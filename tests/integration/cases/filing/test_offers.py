@@ -1,6 +1,7 @@
 """A department lists who is entitled, a second officer approves, and each row is granted once."""
 
 import json
+import re
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -8,6 +9,7 @@ from datetime import date, timedelta
 from threading import Barrier
 
 import pytest
+from openpyxl import Workbook
 from pydantic import SecretStr
 from sqlalchemy import text
 
@@ -22,7 +24,7 @@ from services.cases.catalogue.validation import joint_items
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.offers import store
-from services.cases.item_editing.offer_lists import jobs
+from services.cases.item_editing.offer_lists import jobs, upload
 from tests.support.cases.city import Replica
 from tests.support.cases.grounds import list_sources
 from tests.support.cases.offers import (
@@ -31,6 +33,7 @@ from tests.support.cases.offers import (
     CARD,
     EDITOR,
     ITEM,
+    LAST_DAY,
     OFFICER,
     SUPERVISOR,
     OfferDriver,
@@ -40,7 +43,7 @@ from tests.support.cases.offers import (
 )
 from tests.support.cases.transactions import SHIPPED
 from tests.support.checks.sql_counter import counting
-from tests.support.factories.city_workbooks import workbook
+from tests.support.factories.city_workbooks import saved, workbook
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
 
@@ -90,13 +93,55 @@ def test_a_sheet_is_uploaded_approved_confirmed_and_downloaded(city):
     assert city.sql("SELECT 1 FROM outbox WHERE body LIKE :like", like=f"%{EDITOR.subject}%{case['number']}%")
 
 
+def test_the_uploader_decides_doubts_without_the_file_and_the_approver_sees_how_it_was_read(city):
+    def continue_with(client, page, **typed):
+        [held] = re.findall(r'name="sealed_table" value="([^"]+)"', page.text)
+        form = {"title": "冬季", "last_day": LAST_DAY, "sealed_table": held} | typed
+        return client.post(f"/department/offers/new/{ITEM}", data=form, files={"file": ("", b"")})
+
+    ann, hidden, unpaid = Person(city), Person(city), Person(city)
+    book = Workbook()
+    book.active.append(["姓名", "身份证号", "补贴金额", "实发金额"])
+    for person, paid in ((ann, 400), (hidden, 400), (unpaid, 0)):
+        book.active.append(["陈大山", person.row["number"], 600, paid])
+    book.active.row_dimensions[3].hidden = True
+    editor = open_pages(city, EDITOR)
+    before = city.sql("SELECT id FROM offer_lists")
+    choices = {"choice.0.column.amount": "D", "choice.0.hidden": "leave-out"}
+    asked = post_list(editor, saved(book), **choices)
+    assert all(f'name="{name}"' in asked.text for name in choices)
+    assert "请选择不超过" in continue_with(open_pages(city, SUPERVISOR), asked, **choices).text
+    asked = continue_with(editor, asked, last_day="2020-01-01", **choices)
+    assert "两年内" in asked.text
+    assert city.sql("SELECT id FROM offer_lists") == before
+
+    url = continue_with(editor, asked, **choices).headers["Location"]
+    officer = open_pages(city, OFFICER)
+    shown = re.sub("<[^>]+>", "", officer.get(url).text)
+    for part in ("D列“实发金额” → 补贴金额 · 单位：元", "被隐藏或筛选掉 · 第3行", "金额为0 · 第4行", "不读取这些行"):
+        assert part in shown
+    officer.post(url)
+    assert [person.offers() for person in (ann, hidden, unpaid)] == [["400.00"], [], []]
+
+
+def test_an_amount_of_zero_is_refused_and_goes_to_an_officer_if_it_was_saved_before(city, monkeypatch):
+    ann = Person(city, amount="0.00")
+    with pytest.raises(InvalidInput):
+        city.upload(ann)
+    monkeypatch.setattr(upload, "grants_nothing", lambda *_: False)
+    offer_list = city.upload(ann)
+    assert "无法查明这份名单的表格" in open_pages(city, OFFICER).get(f"/department/offers/{offer_list}").text
+    city.call("approve_offer_list", offer_list, None, actor=OFFICER)
+    assert city.case_file(ann.file())["referral_reasons"] == ["offer-zero"]
+
+
 def test_a_list_with_errors_names_each_line_and_saves_nothing(city):
     editor = open_pages(city, EDITOR)
     before = city.sql("SELECT id FROM offer_lists")
     rows = [["甲", new_id_number(), amount] for amount in ("600", "很多", "-5", "", "1.234")]
     page = post_list(editor, [*rows, ["", new_id_number(), 1], rows[0], ["乙", 5.11602199001011e17, 1]])
     assert page.status_code == 422
-    assert all(part in page.text for part in ("列出的7行", "与第2行重复", "舍入", "<td>9</td>"))
+    assert all(part in page.text for part in ("列出的7行", "与第2行重复", "舍入", "第9行"))
     assert "两年内" in post_list(editor, rows[:1], last_day="2020-02-30").text
     assert post_list(editor, b"PK\x03\x04").status_code == 422
     ann = Person(city)
