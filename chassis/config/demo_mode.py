@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from typing import Final
 
 VARIABLE: Final = "ONEHALL_DEMO"
+LIBRARY_VARIABLE: Final = "ONEHALL_DEMO_LIBRARY_URL"
 ON: Final = ("on", "true", "yes", "1")
 OFF: Final = ("off", "false", "no", "0")
 PASSWORD: Final = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
@@ -20,3 +21,8 @@ def is_demo(environment: Mapping[str, str] | None = None) -> bool:
     """Return whether the platform with these variables is the demo. The default is the environment of this process."""
     values = os.environ if environment is None else environment
     return values.get("ONEHALL_ENVIRONMENT") != "production" and values.get(VARIABLE, "").strip().lower() not in OFF
+
+
+def get_library_url() -> str | None:
+    """Return the URL of the demo's second site. It has one only where `cli.local` runs it."""
+    return os.environ.get(LIBRARY_VARIABLE) if is_demo() else None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -17,8 +17,10 @@ from cli.common.directory_warnings import warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
 from cli.common.suggestions import Choice, suggesting
+from cli.common.tables import Column, Record, print_list, time_column, with_json_lines
 from onehall.contracts.actors import CHANNELS
 from services.identity import commands
+from services.identity.clients import queries
 from services.identity.core import encryption, tables
 from services.identity.core.clients.domain import (
     AUTH_METHODS,
@@ -199,12 +201,69 @@ def grant(client_id: str, scope: str, hall: str | None) -> None:
     click.echo(f"{client_id} may have {' '.join(granted.scopes)}")
 
 
+def _describe_last_use(record: Record) -> str:
+    if record["last_used_at"] is None:
+        return f"no record since {_RECORDED_SINCE.format(record)[:10]}"
+    return _LAST_USED.format(record)
+
+
+_LAST_USED = time_column("Last used", "last_used_at")
+_RECORDED_SINCE = time_column("Recorded since", "use_recorded_since")
+_COLUMNS = (
+    Column("ID", "id"),
+    Column("Kind", "kind"),
+    Column("Status", "status"),
+    Column("Owner", lambda record: record["department"] or record["organisation"]),
+    Column(_LAST_USED.heading, _describe_last_use, wraps=True),
+    Column("Scopes", lambda record: " ".join(record["scopes"]), wraps=True),
+    Column("Redirect URIs", "redirect_uris", wraps=True),
+    Column("Name", "name", is_optional=True),
+    time_column("Old secret ends", "previous_secret_ends_at", is_optional=True),
+)
+_OF_PAGES = ("is_read_only", "can_rotate", "can_edit", "can_enable", "can_disable")
+
+
+@client.command("list")
+@with_json_lines
+def list_clients(as_json: bool) -> None:
+    """List all clients, and when each was last used. A pipe gets JSON lines.
+
+    A use is recorded at most once an hour. Releases up to 0.6 recorded none.
+    """
+    empty = "There are no clients. `onehall client platform` adds the platform's own."
+    print_list(_load_clients(), _COLUMNS, as_json=as_json, empty=empty)
+
+
+def _load_clients() -> Iterator[Record]:
+    after: str | None = ""
+    while after is not None:
+        with identity_database().transaction() as session:
+            page = queries.list_clients(session, datetime.now(UTC), after=after)
+        for listed in page["items"]:
+            yield {name: value for name, value in listed.items() if name not in _OF_PAGES}
+        after = page["next"]
+
+
+@client.command()
+@click.argument("client_id", metavar="ID")
+@click.option("--immediately", is_flag=True, help="End all older secrets now, for example because one has leaked.")
+def rotate(client_id: str, immediately: bool) -> None:
+    """Give the client ID a new secret, and print it as JSON. The old one works for another 24 hours."""
+    now = datetime.now(UTC)
+    with suggesting(_list_ids, client_id), identity_database().transaction() as session:
+        secret = commands.rotate_client_secret(session, client_id, now, immediately=immediately)
+        note_change(session, "client", client_id, "secret replaced" if immediately else "secret rotated")
+        ends_at = queries.get_client(session, now, client_id)["previous_secret_ends_at"]
+    printed = {"client_id": client_id, "client_secret": secret, "previous_secret_ends_at": ends_at}
+    click.echo(json.dumps(printed, indent=2))
+
+
 @client.command()
 @click.argument("client_id", metavar="ID")
 def disable(client_id: str) -> None:
     """Stop giving tokens to the client ID. Its connections to the broker end within seconds.
 
-    Access tokens for the API that it already has stay valid until they expire, for ten minutes at most.
+    Access tokens for the API that it already has stay valid until they expire, usually within ten minutes.
     """
     with suggesting(_list_ids, client_id), identity_database().transaction() as session:
         commands.disable_client(session, client_id)

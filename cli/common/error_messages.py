@@ -59,6 +59,9 @@ _RULES = {
     "minimum": "the lowest possible value is {value}",
     "maximum": "the highest possible value is {value}",
     "formatMinimum": "the first possible day is {value}",
+    "rotation.impossible": "this client has no secret, keeps its own, or gets it from `onehall client platform`",
+    "rotation.running": "the previous secret still works; wait until it has ended, or end both with --immediately",
+    "rotation.upgrade": "secrets can overlap only after `onehall upgrade finish`; wait, or add --immediately",
     "password": "this is too easy to guess: many people use it, or it contains the person's own data",
 }
 
@@ -66,7 +69,6 @@ _RULES = {
 def _validation_message(error_detail: Fault) -> str:
     value = error_detail["value"]
     shown = ", ".join(map(str, value)) if isinstance(value, list) else value
-    rule = _RULES.get(error_detail["rule"], "{value} breaks the rule {rule}").format(
-        value=shown, rule=error_detail["rule"]
-    )
+    general = _RULES.get(error_detail["rule"], "{value} breaks the rule {rule}")
+    rule = _RULES.get(f"{error_detail['rule']}.{shown}", general).format(value=shown, rule=error_detail["rule"])
     return f"{error_detail['pointer'].removeprefix('/')}: {rule}"

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 
 import click
 
+from chassis.config import demo_mode
 from chassis.config.settings import database_url
 from chassis.db.database import Database
 from cli.common.identity_context import identity_call
@@ -28,7 +29,7 @@ def create(settings: OperatorSettings) -> None:
     notify_secret = settings.notify_client_secret.get_secret_value()
     now = datetime.now(UTC)
     try:
-        commands.seed_demo(identity_call(), notify_secret)
+        commands.seed_demo(identity_call(), notify_secret, demo_mode.get_library_url())
     except DemoDataInProduction as error:
         message = "everybody knows the password of the demo accounts, so they are created on local platforms only"
         raise click.ClickException(message) from error

@@ -48,6 +48,8 @@ def needs(process: Process) -> frozenset[str]:
     names = {*variables_of(settings_of(process)), *variables_of(TracingSettings), demo_mode.VARIABLE}
     if process.name in OAUTH:
         names.add("AUTHLIB_INSECURE_TRANSPORT")
+    if process.name == "gateway":
+        names.add(demo_mode.LIBRARY_VARIABLE)
     # relays keep their intervals: if all of them polled the management plugin faster, it would keep the broker busy
     if process.module != "chassis.relay":
         names.add(poll_intervals.VARIABLE)

@@ -47,6 +47,8 @@ def startup_summary(platform: Platform) -> str:
             file=platform.state.environment
         ),
     }
+    if library := platform.environment.get("ONEHALL_DEMO_LIBRARY_URL"):
+        lines["Second site"] = translate("{url}/  (the city library, with single sign-on)").format(url=library)
     if any(program.name == "prometheus" for program in platform.programs):
         lines["Alerts"] = monitoring.alerts_url(platform.ports["prometheus"])
     names = {name: translate(name) for name in lines}

@@ -184,8 +184,9 @@ def _stand_ins(state: State, ports: Mapping[str, int], given: Mapping[str, str])
         "smtp": (uses_private_smtp(given), [str(state.mail)]),
     }
     enabled = {name: arguments for name, (is_enabled, arguments) in every.items() if is_enabled}
-    # the external logins cost no process of their own
-    return {"logins": [gateway]} | enabled if enabled else {}
+    # the external logins and the demo's second site cost no process of their own
+    issuer = given.get("ONEHALL_BASE_URL", gateway).rstrip("/")
+    return {"logins": [gateway], "library": [issuer]} | enabled if enabled else {}
 
 
 def supervisor_configuration(state: State, programs: Iterable[Program], password: str) -> str:

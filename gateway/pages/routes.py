@@ -23,7 +23,14 @@ from gateway.pages.account import (
     sessions,
     unsubscribe,
 )
-from gateway.pages.admin import audit_log, failed_deliveries, notification_templates, staff_accounts, staff_invitations
+from gateway.pages.admin import (
+    audit_log,
+    clients,
+    failed_deliveries,
+    notification_templates,
+    staff_accounts,
+    staff_invitations,
+)
 from gateway.pages.app import home as app
 from gateway.pages.app import manifest_and_service_worker, offline
 from gateway.pages.archive import case_files
@@ -295,6 +302,7 @@ for part in (
     statistics,
     staff_invitations,  # before `staff_accounts`, whose `{change}` would match its paths
     staff_accounts,
+    clients,
     audit_log,
     evidence_requests,
     rectifications,

@@ -15,6 +15,7 @@ from jinja2.lexer import Token, TokenStream
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
+from chassis.config import demo_mode
 from chassis.domain.responses.cases import HistoryEntry
 from chassis.util.linkify import linkify
 from gateway import city
@@ -215,6 +216,7 @@ def _environment(translate: Catalogue) -> Environment:
         "pick": translate.pick,
         "day": translate.day,
         "built": built,
+        "get_library_url": demo_mode.get_library_url,
         "style": style,
         "ui": Components(environment),
         "html_attributes": html_attributes,

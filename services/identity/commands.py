@@ -188,7 +188,7 @@ _REMOVERS = (
 )
 
 
-def seed_demo(call: Call, notify_secret: str) -> None:
+def seed_demo(call: Call, notify_secret: str, library_url: str | None = None) -> None:
     """Create the accounts and clients of the demo. Accounts that exist stay as they are, and clients that exist are
     updated.
 
@@ -201,6 +201,8 @@ def seed_demo(call: Call, notify_secret: str) -> None:
         for client in demo.clients(configuration.base_url, hash_secret(demo.CLIENT_SECRET)):
             require_valid_client(client)
             store.save_client(tx.session, client)
+        if library_url:
+            store.save_client(tx.session, demo.library(library_url, hash_secret(demo.CLIENT_SECRET)))
         save_platform_clients(tx.session, configuration.base_url, {"notify": notify_secret})
         missing = [user for user in demo.ACCOUNTS if store.get_password_hash(tx.session, user.username) is None]
     # their passwords are the same, and each hash takes 25 ms

@@ -11,7 +11,7 @@ from onehall.contracts.evidence import ANSWER_SCOPE
 from onehall.contracts.id_numbers import with_check_digit
 from services.identity.core import platform_clients
 from services.identity.core.accounts.domain import Account
-from services.identity.core.clients.domain import CLIENT_CREDENTIALS, SECRET_AUTH_METHODS, Client
+from services.identity.core.clients.domain import AUTHORIZATION_CODE, CLIENT_CREDENTIALS, SECRET_AUTH_METHODS, Client
 from services.identity.core.identifiers.domain import Particulars
 
 PASSWORD = demo_mode.PASSWORD
@@ -27,6 +27,8 @@ DEPARTMENTS = {
 }
 CASE_SYSTEM = "civil-affairs-system"
 """The client of a department's own case system, for whoever builds one (`onehall/departments/sample.py`)."""
+LIBRARY = "city-library"
+"""The client of the demo's second site (`cli/local/fakes/library.py`)."""
 ORGANISATIONS = {"city-hospital": "市人民医院"}
 """Organisations outside government that answer requests for evidence in the demo. Each needs an agreement for this."""
 PARTNERS = {"city-bank": "市商业银行"}
@@ -110,13 +112,29 @@ def _clients(base_url: str, secret_hash: str) -> tuple[Client, ...]:
         ),
         Client(
             "rp-test",
-            "Relying party of the tests",
+            "示例应用",
             secret_hash,
             SECRET_AUTH_METHODS,
             ("http://127.0.0.1:9555/callback",),
             ("http://127.0.0.1:9555/signed-out",),
             scopes=platform_clients.PERSONAL,
         ),
+    )
+
+
+def library(url: str, secret_hash: str) -> Client:
+    """The city runs its library itself, so nobody is asked for consent, and one press signs people in."""
+    return Client(
+        LIBRARY,
+        "市图书馆",
+        secret_hash,
+        SECRET_AUTH_METHODS,
+        (f"{url}/callback",),
+        (f"{url}/",),
+        grants=(AUTHORIZATION_CODE,),
+        scopes=("openid", "profile"),
+        first_party=True,
+        backchannel_logout_uri=f"{url}/backchannel-logout",
     )
 
 

@@ -121,6 +121,10 @@ class OfficeObjects:
         found = self._post("operator", "/operator/staff/find", username="officer3")
         return {"subject": _last_segment(found), "change": "enable"}
 
+    def managed_client(self) -> Parameters:
+        """Return a client that is enabled already."""
+        return {"client_id": self._register(), "change": "enable"}
+
     def person(self) -> Parameters:
         """Return a citizen, with the subject that API clients use and the ID number that clerks use."""
 

@@ -69,6 +69,7 @@ objects:
   standard-text: office
   item-forms: supervisor
   member: operator
+  managed-client: operator
   person: clerks officers officer-elsewhere other-officer auditor
   client:
 
@@ -442,6 +443,10 @@ routes:
   POST /operator/staff/{subject}/invite: {names: member}
   GET /operator/staff/{subject}/{change}: {names: member}
   POST /operator/staff/{subject}/{change}: {names: member}
+  GET /operator/clients/{client_id}: {names: managed-client}
+  POST /operator/clients/{client_id}: {names: managed-client, sends: {name: ""}}
+  GET /operator/clients/{client_id}/{change}: {names: managed-client}
+  POST /operator/clients/{client_id}/{change}: {names: managed-client}
   GET /auditor/reports/{report}: {names: report}
   POST /auditor/reports/{report}: {names: report}
 
@@ -552,6 +557,8 @@ open:
   - GET /operator/city/{kind}/{code}
   - POST /operator/city/{kind}/{code}
   - POST /operator/city/{kind}/{code}/{change}
+  - GET /operator/clients/new/{template}
+  - POST /operator/clients/new/{template}
   - GET /operator/imports/{upload}
   - POST /operator/imports/{upload}
   - GET /operator/imports/{upload}/changes.xlsx

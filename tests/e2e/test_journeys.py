@@ -3,18 +3,23 @@ without the demo. `tests/journeys` has the values and the invariants, and `docs/
 
 from __future__ import annotations
 
+import json
 from contextlib import closing, suppress
 
 import pytest
 
 from tests.conftest import PORT, STATE
+from tests.journeys.browser import translate
 from tests.journeys.city import SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
+from tests.journeys.model import Person
 from tests.journeys.personal_data import Audit
+from tests.journeys.second_site import CLIENT_PAGE, add_library
 from tests.journeys.story import travel
 from tests.journeys.traces import UNTRACED, leave_traces
 from tests.support.checks.personal_data import HOW_TO, OWNED
+from tests.support.e2e.library import wait_for_sign_out
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
@@ -85,6 +90,34 @@ def test_journey(journey):
         pytest.fail("\n\n".join([*problems, f"To run it alone: --journey {journey.combination.id}"]), pytrace=False)
     if expected := list_expected(journey):
         pytest.xfail(", ".join(sorted({f"{row.check} ({row.mechanism})" for row in expected})))
+
+
+def test_a_site_that_the_operator_adds_signs_people_in_and_out(city):
+    reader = Person.new(username="du.zhe")
+    city.register(reader)
+    operator, browser = city.sign_in_afresh(city.operator), city.browser(reader)
+    with add_library(city, operator) as library:
+        consent = browser.post(f"{library}/sign-in")
+        assert reader.name in browser.submit(consent.forms[0], {"decision": "allow"}).text
+        assert translate("clients.hourly") in operator.open(CLIENT_PAGE).text
+
+        browser.post("/logout")
+        wait_for_sign_out(browser.http, library)
+
+        # The site still has its first secret.
+        operator.post(f"{CLIENT_PAGE}/rotate").require_ok()
+        browser = city.sign_in_afresh(reader)
+        assert reader.name in browser.post(f"{library}/sign-in").text
+        browser.post(f"{library}/sign-out")
+        assert browser.get("/account/security").path == "/login"
+
+        browser = city.sign_in_afresh(reader)
+        operator.post(f"{CLIENT_PAGE}/end-previous").require_ok()
+        assert browser.post(f"{library}/sign-in").status == 400
+        operator.post(f"{CLIENT_PAGE}/disable").require_ok()
+        assert browser.post(f"{library}/sign-in").path == "/oauth/authorize"
+    listed = {record["id"]: record for record in map(json.loads, city.run("client", "list").splitlines())}
+    assert (listed["library"]["kind"], listed["library"]["status"]) == ("website", "disabled")
 
 
 def test_personal_data_is_treated_as_declared(city):

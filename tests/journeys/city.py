@@ -209,6 +209,12 @@ class City:
             self.own_api(person)
         return self._browsers[person]
 
+    def sign_in_afresh(self, person: Person) -> Browser:
+        """Return a new browser in which the person has just signed in."""
+        browser = Browser(self.site)
+        browser.post(browser.open("/login/start").url, {"username": person.username, "password": PASSWORD}).require_ok()
+        return browser
+
     def own_api(self, person: Person) -> Api:
         return self._remember_token(person, lambda: self._sign_in(person, "business"))
 

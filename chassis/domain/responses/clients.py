@@ -29,6 +29,8 @@ class ClientView(TypedDict):
     use_recorded_since: str
     previous_secret_ends_at: str | None
     """Until when the secret before the last rotation works, too. None if it does not."""
+    is_read_only: bool
+    """It is the platform's own, or has their rights."""
     can_rotate: bool
     can_edit: bool
     can_enable: bool

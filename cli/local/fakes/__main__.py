@@ -1,5 +1,5 @@
 """Runs the fake servers (the process `stand-ins`) that replace external systems: mail, text messages, registers, seals,
-logins and the virus scanner.
+logins and the virus scanner. The demo's second site runs with them.
 
 They share one process, because each alone would need as much memory as all of them together. Only the servers that are
 given a port are started.
@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import argparse
 import asyncio
-from http.server import ThreadingHTTPServer
+from http.server import HTTPServer
 from pathlib import Path
 from threading import Thread
 
@@ -21,9 +21,11 @@ from cli.local.fakes import (
     sms_provider,
     virus_scanner,
 )
+from cli.local.fakes.library_server import LibraryServer
 from cli.local.fakes.sms_receipts import Receipts
 from cli.local.fakes.wecom import Wecom
 from cli.local.fakes.zheliban import Zheliban
+from services.identity.demo import CLIENT_SECRET, LIBRARY
 from services.identity.demo_external_logins import ZHELIBAN
 
 HOST = "127.0.0.1"
@@ -44,6 +46,9 @@ async def serve(given: argparse.Namespace) -> None:
         port, gateway = given.logins
         known = (Zheliban(f"{gateway}/login/from/{ZHELIBAN}"), Wecom())
         _serve_in_a_thread(external_logins.make_server(HOST, int(port), known))
+    if given.library:
+        port, issuer = given.library
+        _serve_in_a_thread(LibraryServer(HOST, int(port), issuer, LIBRARY, CLIENT_SECRET))
     servers = []
     if given.clamd:
         servers.append(await virus_scanner.serve(HOST, given.clamd))
@@ -53,7 +58,7 @@ async def serve(given: argparse.Namespace) -> None:
     await asyncio.gather(*(server.serve_forever() for server in servers), asyncio.Event().wait())
 
 
-def _serve_in_a_thread(server: ThreadingHTTPServer) -> None:
+def _serve_in_a_thread(server: HTTPServer) -> None:
     Thread(target=server.serve_forever, daemon=True).start()
 
 
@@ -63,6 +68,7 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument("--seals", nargs=2, metavar=("PORT", "FOLDER"))
     parser.add_argument("--sms", nargs=3, metavar=("PORT", "FOLDER", "RECEIPTS"))
     parser.add_argument("--logins", nargs=2, metavar=("PORT", "GATEWAY"))
+    parser.add_argument("--library", nargs=2, metavar=("PORT", "ISSUER"))
     parser.add_argument("--clamd", type=int, metavar="PORT")
     parser.add_argument("--smtp", nargs=2, metavar=("PORT", "FOLDER"))
     return parser.parse_args()

@@ -46,6 +46,7 @@ _WORK: Final = (
     ({"officer"}, Link("department", "/department/", "subscriptions.title", "rss")),
     ({"operator"}, Link("platform", PLATFORM, "platform.title", "activity")),
     ({"operator"}, Link("platform", "/operator/staff", "operator.title", "users")),
+    ({"operator"}, Link("platform", "/operator/clients", "clients.title", "plug")),
     ({"operator"}, Link("platform", "/operator/city", "city.title", "map-pin")),
     ({"operator"}, Link("platform", "/operator/imports", "guide-import.title", "upload")),
     ({"operator"}, Link("platform", "/department/document-links", "links.title", "certificate")),

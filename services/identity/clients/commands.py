@@ -141,7 +141,7 @@ def end_previous_secret(tx: Transaction, client_id: str) -> None:
 
 def disable_client(tx: Transaction, client_id: str) -> None:
     client = queries.get_client(tx.session, tx.now, client_id)
-    if client["kind"] == "platform":
+    if client["is_read_only"]:
         raise NotPermitted("manage_clients")
     if client["can_disable"]:
         commands.disable_client(tx.session, client_id)
@@ -153,7 +153,7 @@ def enable_client(tx: Transaction, client_id: str) -> None:
     if client["can_enable"]:
         commands.enable_client(tx.session, client_id, None, tx.now)
         _record(tx, client_id, "enabled")
-    elif client["kind"] == "platform" or client["status"] != "enabled":
+    elif client["is_read_only"] or client["status"] != "enabled":
         raise NotPermitted("manage_clients")
 
 

@@ -8,7 +8,7 @@ from typing import Literal
 from chassis.db.database import Session
 from chassis.domain.responses.clients import ClientKind, ClientPage, ClientStatus, ClientView
 from onehall.contracts.errors import NotFound
-from services.identity.clients.domain import is_event_client, is_platform_client
+from services.identity.clients.domain import PLATFORM_IDS, is_event_client, is_platform_client
 from services.identity.core.clients import store
 from services.identity.core.clients.domain import AUTHORIZATION_CODE, DEVICE_CODE, PAIRWISE, PERSONAL_GRANTS, Client
 from services.identity.core.clients.store import ListedClient
@@ -60,6 +60,7 @@ def _describe(listed: ListedClient, now: datetime) -> ClientView:
         "last_used_at": _format(client.last_used_at),
         "use_recorded_since": listed.use_recorded_since.isoformat(),
         "previous_secret_ends_at": _format(client.previous_secret_ends_at) if client.is_rotating(now) else None,
+        "is_read_only": not is_changeable,
         "can_rotate": is_ours and client.secret_hash is not None,
         # pairwise subjects depend on the host of the redirect URIs, so a change would make everybody a stranger
         "can_edit": is_ours and client.subject_type != PAIRWISE,
@@ -69,7 +70,7 @@ def _describe(listed: ListedClient, now: datetime) -> ClientView:
 
 
 def _classify(client: Client) -> ClientKind:
-    if is_platform_client(client):
+    if client.id in PLATFORM_IDS:
         return "platform"
     if set(client.grants).isdisjoint(PERSONAL_GRANTS):
         return "system"

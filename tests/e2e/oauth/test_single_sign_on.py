@@ -6,6 +6,7 @@ import httpx2
 import pytest
 
 from cli.demo.oidc_client import Client, authorize, sign_in
+from tests.support.e2e.library import is_signed_in_at_library
 from tests.support.e2e.oidc import RP_TEST, authorization_url
 
 
@@ -22,6 +23,21 @@ def test_the_second_client_asks_no_password(base):
         response = browser.get(authorization_url(base, web))
     assert response.headers["Location"].startswith(web.redirect_uri)
     assert "code=" in response.headers["Location"]
+
+
+def test_the_demo_links_to_a_second_site_where_one_press_signs_in_and_out(base, platform):
+    library = platform.environment["ONEHALL_DEMO_LIBRARY_URL"]
+    with httpx2.Client(base_url=base, follow_redirects=True) as browser:
+        login = browser.get("/login/start")
+        assert f'href="{library}/"' in login.text
+        browser.post(login.url, data={"username": "citizen2", "password": "onehall-demo"})
+        assert f'href="{library}/"' in browser.get("/").text
+        assert "林雨桐" in browser.post(f"{library}/sign-in").text
+        assert browser.get(f"{library}/callback", params={"code": "x", "state": "y", "iss": base}).status_code == 400
+        assert browser.post(f"{library}/backchannel-logout", data={"logout_token": "x"}).status_code == 400
+        assert browser.post(f"{library}/sign-out").url == f"{library}/"
+        assert not is_signed_in_at_library(browser, library)
+        assert browser.get("/account/security").url.path == "/login"
 
 
 def test_prompt_login_forces_a_new_sign_in_each_time(base):

@@ -61,6 +61,21 @@ def test_a_client_is_added_and_its_secret_shown_once(run, new_id, identity_datab
     assert (client.channel, client.department, client.name) == ("hall", "civil-affairs", "RP")
 
 
+def test_a_secret_is_rotated_once_a_day_and_never_listed(run, new_id, identity_database):
+    run("client", "add", new_id, "--secret", "given", "--grant", "client_credentials", "--scope", "events")
+    rotated = json.loads(run("client", "rotate", new_id)[1])
+    client = stored(identity_database, new_id)
+    assert is_secret(rotated["client_secret"], client.secret_hash)
+    assert is_secret("given", client.previous_secret_hash)
+    code, _, err = run("client", "rotate", new_id)
+    assert (code, "--immediately" in err) == (2, True)
+    out = run("client", "list")[1]
+    [listed] = [record for record in map(json.loads, out.splitlines()) if record["id"] == new_id]
+    assert (listed["kind"], listed["scopes"], listed["last_used_at"]) == ("system", ["events"], None)
+    assert datetime.fromisoformat(listed["previous_secret_ends_at"]) == client.previous_secret_ends_at
+    assert client.secret_hash not in out
+
+
 def test_a_given_secret_is_taken(run, new_id, identity_database):
     code, out, _ = run(
         "client", "add", new_id, "--secret", "given", "--grant", "client_credentials", "--scope", "events"

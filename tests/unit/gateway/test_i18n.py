@@ -134,6 +134,8 @@ KEY_PREFIXES = (
     "key-figure.", "trend.", "sheet-name.", "alert.",
     *(f"trace.{family}-" for family in ("advice", "open", "problem", "state", "verdict")), "trace-",
     "platform-health.", "platform-part.", "platform-state.", "platform-works.",
+    *(f"client-{family}." for family in ("about", "add", "authentication", "change", "effect", "fault", "kind")),
+    "client-scope.", "client-status.", "client-sure.", "system-scope.",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",

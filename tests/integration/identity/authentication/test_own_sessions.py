@@ -101,7 +101,7 @@ def test_an_app_is_listed_with_its_scopes_and_first_use(driver):
     driver.after(minutes=3)
     driver.tokens("rp-test", scope="openid offline_access")
     (app,) = own_sessions_of(driver)["apps"]
-    assert (app["name"], app["is_lasting"]) == ("Relying party of the tests", True)
+    assert (app["name"], app["is_lasting"]) == ("示例应用", True)
     assert app["since"] == iso(began)
     assert app["scopes"] == ["openid", "profile", "offline_access"]
 

@@ -177,7 +177,7 @@ def test_profile_reads_are_logged_for_third_party_clients_only(signed_in):
         "rp-test",
         "client",
         "profile",
-        "Relying party of the tests",
+        "示例应用",
     )
 
 

@@ -242,7 +242,7 @@ def test_an_idle_session_ends(driver):
 def test_third_party_clients_ask_for_consent_once(signed_in):
     page = signed_in.authorize("rp-test", scope="openid cases")
     assert page["page"] == "consent"
-    assert page["client"] == "Relying party of the tests"
+    assert page["client"] == "示例应用"
     assert page["scopes"] == ["openid", "cases"]
     assert page["username"].startswith("test-")
     assert "code" in returned(signed_in.authorize("rp-test", scope="openid cases", decision="allow"))

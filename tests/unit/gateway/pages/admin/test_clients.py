@@ -1,0 +1,102 @@
+"""The operator's pages of clients. `tests/e2e/test_journeys.py` uses them on a platform."""
+
+from typing import get_args
+
+import pytest
+
+from chassis.domain.responses.clients import ClientKind, ClientStatus
+from gateway.i18n import CATALOGUES
+from gateway.rpc.calls import UnknownMethod
+from onehall.contracts.errors import InvalidInput, SignInTooOld
+from tests.support.gateway.staff_admin import at
+
+PAGE = {"accept": "text/html", "accept-language": "en"}
+HERE = "/operator/clients/museum"
+CLIENT = {
+    "id": "museum",
+    "name": "<Museum>",
+    "kind": "website",
+    "status": "enabled",
+    "authentication": "secret",
+    "redirect_uris": ["https://museum.example/callback"],
+    "post_logout_uris": [],
+    "backchannel_logout_uri": None,
+    "grants": ["authorization_code"],
+    "scopes": ["openid", "profile"],
+    "department": None,
+    "organisation": None,
+    "hall": None,
+    "has_registered_itself": False,
+    "ends_at": None,
+    "last_used_at": None,
+    "use_recorded_since": "2026-12-01T00:00:00+00:00",
+    "previous_secret_ends_at": None,
+    "is_read_only": False,
+    "can_rotate": True,
+    "can_edit": True,
+    "can_enable": False,
+    "can_disable": True,
+}
+WITH_SECRET = {"client": CLIENT, "secret": "the-new-secret"}
+
+
+def test_a_client_without_a_recorded_use_is_not_called_unused():
+    _, gateway = at("operator", list_clients={"items": [CLIENT], "next": None})
+    page = gateway.get("/operator/clients", headers=PAGE).text
+    assert "No use recorded since" in page
+    assert "&lt;Museum&gt;" in page
+    assert "https://museum.example/callback" in page
+
+
+@pytest.mark.parametrize("template", ["website", "app", "kiosk", "system"])
+def test_no_template_offers_the_scopes_of_the_platform(template):
+    page = at("operator")[1].get(f"/operator/clients/new/{template}", headers=PAGE).text
+    assert 'value="cases"' in page
+    assert 'value="codes"' not in page
+    assert 'value="contacts"' not in page
+
+
+@pytest.mark.parametrize("url", ["/operator/clients/new/website", f"{HERE}/rotate", f"{HERE}/replace"])
+def test_a_secret_is_in_the_response_and_in_no_cache(url):
+    _, gateway = at("operator", add_client=WITH_SECRET, rotate_client_secret=WITH_SECRET)
+    response = gateway.post(url, data={"name": "Museum"}, headers=PAGE)
+    assert (response.status_code, "CLIENT_SECRET=the-new-secret" in response.text) == (200, True)
+    assert "no-store" in response.headers["cache-control"]
+
+
+@pytest.mark.parametrize("url", ["/operator/clients/new/website", HERE])
+def test_a_wrong_uri_is_named_and_stays_in_the_form(url):
+    wrong = InvalidInput([{"pointer": "/redirect_uris", "rule": "format", "value": "museum.example"}])
+    _, gateway = at("operator", add_client=wrong, change_client=wrong, get_client=CLIENT)
+    response = gateway.post(url, data={"name": "Museum", "redirect_uris": " museum.example\r\n\r\n"}, headers=PAGE)
+    assert response.status_code == 422
+    assert "“museum.example” cannot be used" in response.text
+    assert "museum.example</textarea>" in response.text
+
+
+@pytest.mark.parametrize("change", ["rotate", "replace", "end-previous", "disable"])
+def test_a_change_is_confirmed_first_and_not_offered_for_the_platform_s_own(change):
+    _, gateway = at("operator", get_client=CLIENT)
+    assert f'action="{HERE}/{change}"' in gateway.get(f"{HERE}/{change}", headers=PAGE).text
+    own = CLIENT | {"is_read_only": True, "can_rotate": False, "can_edit": False, "can_disable": False}
+    _, gateway = at("operator", get_client=own)
+    assert gateway.get(f"{HERE}/{change}", headers=PAGE).headers["location"] == HERE
+    assert f"{HERE}/" not in gateway.get(HERE, headers=PAGE).text
+
+
+def test_every_kind_and_status_has_its_words():
+    for family, values in (("kind", ClientKind), ("status", ClientStatus)):
+        keys = {f"client-{family}.{value}" for value in get_args(values) if value != "enabled"}
+        assert keys <= CATALOGUES["en"].keys
+
+
+def test_an_old_sign_in_is_renewed_before_anything_is_typed():
+    _, gateway = at("operator", get_operator=SignInTooOld(), get_client=SignInTooOld())
+    for url in ("/operator/clients/new/website", HERE):
+        assert "/login" in gateway.get(url, headers=PAGE).headers["location"]
+
+
+def test_the_clients_are_unknown_while_identity_lacks_the_rpc():
+    _, gateway = at("operator", list_clients=UnknownMethod("list_clients"))
+    response = gateway.get("/operator/clients", headers=PAGE)
+    assert (response.status_code, "The clients are unknown" in response.text) == (503, True)
