@@ -95,7 +95,7 @@ async def _find_problems(page: Page, new: NewList, found: ReadList, headings: Ma
     return _Problems({"file": translate("list-offer.refused", count=len(lines))} if lines else {}, errors)
 
 
-def _describe_list(page: Page, item: ListedItem, upload: Upload, found: ReadList) -> NewList:
+def _describe_list(page: Page, item: ListedItem, upload: Upload, found: ReadList) -> ReviewedList:
     posted = upload.posted
     title = text_in(posted, "title")
     last_day = text_in(posted, "last_day")
@@ -129,10 +129,10 @@ async def _check(page: Page, new: NewList, rows: list[SheetRow], headings: Mappi
     return errors
 
 
-async def _save(page: Page, new: NewList, found: ReadList) -> None:
+async def _save(page: Page, new: ReviewedList, found: ReadList) -> None:
     batches = _split(found.rows)
     for batch in batches:
-        sent: ReviewedList = {**new}
+        sent = new.copy()
         if batch is batches[-1]:
             sent["sheet_review"] = found.review
         people = [row for row in batch if not row["is_company"]]
