@@ -14,6 +14,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api import PREFIX
 from gateway.api.ratings.rating_schemas import RatingGiving
 from gateway.api.schemas import Problem, WrongPlace
+from gateway.openapi_examples import add_examples
 
 _EXTRA_MODELS = (Problem, WrongPlace, RatingGiving)
 """Models that must be added to the OpenAPI document by hand. FastAPI does not find them, since they are not the type of
@@ -61,4 +62,5 @@ def _document(app: FastAPI) -> dict[str, Any]:
             # generators of clients believe that a member with a default is always there. But requests may leave it out,
             # and responses may lack it
             member.pop("default", None)
+    add_examples(document)
     return document

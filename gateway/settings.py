@@ -9,13 +9,14 @@ from typing import Annotated, Any, Self
 from pydantic import Field, SecretStr, field_validator, model_validator
 from pydantic_settings import SettingsConfigDict
 
+from chassis.config import demo_mode
 from chassis.config.settings import EncryptionKey, PathSecret, RpcSettings, TimeZone
 from chassis.webhooks.settings import WebhookNetworkSettings
 from gateway.files.settings import FileSettings
 from gateway.home_picture import HomePicture
 from gateway.i18n import LANGUAGES
 
-_DEMO_SECRET = "onehall-demo-secret"  # noqa: S105 the demo client's, refused in production below
+_DEMO_SECRET = demo_mode.CLIENT_SECRET
 DEFAULT_PHONE = "12345"
 
 

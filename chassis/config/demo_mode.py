@@ -15,6 +15,7 @@ LIBRARY_VARIABLE: Final = "ONEHALL_DEMO_LIBRARY_URL"
 ON: Final = ("on", "true", "yes", "1")
 OFF: Final = ("off", "false", "no", "0")
 PASSWORD: Final = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
+CLIENT_SECRET: Final = "onehall-demo-secret"  # noqa: S105 (likewise)
 
 
 def is_demo(environment: Mapping[str, str] | None = None) -> bool:

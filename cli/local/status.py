@@ -38,7 +38,7 @@ def startup_summary(platform: Platform) -> str:
     base = platform.environment["ONEHALL_BASE_URL"]
     lines = {
         "Pages": f"{base}/",
-        "API": translate("{base}/api/openapi.json  (describes the routes under /api/v1/)").format(base=base),
+        "API": translate("{base}/developers  (the API's and the events' reference)").format(base=base),
         "Sign-in": f"{base}/.well-known/openid-configuration",
         "Emails": f"{platform.state.mail}/new",
         "Text messages": f"{platform.state.sms}",

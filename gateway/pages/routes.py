@@ -89,6 +89,8 @@ from gateway.pages.department import (
     webhook_actions,
 )
 from gateway.pages.department import home as department
+from gateway.pages.developers import api_reference, demo_tokens, event_reference
+from gateway.pages.developers import overview as developers
 from gateway.pages.documents import (
     attachments,
     blank_forms,
@@ -310,6 +312,8 @@ for part in (
 ):
     _add(part.router)
 _add(components.router)
+for part in (developers, api_reference, demo_tokens, event_reference):
+    _add(part.router)
 _add(xlsx_exports.router)
 _add(phone_upload.router)
 _add(blank_forms.router)

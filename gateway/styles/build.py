@@ -3,6 +3,7 @@ and illustrations from other projects."""
 
 from __future__ import annotations
 
+import gzip
 import shutil
 import subprocess
 import sys
@@ -34,6 +35,7 @@ SHEETS = (
     "platform",
     "item-review",
     "item-editor",
+    "developers",
 )
 """The names of all style sheets. Every page loads the first one, and only some pages load the others."""
 STYLE_SHEET = BUILD / "onehall.css"
@@ -48,6 +50,10 @@ SCRIPTS = {
 }
 """Scripts from npm packages that pages load, with their licences. Each file is copied unchanged to the name on the
 right."""
+API_REFERENCE = BUILD / "scalar.js.gz"
+"""Scalar, which draws the API's reference. It is compressed here, because the gateway would hold up all other requests
+while it compressed 3.5 MB. The file needs no other package, so the lock file lists none of Scalar's 300 dependencies."""
+API_REFERENCE_NOTICE = BUILD / "scalar.LICENSE.txt"
 
 INSTALL = ("ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
 COPYRIGHT = (
@@ -58,7 +64,8 @@ TIMEOUT_SECONDS = 600
 
 def is_current() -> bool:
     sheets = [BUILD / f"{name}.css" for name in SHEETS]
-    others = (NOTICE, *(BUILD / name for name in SCRIPTS.values()), *icons_and_pictures.files(BUILD))
+    scripts = (API_REFERENCE, API_REFERENCE_NOTICE, *(BUILD / name for name in SCRIPTS.values()))
+    others = (NOTICE, *scripts, *icons_and_pictures.files(BUILD))
     if not all(each.exists() for each in (*sheets, *others)):
         return False
     sources = (*HERE.glob("*.scss"), *HERE.glob("*.py"), HERE / "package-lock.json")
@@ -94,6 +101,9 @@ def copy_scripts() -> None:
     for source, name in SCRIPTS.items():
         (BUILD / name).parent.mkdir(exist_ok=True)
         shutil.copyfile(MODULES / source, BUILD / name)
+    scalar = MODULES / "@scalar/api-reference/dist/browser/standalone.js"
+    API_REFERENCE.write_bytes(gzip.compress(scalar.read_bytes(), mtime=0))
+    API_REFERENCE_NOTICE.write_text("Copyright (c) 2023-present Scalar\n\n" + permission())
 
 
 def _run(command: list[str]) -> None:

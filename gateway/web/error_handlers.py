@@ -264,6 +264,8 @@ async def on_http_error(request: Request, error: Exception) -> Response:
     if isinstance(error, EmptyForm) and wants_page(request):
         problem = EMPTY_FORM
     headers = dict(error.headers or {})
+    if error.status_code == 404 and _is_browser_at_api_root(request):
+        return RedirectResponse("/developers", 302)
     if error.status_code == 404 and (url := _corrected_url(request)):
         return RedirectResponse(url, 301, headers)
     if error.status_code == 405 and (methods := request.app.state.route_index.methods_at(request.url.path)):
@@ -271,6 +273,11 @@ async def on_http_error(request: Request, error: Exception) -> Response:
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
     return error_response(request, problem, headers, page, await list_principals(page))
+
+
+def _is_browser_at_api_root(request: Request) -> bool:
+    is_root = request.url.path.rstrip("/") in ("/api", "/api/v1")
+    return is_root and request.method == "GET" and "text/html" in request.headers.get("accept", "")
 
 
 def _corrected_url(request: Request) -> str | None:

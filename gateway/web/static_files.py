@@ -25,7 +25,8 @@ NO_CACHE = "no-cache"
 next release has reached this gateway during an upgrade. If browsers cached the response, it would break all later
 pages."""
 
-_VERSIONED = (".css", ".js")
+_COMPRESSED_SCRIPT = ".js.gz"
+_VERSIONED = (".css", ".js", _COMPRESSED_SCRIPT)
 _COLOURED = {".css": "text/css", ".svg": "image/svg+xml"}
 
 
@@ -46,6 +47,8 @@ class _Files(StaticFiles):
             response = Response(_in_colour(file, colour), media_type=media_type)
         else:
             response = super().file_response(full_path, stat_result, scope, status_code)
+        if file.endswith(_COMPRESSED_SCRIPT):
+            response.headers.update({"Content-Type": "text/javascript; charset=utf-8", "Content-Encoding": "gzip"})
         if scope.get("asked_version") == version_of(file):
             response.headers["Cache-Control"] = CACHE_FOR_A_YEAR
         else:

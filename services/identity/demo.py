@@ -15,7 +15,7 @@ from services.identity.core.clients.domain import AUTHORIZATION_CODE, CLIENT_CRE
 from services.identity.core.identifiers.domain import Particulars
 
 PASSWORD = demo_mode.PASSWORD
-CLIENT_SECRET = "onehall-demo-secret"  # noqa: S105
+CLIENT_SECRET = demo_mode.CLIENT_SECRET
 """The secret of the demo's clients. Only its hash is stored, as for all clients (`encryption.hash_secret`). The secret
 is easy to guess, but it protects only local platforms."""
 

@@ -123,6 +123,7 @@ KEY_PREFIXES = (
     "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
+    "api-section.", "api-task.", "demo-program.", "developers.way-",
     "handover.", "demo-role.", "demo-does.",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
