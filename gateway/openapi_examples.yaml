@@ -13,7 +13,7 @@ requests:
       lived_here_since: "2025-03-01"
       ground: employment
       employer_or_school: 广安区实验食品有限公司
-  assign_cases: {to: [&account 0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10], cases: [{number: &number "202611240000012", sequence: 1}]}
+  assign_cases: {to: [&account 0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10], cases: [{number: &number "202611240000000012", sequence: 1}]}
   search_cases: {id_number: *id_number}
   add_reference: {reference: MZ-2026-00417}
   act_on_case: {action: accept}
@@ -114,6 +114,7 @@ values:
   credit_code: *credit_code
   department: civil-affairs
   departments: [civil-affairs]
+  department_name: {zh-Hans: 民政局, zh-Hant: 民政局, en: Civil Affairs Bureau}
   description: 办事流程图
   document: photo
   due_state: on_time
@@ -129,6 +130,8 @@ values:
   item_name: &item_name {zh-Hans: 居住证申领, zh-Hant: 居住證申領, en: Residence permit}
   key: 20261124-A012
   kind: public-service
+  keys: {id_number: *id_number}
+  label: *item_name
   language: zh-Hans
   length: 48213
   letter: A
@@ -147,6 +150,7 @@ values:
   outcome: approved
   owner: civil-affairs
   paper: residence-permit-card
+  paper_name: {zh-Hans: 居住证, zh-Hant: 居住證, en: Residence permit}
   presence_token: eyJhbGciOiJFUzI1NiJ9…
   purpose: handling
   received: 48213
@@ -166,42 +170,63 @@ values:
   subject: *number
   text: 已电话核实工作单位。
   texts: *texts
+  title: {zh-Hans: 姓名, zh-Hant: 姓名, en: Full name}
   type: case.submitted
   types: [jpeg, png]
   until: 2026-11
   url: https://example.org/guide
   value: 陈晓明
   what: case
+  words: {zh-Hans: 本人承诺所填情况属实。}
+  AnswerChange.event: case.corrected
   AskedDocument.code: photo
   BulletinFile.name: guide.jpg
   BulletinFile.type: jpeg
   BulletinLink.name: 办事指南
+  BulletinEntry.texts: &bulletin {zh-Hans: {title: 春节期间大厅开放时间, text: 春节期间大厅暂停开放，网上申报照常。}}
+  Bulletin.texts: *bulletin
   Case.form: *form
   Case.handled_by: civil-affairs
   Case.item_name: *item_name
   Case.step: accept
+  Certificate.code: &result_code 7K3M9QX2VD4TB8HN
   Company.name: *company
   CompanyMember.name: 唐建华
   ConfirmedCompany.name: *company
+  File.media_type: image/jpeg
   File.name: photo.jpg
   File.status: clean
+  Hall.address: {zh-Hans: 广安市广安区思源大道2号}
   Hall.code: civic-centre
   Hall.name: &hall_name {zh-Hans: 市政务服务中心, en: Civic Centre}
   HallContact.code: civic-centre
   HallContact.name: *hall_name
+  InboxEntry.body: {zh-Hans: 我们已收到您的申请。}
+  InboxEntry.number: *number
+  InboxEntry.subject: {zh-Hans: 申请已提交}
   Item.example: *form
   Item.promised_days: 5
   Item.statutory_days: 15
+  JointPart.item: birth-registration
+  JointPart.item_name: {zh-Hans: 出生登记, en: Birth registration}
   ListedMessage.id: *number
   Membership.name: *company
   Message.id: *number
   Message.text: *question
+  Preferences.channels: [inbox, mail]
+  QuestionEntry.event: question.asked
   Rectification.id: *number
+  Rectification.score: 2
   Rectification.status: open
+  ResultDetails.code: *result_code
   SentMessage.channel: mail
   SentMessage.status: sent
+  SharedListEntry.label: {zh-Hans: 广安区}
+  SharedListEntry.value: "511602"
   StatedField.name: full_name
   Ticket.number: A012
   TicketCall.number: A012
+  WholeJoint.item: birth
+  WholeJoint.item_name: {zh-Hans: 出生一件事, en: A child is born}
   get_shared_list.code: districts
-  verify.code: 7K3M9QX2VD4TB8HN
+  verify.code: *result_code

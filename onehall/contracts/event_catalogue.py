@@ -72,7 +72,8 @@ class EventType:
 
     @property
     def example(self) -> Envelope:
-        event = self.event_class(**make_sample_facts(self.event_class, _EXAMPLE_TIME, _EXAMPLE_CASE))
+        of_case = _EXAMPLE_CASE | _EXAMPLE_CASE_OF_TYPE.get(self.name, {})
+        event = self.event_class(**make_sample_facts(self.event_class, _EXAMPLE_TIME, of_case))
         sequence = 1 if self.name in ("case.submitted", "evidence.requested") else 3
         return Envelope(_EXAMPLE_ID, sequence, _EXAMPLE_TIME, "web", self.actor, event)
 
@@ -144,19 +145,27 @@ EVENT_TYPES: Final = {event_type.name: event_type for event_type in CATALOGUE}
 _EXAMPLE_ID: Final = "6d1a4e0a-6b0c-4b6f-8a55-1f5b8a0f6f3e"
 _EXAMPLE_TIME: Final = datetime(2026, 11, 24, 8, 30, tzinfo=UTC)
 _EXAMPLE_CASE: Final = {
-    "number": "202611240000012",
+    "number": "202611240000000012",
     "item": "residence-permit",
     "department": "civil-affairs",
     "region": "511602",
-    "kind": "confirmation",
+    "kind": "public-service",
     "applicant": "0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10",
     "handler": "civil-affairs",
     "giver_region": "511602",
     "taker": "civil-affairs",
-    "document": "proof-of-residence",
-    "paper": "lease-record",
+    "document": "ground-proof",
+    "paper": "housing-proof",
     "answer": "7c9e6679-7425-40de-944b-e07fc1f90ae7",
     "evidence": "3b0b7a52-8d7c-4c8e-9a0e-5d1f2c6b7a90",
+}
+_EXAMPLE_CASE_OF_TYPE: Final = {
+    "case.delegated": {"giver": "civil-affairs", "taker": "public-security"},
+    "case.passed-on": {"giver": "civic-centre"},
+    "case.papers-received": {"giver": "civic-centre"},
+    "case.papers-returned": {"giver": "civil-affairs", "taker": "civic-centre"},
+    "case.photo-requested": {"document": "photo"},
+    "case.result-revoked": {"paper": "residence-permit-card"},
 }
 _FACTS_OF_TYPE: Final[Mapping[str, Mapping[str, str]]] = {
     "case.submitted": {"decision": "-"},

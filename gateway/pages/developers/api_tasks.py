@@ -87,14 +87,13 @@ def find_tasks(method: str, path: str) -> list[Task]:
 
 def group_by_task(document: Json, translate: Catalogue) -> Json:
     """Return the OpenAPI document as the reference shows it. `document` stays as it is."""
-    paths = {
-        path: {method: _describe(operation, find_tasks(method, path), translate) for method, operation in found.items()}
-        for path, found in document["paths"].items()
-    }
-    tags = [
-        {"name": task.code, "x-displayName": translate(f"api-task.{task.code}"), "description": _about(task, translate)}
-        for task in TASKS
-    ]
+    paths: Json = {}
+    for path, operations in document["paths"].items():
+        paths[path] = {
+            method: _describe_operation(operation, find_tasks(method, path), translate)
+            for method, operation in operations.items()
+        }
+    tags = [_describe_task(task, translate) for task in TASKS]
     groups = [
         {"name": translate(f"api-section.{section}"), "tags": [task.code for task in tasks]}
         for section, tasks in SECTIONS.items()
@@ -106,17 +105,24 @@ def group_by_task(document: Json, translate: Catalogue) -> Json:
     return document | {"info": info, "paths": paths, "tags": tags, "x-tagGroups": groups, "components": components}
 
 
-def _about(task: Task, translate: Catalogue) -> str:
-    return translate(f"api-task.{task.code}-about")
+def _describe_task(task: Task, translate: Catalogue) -> Json:
+    key = f"api-task.{task.code}"
+    return {"name": task.code, "x-displayName": translate(key), "description": translate(f"{key}-about")}
 
 
-def _describe(operation: Json, tasks: list[Task], translate: Catalogue) -> Json:
-    security = [way for way in operation["security"] if not way or "bearer" in way]
-    scopes = [f"`{scope}`" for way in security for scope in way.get("bearer", ())]
-    needs = translate("developers.scope", scopes=" / ".join(scopes)) if scopes else ""
+def _describe_operation(operation: Json, tasks: list[Task], translate: Catalogue) -> Json:
+    security = [way for way in operation["security"] if "bearer" in way]
     return operation | {
         "tags": [task.code for task in tasks],
         "summary": _TITLES.get(operation["operationId"], operation["summary"].capitalize()),
-        "description": f"{operation.get('description', '')}\n\n{needs if security else translate('developers.public')}",
+        "description": f"{operation.get('description', '')}\n\n{_describe_security(security, translate)}",
         "security": security,
     }
+
+
+def _describe_security(security: list[Json], translate: Catalogue) -> str:
+    if not security:
+        return translate("developers.public")
+    if scopes := security[0]["bearer"]:
+        return translate("developers.scope", scopes=", ".join(f"`{scope}`" for scope in scopes))
+    return translate("developers.needs-token")
