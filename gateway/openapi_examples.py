@@ -27,22 +27,46 @@ _MISSING: Final = object()
 
 def add_examples(document: Json) -> None:
     written = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text("utf-8"))
-    sampler = _Sampler(document["components"]["schemas"], written["values"], written["formats"])
+    schemas = document["components"]["schemas"]
+    for schema in schemas.values():
+        for example in schema.get("examples", ()):
+            _restore_nulls(example, schema, schemas)
+    sampler = _Sampler(schemas, written["values"], written["formats"])
     document["components"]["examples"] = {status: _describe_error(error) for status, error in _ERRORS.items()}
     for operations in document["paths"].values():
         for operation in operations.values():
-            name = operation["operationId"]
-            for parameter in operation.get("parameters", ()):
-                if parameter.get("required"):
-                    parameter["example"] = sampler.sample(parameter["schema"], name, parameter["name"])
-            if body := operation.get("requestBody", {}).get("content", {}).get(_JSON):
-                body["example"] = written["requests"].get(name) or sampler.sample(body["schema"])
-            for status, response in operation["responses"].items():
-                for content_type, content in response.get("content", {}).items():
-                    if status in _ERRORS:
-                        content["examples"] = {"problem": {"$ref": f"#/components/examples/{status}"}}
-                    elif content_type == _JSON:
-                        content["example"] = sampler.sample(content["schema"])
+            _add_to_request(operation, sampler, written["requests"])
+            _add_to_responses(operation, sampler)
+
+
+def _add_to_request(operation: Json, sampler: _Sampler, requests: Json) -> None:
+    name = operation["operationId"]
+    for parameter in operation.get("parameters", ()):
+        if parameter.get("required"):
+            parameter["example"] = sampler.sample(parameter["schema"], name, parameter["name"])
+    if body := operation.get("requestBody", {}).get("content", {}).get(_JSON):
+        body["example"] = requests.get(name) or sampler.sample(body["schema"])
+
+
+def _add_to_responses(operation: Json, sampler: _Sampler) -> None:
+    for status, response in operation["responses"].items():
+        for content_type, content in response.get("content", {}).items():
+            if status in _ERRORS:
+                content["examples"] = {"problem": {"$ref": f"#/components/examples/{status}"}}
+            elif content_type == _JSON:
+                content["example"] = sampler.sample(content["schema"])
+
+
+def _restore_nulls(example: Any, schema: Json, schemas: Json) -> None:
+    """FastAPI drops every null from the document, also the required members of a model's own example."""
+    if not isinstance(example, dict):
+        return
+    for field in schema.get("required", ()):
+        member = schema["properties"][field]
+        reference = member.get("anyOf", [member])[0].get("$ref")
+        value = example.setdefault(field, None)
+        if reference:
+            _restore_nulls(value, schemas[reference.rpartition("/")[2]], schemas)
 
 
 def _describe_error(error: type[Exception]) -> Json:

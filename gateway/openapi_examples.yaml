@@ -183,7 +183,7 @@ values:
   BulletinFile.name: guide.jpg
   BulletinFile.type: jpeg
   BulletinLink.name: 办事指南
-  BulletinEntry.texts: &bulletin {zh-Hans: {title: 春节期间大厅开放时间, text: 春节期间大厅暂停开放，网上申报照常。}}
+  BulletinEntry.texts: &bulletin {zh-Hans: {title: 春节期间大厅开放时间, summary: 大厅暂停开放七天。, text: 春节期间大厅暂停开放，网上申报照常。}}
   Bulletin.texts: *bulletin
   Case.form: *form
   Case.handled_by: civil-affairs

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from chassis.config import demo_mode
 from gateway.settings import GatewaySettings
 
-_TOKEN = """\
+_AUTHENTICATE = """\
 CLIENT_ID={client}
 CLIENT_SECRET={secret}
 TOKEN=$(curl -sS "{base_url}/oauth/token" \\
@@ -97,7 +97,7 @@ def make_examples(settings: GatewaySettings) -> Examples:
     receiver = "https://my-system.example" if settings.is_production else "http://127.0.0.1:9999"
     return Examples(
         first_request=f'curl "{base_url}/api/v1/items?limit=1" \\\n  -H "Accept-Language: en"\n',
-        token=_TOKEN.format(base_url=base_url, client=client, secret=secret),
+        token=_AUTHENTICATE.format(base_url=base_url, client=client, secret=secret),
         subscribe=_SUBSCRIBE.format(base_url=base_url, receiver=receiver),
         receiver=_RECEIVER,
         test_event=_TEST_EVENT.format(base_url=base_url),

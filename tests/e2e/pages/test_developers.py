@@ -23,7 +23,9 @@ __all__ = ("base", "browser")
 
 RECORD_VIOLATIONS = """
 window.violations = [];
-document.addEventListener("securitypolicyviolation", (event) => violations.push([event.violatedDirective, event.blockedURI]));
+document.addEventListener("securitypolicyviolation", (event) => {
+  violations.push([event.violatedDirective, event.blockedURI]);
+});
 """
 
 

@@ -144,15 +144,14 @@ def test_every_json_body_and_required_parameter_has_an_example_that_fits_its_sch
         described += [found for body in bodies for kind, found in body.get("content", {}).items() if "json" in kind]
         for found in described:
             if "examples" in found:
-                example = document["components"]["examples"][found["examples"]["problem"]["$ref"].split("/")[-1]][
-                    "value"
-                ]
+                status = found["examples"]["problem"]["$ref"].rpartition("/")[2]
+                example = document["components"]["examples"][status]["value"]
             else:
                 example = found["example"]
             schema = found["schema"] | {"components": document["components"]}
             validator = Draft202012Validator(schema, format_checker=FormatChecker())
             errors += [(operation["operationId"], error.message) for error in validator.iter_errors(example)]
-    assert errors == []
+    assert errors == [], "\n".join(map(str, errors))
 
 
 @pytest.mark.slow
