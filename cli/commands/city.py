@@ -12,6 +12,7 @@ from chassis.domain import directory_errors
 from chassis.domain.places_file import InvalidPlacesFile
 from cli.commands import city_handover, city_workbook
 from cli.common import city_context
+from cli.common.sheet_review import skip_hidden
 from services.cases.city import places_file_transfer
 
 
@@ -31,7 +32,8 @@ city.add_command(city_handover.move)
 @click.option("--disable-missing", is_flag=True, help="Disable the staff who are not in the workbook.")
 @click.option("--list-all", is_flag=True, help="List every difference, also if there are thousands.")
 @click.option("--yes", is_flag=True, help="Do not ask at a terminal.")
-def import_(file: Path, dry_run: bool, disable_missing: bool, list_all: bool, yes: bool) -> None:
+@skip_hidden
+def import_(file: Path, dry_run: bool, disable_missing: bool, list_all: bool, yes: bool, skips_marked: bool) -> None:
     """Import a workbook with regions, departments, halls and staff, or a places file (.yaml).
 
     The differences are shown first. If there is an error, nothing is saved. Run it again to finish an interrupted
@@ -39,7 +41,12 @@ def import_(file: Path, dry_run: bool, disable_missing: bool, list_all: bool, ye
     """
     if file.suffix.lower() not in (".yaml", ".yml"):
         city_workbook.import_workbook(
-            file, dry_run=dry_run, disable_missing=disable_missing, yes=yes, list_all=list_all
+            file,
+            dry_run=dry_run,
+            disable_missing=disable_missing,
+            yes=yes,
+            list_all=list_all,
+            skips_marked=skips_marked,
         )
     elif disable_missing:
         raise click.UsageError("a places file has no staff, so --disable-missing cannot be used with it")

@@ -13,6 +13,7 @@ from cli.common.i18n import current_language
 from cli.common.identity_context import identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import identity_database
+from cli.common.sheet_review import print_review
 from gateway.city_workbook import importer, sandbox_tasks
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import MAX_LISTED, Finding, Report, report_of
@@ -73,13 +74,19 @@ async def _filled() -> bytes:
     return await sandbox_tasks.workbook_of(source["directory"], staff)
 
 
-def import_workbook(file: Path, *, dry_run: bool, disable_missing: bool, yes: bool, list_all: bool) -> None:
+def import_workbook(
+    file: Path, *, dry_run: bool, disable_missing: bool, yes: bool, list_all: bool, skips_marked: bool
+) -> None:
     """Print what a workbook changes, and import it. At a terminal, ask first."""
     translate, databases = CATALOGUES[current_language()], Databases()
     with file.open("rb") as stream:
         content = stream.read(MAX_BYTES + 1)
     with Progress(translate("workbook.cli-checking")):
-        reviewed = asyncio.run(importer.review(content, databases, disable_missing=disable_missing))
+        reviewed = asyncio.run(
+            importer.review(content, databases, disable_missing=disable_missing, skips_marked=skips_marked)
+        )
+    for sheet in reviewed.plan["reviews"]:
+        print_review(sheet["sheet"], sheet)
     report = report_of(reviewed, translate, None if list_all else MAX_LISTED)
     _print_findings(translate("workbook.notices"), report.notices)
     if report.errors:

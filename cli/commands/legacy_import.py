@@ -23,10 +23,12 @@ from chassis.domain.name_comparison import is_same_name
 from chassis.util import clock
 from chassis.util.spreadsheets import table_reader
 from chassis.util.spreadsheets.csv_writer import BYTE_ORDER_MARK, Identifier, lines
+from chassis.util.spreadsheets.sheet_reader import TooManyRows
 from cli.commands.legacy_import_report import Report
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
+from cli.common.sheet_review import print_review, skip_hidden
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import cache as catalogue_cache
@@ -81,7 +83,10 @@ class TakeOverSettings(DeadlineSettings):
     type=click.Path(exists=True, file_okay=False, path_type=Path),
     help="A folder with the cases' files: NUMBER/DOCUMENT.pdf, NUMBER_DOCUMENT.pdf, or NUMBER.jpg for the photo.",
 )
-def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, folder: Path | None) -> None:
+@skip_hidden
+def take_over(
+    paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, folder: Path | None, skips_marked: bool
+) -> None:
     """Take over the running cases of a department's previous system.
 
     FILES are its tables up_pro_accept, up_pro_process, up_pro_special_procedure, up_pro_material and up_pro_result, or
@@ -100,7 +105,9 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
     database = cases_database()
     catalogue = catalogue_cache.published(database)
     with Progress("reading the files") as progress:
-        export = _read(paths, columns)
+        export = _read(paths, columns, skips_marked=skips_marked)
+        for name, review in export.reviews.items():
+            print_review(name, review, can_skip=export_reader.can_skip_marked(review))
         progress.text = "checking the rows"
         found = find_running(export, ItemMatcher(catalogue, columns), now)
         if found.orphan_errors and not is_dry:
@@ -124,7 +131,7 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
         sys.exit(1)
 
 
-def _read(paths: Iterable[Path], columns: Columns) -> export_reader.Export:
+def _read(paths: Iterable[Path], columns: Columns, *, skips_marked: bool) -> export_reader.Export:
     unique = list({path.resolve(): path for path in paths}.values())
     for path in unique:
         if path.stat().st_size > table_reader.MAX_BYTES:
@@ -132,9 +139,11 @@ def _read(paths: Iterable[Path], columns: Columns) -> export_reader.Export:
     is_name_enough = len({path.name for path in unique}) == len(unique)
     try:
         return export_reader.read(
-            ((path.name if is_name_enough else str(path), path.read_bytes()) for path in unique), columns
+            ((path.name if is_name_enough else str(path), path.read_bytes()) for path in unique),
+            columns,
+            skips_marked=skips_marked,
         )
-    except export_reader.TooManyRows:
+    except TooManyRows:
         raise click.ClickException(f"the files have more than {export_reader.MAX_ROWS:,} rows. {_SPLIT}") from None
 
 

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from typing import Any, Final
 
 from chassis.util.spreadsheets.cells import word
+from chassis.util.spreadsheets.review import Choices, is_settled
 from chassis.util.spreadsheets.table_reader import BrokenTable
 from gateway.city_workbook import cell_values, reader, staff_rows
 from gateway.city_workbook.import_plan import Difference, Origin, Plan, empty_plan, message
@@ -35,14 +36,20 @@ _FIELDS: Final = {
 _OF_OFFICE: Final = ("full_name", "credit_code", *_CONTACT, "seal")
 
 
-def make_plan(content: bytes, source: CitySource, in_use: InUse) -> Plan:
+def make_plan(
+    content: bytes, source: CitySource, in_use: InUse, choices: Choices | None = None, skips_marked: bool = False
+) -> Plan:
+    """`choices` are those of the page. The command has None."""
     plan = empty_plan()
     try:
-        rows = reader.read(content, plan)
+        rows = reader.read(content, plan, choices, skips_marked=skips_marked)
     except BrokenTable:
         plan["errors"] = [message("unreadable")]
         return plan
     except reader.TooManyRows:
+        return plan
+    if choices is not None and not all(map(is_settled, plan["reviews"])):
+        plan["errors"] = [message("undecided")]
         return plan
     if not any(rows.values()) and not plan["errors"]:
         plan["errors"].append(message("no-rows" if rows else "no-sheets"))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final, NotRequired, TypedDict
 
+from chassis.util.spreadsheets.review import Review
 from onehall.contracts.city import Directory, empty_directory
 from onehall.contracts.responses.staff_import import StaffRow
 
@@ -54,6 +55,7 @@ class Plan(TypedDict):
     differences: list[Difference]
     errors: list[Message]
     notices: list[Message]
+    reviews: list[Review]
 
 
 def empty_plan() -> Plan:
@@ -68,7 +70,12 @@ def empty_plan() -> Plan:
         differences=[],
         errors=[],
         notices=[],
+        reviews=[],
     )
+
+
+def is_undecided(plan: Plan) -> bool:
+    return any(error["rule"] == "undecided" for error in plan["errors"])
 
 
 def message(rule: str, sheet: str = "", cell: str = "", **values: object) -> Message:

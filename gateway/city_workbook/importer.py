@@ -8,8 +8,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
 
+from chassis.util.spreadsheets.review import Choices
 from gateway.city_workbook import sandbox_tasks
-from gateway.city_workbook.import_plan import Message, Plan, cell_of, message
+from gateway.city_workbook.import_plan import Message, Plan, cell_of, is_undecided, message
 from onehall.contracts.city import (
     ChangeResult,
     CitySource,
@@ -51,6 +52,7 @@ class Review:
     staff: list[StaffDifference]
     preview: ChangeResult | None = None
     directory: Directory = field(default_factory=empty_directory)
+    choices: Choices | None = None
 
     @property
     def has_changes(self) -> bool:
@@ -66,9 +68,19 @@ class Refused(Exception):
     """A service has refused to save what it had accepted in the review, because somebody has changed something."""
 
 
-async def review(content: bytes, platform: Platform, *, disable_missing: bool = False) -> Review:
+async def review(
+    content: bytes,
+    platform: Platform,
+    choices: Choices | None = None,
+    *,
+    disable_missing: bool = False,
+    skips_marked: bool = False,
+) -> Review:
+    """`choices` are those of the page. The command has None."""
     source, in_use = await platform.get_city_source(), await platform.get_in_use()
-    plan = await sandbox_tasks.plan_of(content, source, in_use)
+    plan = await sandbox_tasks.plan_of(content, source, in_use, choices, skips_marked=skips_marked)
+    if disable_missing and not is_undecided(plan):
+        plan["errors"] += _list_hidden_staff(plan)
     checked = await platform.import_staff(plan["staff"], True, disable_missing) if plan["staff"] else None
     if checked and checked["post_changes"] and source["source"] == "database":
         in_use = {**in_use, "post_changes": checked["post_changes"]}
@@ -85,7 +97,7 @@ async def review(content: bytes, platform: Platform, *, disable_missing: bool = 
             plan["notices"].append(message("missing-staff", count=checked["missing"]))
     elif disable_missing and not plan["errors"]:
         plan["errors"].append(message("nobody-listed"))
-    return Review(plan, source["revision"], in_use, disable_missing, staff, result, source["directory"])
+    return Review(plan, source["revision"], in_use, disable_missing, staff, result, source["directory"], choices)
 
 
 async def save(reviewed: Review, platform: Platform) -> None:
@@ -106,6 +118,14 @@ async def save(reviewed: Review, platform: Platform) -> None:
         if saved["errors"] or saved["remaining"] >= remaining:
             raise Refused
         remaining = saved["remaining"]
+
+
+def _list_hidden_staff(plan: Plan) -> Iterator[Message]:
+    """Somebody whom a filter hides is not missing."""
+    for sheet in plan["reviews"]:
+        is_staff = any(column["key"] == "roles" for column in sheet["columns"])
+        if is_staff and any(group["reason"] == "hidden" for group in sheet["left_out"]):
+            yield message("hidden-staff", sheet["sheet"])
 
 
 def _add_errors(plan: Plan, errors: Iterator[Message]) -> None:

@@ -1,34 +1,29 @@
-"""Finds the sheets, headings and rows in a workbook as an office has saved it. What it leaves out gets a notice."""
+"""Reads the sheets of the city's workbook into rows. The plan gets each sheet's review, or a notice."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
-from itertools import chain, islice
+from itertools import chain
 from typing import Final
 
 from xlsxwriter.utility import xl_col_to_name
 
-from chassis.util.spreadsheets import table_reader
-from chassis.util.spreadsheets.cells import folded, word
+from chassis.util.spreadsheets import layouts, table_reader
+from chassis.util.spreadsheets.cells import word
 from chassis.util.spreadsheets.footers import is_footer
-from chassis.util.spreadsheets.table_reader import BrokenTable, Table
+from chassis.util.spreadsheets.review import Choices, Reason, list_open_doubts
+from chassis.util.spreadsheets.sheet_reader import SheetReader, open_sheets
 from gateway.city_workbook.import_plan import Origin, Plan, cell_of, message
 from gateway.city_workbook.layout import LAYOUTS, Layout
 from onehall.contracts import typed
 
-_HEADING_ROWS: Final = 30
-"""The headings are in one of so many first rows."""
 _MAX_CELL: Final = 6_000
-_REMARK: Final = re.compile(r"\(.*\)|\[.*\]|【.*】|[★※]")
 _FORMULA_ERROR: Final = re.compile(r"#(?:N/A|[A-Z/0]+[!?])|Err:[0-9]+")
 # the name of an office alone is also how a list is signed
 _OFFICE_NAME: Final = re.compile(r"[^:：。]*(?:[局厅委会办室处科所]|中心|政府)(?:\s*[(（].*[)）])?")
 _COUNT: Final = re.compile(r"[0-9]*[人个条]?")
-_OUR_NOTES: Final = {sheet.note for sheet in LAYOUTS} | {column.note for sheet in LAYOUTS for column in sheet.columns}
 
 
 class TooManyRows(Exception):
@@ -56,68 +51,96 @@ class Row:
         self.plan["notices"].append(message(rule, self.origin["sheet"], self.cell(key), **values))
 
 
-@dataclass(frozen=True, slots=True)
-class _Headings:
-    """`columns` has the indexes of each key's columns. There are several if a heading is merged or repeated."""
+class _SheetLayout(layouts.Layout):
+    """A sheet's name says which kind it is, or else its headings do."""
 
-    layout: Layout
-    index: int
-    cells: list[str]
-    columns: dict[str, list[int]]
+    def __init__(self, declared: Layout) -> None:
+        super().__init__(
+            [
+                layouts.Column(
+                    column.key, column.heading, [*column.headings.split(), column.key], is_required=column.is_required
+                )
+                for column in declared.columns
+            ]
+        )
+        self.declared = declared
+        self._examples = {column.key: column.example for column in declared.columns}
 
-    @property
-    def missing(self) -> list[str]:
-        return [each.heading for each in self.layout.columns if each.is_required and each.key not in self.columns]
+    def fits(self, sheet_name: str) -> bool:
+        return _layout_named(sheet_name) in (None, self.declared)
+
+    def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
+        if not values:
+            return "empty"
+        name = _cleaned(values.get("name", ""))
+        if name and all(_cleaned(text) == self._examples[key] for key, text in values.items()):
+            return "example"
+        if len(values) > 1 and set(values.values()) == {values.get("name")}:
+            return "subheading"
+        if all(text.strip() in self.columns[key].headings for key, text in values.items()):
+            return "headings"
+        return "footer" if self._is_footer(name, values, cells) else None
+
+    def _is_footer(self, name: str, values: Mapping[str, str], cells: Sequence[str]) -> bool:
+        if _COUNT.fullmatch(name):
+            # a role such as 审批人员 reads like the label of a signature
+            is_incomplete = any(
+                self.columns[key].is_required and text.strip().isalpha() for key, text in values.items()
+            )
+            is_office = len(values) > 1 and ":" not in word("".join(cells))
+            return is_footer(cells) and bool(name or not (is_incomplete or is_office))
+        if not is_footer([name]) or _OFFICE_NAME.fullmatch(name):
+            return False
+        # a name with a full stop or a colon is no remark if it has a region or a department beside it
+        beside = (values.get(key, "").strip() for key in ("region", "department"))
+        return not any(text.isalpha() and not is_footer([text]) for text in beside)
 
 
-def read(content: bytes, plan: Plan) -> dict[str, list[Row]]:
+_LAYOUTS: Final = {layout.kind: _SheetLayout(layout) for layout in LAYOUTS}
+
+
+def read(content: bytes, plan: Plan, choices: Choices | None, *, skips_marked: bool) -> dict[str, list[Row]]:
     """Return the rows of each kind of sheet that the workbook has. Raise `BrokenTable` and `TooManyRows`."""
     found: dict[str, list[Row]] = {}
-    for table in _tables(content):
-        first = list(islice(table.rows, _HEADING_ROWS))
-        headings = _find_headings(table.name, first)
-        if headings is None or headings.missing:
-            _skip_sheet(plan, table, headings, has_rows=bool(first))
+    for sheet in open_sheets(table_reader.tables(content, shows_errors=True), list(_LAYOUTS.values()), choices):
+        layout = next(layout for layout in LAYOUTS if _LAYOUTS[layout.kind] is sheet.layout)
+        name = sheet.review["sheet"] = sheet.table.name or "CSV"
+        if not _has_table(plan, sheet, layout):
             continue
-        plan["columns"][table.name] = {key: xl_col_to_name(at[0]) for key, at in headings.columns.items()}
-        for number, cells in first[: headings.index]:
-            if not set(filter(None, cells)) <= _OUR_NOTES:
-                plan["notices"].append(message("title", table.name, str(number)))
-        rows = found.setdefault(headings.layout.kind, [])
-        for row in _rows(plan, table.name, headings, chain(first[headings.index + 1 :], table.rows)):
+        plan["reviews"].append(sheet.review)
+        plan["columns"][name] = {key: xl_col_to_name(at[0]) for key, at in sheet.indexes.items()}
+        rows = found.setdefault(layout.kind, [])
+        for row in _read_rows(plan, sheet, layout, skips_marked=skips_marked):
             rows.append(row)
-            if len(rows) > headings.layout.max_rows:
-                row.refuse("name", f"too-many-{headings.layout.kind}")
+            if len(rows) > layout.max_rows:
+                row.refuse("name", f"too-many-{layout.kind}")
                 raise TooManyRows
     return found
 
 
-def _tables(content: bytes) -> Iterator[Table]:
-    """Yield the sheets of a workbook, or a CSV file as one sheet with the separator that gives the most headings."""
-    readings = []
-    for table in table_reader.tables(content, shows_errors=True):
-        if not table.is_text:
-            yield table
-            continue
-        with suppress(BrokenTable):
-            first = list(islice(table.rows, _HEADING_ROWS))
-            if headings := _find_headings("", first):
-                readings.append((len(headings.columns), Table(chain(first, table.rows), True, "CSV")))
-    if readings:
-        yield max(readings, key=lambda reading: reading[0])[1]
-
-
-def _skip_sheet(plan: Plan, table: Table, headings: _Headings | None, *, has_rows: bool) -> None:
-    layout = _layout_named(table.name)
-    if table.is_hidden:
-        plan["notices"].append(message("hidden-sheet", table.name))
-    elif layout and has_rows:
-        missing = (headings or _Headings(layout, 0, [], {})).missing
-        plan["errors"].append(message("no-column", table.name, headings="、".join(missing)))
-    elif headings and len(headings.columns) > 1:
-        plan["notices"].append(message("incomplete-sheet", table.name, headings="、".join(headings.missing)))
-    elif has_rows:
-        plan["notices"].append(message("other-sheet", table.name))
+def _has_table(plan: Plan, sheet: SheetReader, layout: Layout) -> bool:
+    """Return whether the sheet can be read. If not, the plan says why."""
+    name = sheet.review["sheet"]
+    matched = {match.key for match in sheet.headings.matches}
+    required = [column for column in layout.columns if column.is_required]
+    missing = "、".join(column.heading for column in required if column.key not in sheet.indexes)
+    # one heading such as 名称 does not show what an unnamed sheet lists
+    is_meant = _layout_named(name) or (len(matched) > 1 and all(column.key in matched for column in required))
+    if sheet.table.is_hidden:
+        plan["notices"].append(message("hidden-sheet", name))
+    elif not sheet.first:
+        pass
+    elif not is_meant and len(matched) > 1:
+        plan["notices"].append(message("incomplete-sheet", name, headings=missing))
+    elif not is_meant:
+        plan["notices"].append(message("other-sheet", name))
+    elif missing and list_open_doubts(sheet.review) and not sheet.review["missing"]:
+        plan["reviews"].append(sheet.review)
+    elif missing:
+        plan["errors"].append(message("no-column", name, headings=missing))
+    else:
+        return True
+    return False
 
 
 def _layout_named(sheet: str) -> Layout | None:
@@ -125,84 +148,28 @@ def _layout_named(sheet: str) -> Layout | None:
     return next((layout for layout in LAYOUTS if name in layout.names.split()), None)
 
 
-def _find_headings(sheet: str, rows: list[table_reader.Row]) -> _Headings | None:
-    """Return the first row with the most headings. The sheet's name says which kind it is, or else its headings."""
-    named = _layout_named(sheet)
-    candidates = [
-        _Headings(layout, index, cells, _columns(layout, cells))
-        for index, (_, cells) in enumerate(rows)
-        for layout in ([named] if named else LAYOUTS)
-    ]
-    # one heading such as 名称 does not show what an unnamed sheet lists
-    enough = [each for each in candidates if len(each.columns) > (0 if named else 1)]
-    return max(enough, key=lambda each: (len(each.columns), not each.missing), default=None)
-
-
-def _columns(layout: Layout, cells: list[str]) -> dict[str, list[int]]:
-    written = [_REMARK.sub("", word(cell[:_MAX_CELL])) for cell in cells]
-    columns = {}
-    for column in layout.columns:
-        if heading := next((each for each in _spellings(column.key, column.headings) if each in written), None):
-            columns[column.key] = [index for index, each in enumerate(written) if each == heading]
-    return columns
-
-
-@cache
-def _spellings(key: str, headings: str) -> list[str]:
-    return [word(each) for each in (*headings.split(), key)]
-
-
-def _rows(plan: Plan, sheet: str, headings: _Headings, rows: Iterable[table_reader.Row]) -> Iterator[Row]:
-    known = set(chain(*headings.columns.values()))
-    unknown: set[int] = set()
-    for number, raw in rows:
-        cells = [_cleaned(cell) for cell in raw]
-        if not any(cells):
-            continue
-        texts = {
-            key: list(dict.fromkeys(cells[index] for index in indexes if index < len(cells) and cells[index]))
-            for key, indexes in headings.columns.items()
-        }
-        row = Row(plan, Origin(sheet=sheet, row=number), {key: each[0] for key, each in texts.items() if each})
-        if reason := _why_no_entry(row, headings, cells):
-            plan["notices"].append(message(reason, sheet, str(number)))
-            continue
-        unknown |= {index for index, cell in enumerate(cells) if cell and index not in known}
-        _check_cells(row, headings.layout, texts)
-        yield row
-    for index in sorted(unknown):
-        heading = folded(headings.cells[index]) if index < len(headings.cells) else ""
-        rule = "other-column" if heading else "unnamed-column"
-        plan["notices"].append(message(rule, sheet, xl_col_to_name(index), heading=heading))
+def _read_rows(plan: Plan, sheet: SheetReader, layout: Layout, *, skips_marked: bool) -> Iterator[Row]:
+    name = sheet.review["sheet"]
+    filled: set[int] = set()
+    for found in sheet.rows(skips_marked=skips_marked):
+        texts = {}
+        for key, (_, *others) in sheet.indexes.items():
+            # a heading may be merged or repeated
+            cells = chain([found[key]], (found.cells[at] for at in others if at < len(found.cells)))
+            texts[key] = list(dict.fromkeys(filter(None, map(_cleaned, cells))))
+        row = Row(plan, Origin(sheet=name, row=found.line), {key: text[0] for key, text in texts.items() if text})
+        if row.cells:
+            filled.update(at for at, cell in enumerate(found.cells) if cell.strip())
+            _check_cells(row, layout, texts)
+            yield row
+    named = {at for at, heading in enumerate(sheet.headings.texts) if heading.strip()}
+    plan["notices"] += [message("unnamed-column", name, xl_col_to_name(at)) for at in sorted(filled - named)]
 
 
 def _cleaned(cell: str) -> str:
     """Remove invisible characters. Line breaks stay, because they separate names and opening hours."""
     lines = (" ".join(line.split()) for line in typed.text(cell).splitlines())
     return "\n".join(filter(None, lines))
-
-
-def _why_no_entry(row: Row, headings: _Headings, cells: list[str]) -> str:
-    columns = [each for each in headings.layout.columns if each.key in headings.columns]
-    name = row["name"]
-    if all(row[each.key] == each.example for each in columns):
-        return "example"
-    if not row.cells:
-        return "no-data"
-    is_merged = len(row.cells) > 1 and set(row.cells.values()) == {name}
-    if is_merged or name == _cleaned(headings.cells[headings.columns["name"][0]]):
-        return "subheading"
-    if _COUNT.fullmatch(name):
-        # a role such as 审批人员 reads like the label of a signature
-        is_incomplete = not name and any(each.is_required and row[each.key].isalpha() for each in columns)
-        is_office = not name and len(row.cells) > 1 and ":" not in word("".join(cells))
-        return "footer" if is_footer(cells) and not (is_incomplete or is_office) else ""
-    return "footer" if is_footer([name]) and not _OFFICE_NAME.fullmatch(name) and _is_remark(row) else ""
-
-
-def _is_remark(row: Row) -> bool:
-    """A name with a full stop or a colon is no remark if it has a region or a role beside it."""
-    return not any(row[key].isalpha() and not is_footer([row[key]]) for key in ("region", "department"))
 
 
 def _check_cells(row: Row, layout: Layout, texts: dict[str, list[str]]) -> None:

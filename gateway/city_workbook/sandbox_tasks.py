@@ -12,6 +12,7 @@ import json
 from collections.abc import Sequence
 from typing import IO
 
+from chassis.util.spreadsheets.review import Choices
 from gateway.city_workbook.import_plan import Plan, empty_plan, message
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.files import sandbox_runner, zip_validation
@@ -20,13 +21,16 @@ from onehall.contracts.city import CitySource, Directory, InUse
 from onehall.contracts.responses.staff_import import ListedStaff
 
 
-async def plan_of(content: bytes, source: CitySource, in_use: InUse) -> Plan:
+async def plan_of(
+    content: bytes, source: CitySource, in_use: InUse, choices: Choices | None, *, skips_marked: bool
+) -> Plan:
     """Compare a workbook with the directory. If it cannot be read, the plan has that error."""
     if len(content) > MAX_BYTES:
         return _refused("too-large")
     try:
         # a directory is too long for the arguments of a process
-        result = await sandbox_runner.call(_plan, lambda: io.BytesIO(_line(source, in_use) + content))
+        arguments = _line(source, in_use, choices, skips_marked)
+        result = await sandbox_runner.call(_plan, lambda: io.BytesIO(arguments + content))
     except FileRefused as error:
         # `image-size` is the sandbox's reason for too much memory or time
         return _refused("too-large" if error.reason in ("zip-bomb", "image-size") else "unreadable")
@@ -51,7 +55,7 @@ def _line(*values: object) -> bytes:
 def _plan(file: IO[bytes]) -> bytes:
     from gateway.city_workbook.directory_diff import make_plan
 
-    source, in_use = json.loads(file.readline())
+    source, in_use, choices, skips_marked = json.loads(file.readline())
     content = file.read()
     if content.startswith(b"PK"):
         try:
@@ -60,7 +64,7 @@ def _plan(file: IO[bytes]) -> bytes:
             # the other rules protect those who open a file later, and nobody opens this one
             if error.reason == "zip-bomb":
                 raise
-    return json.dumps(make_plan(content, source, in_use)).encode()
+    return json.dumps(make_plan(content, source, in_use, choices, skips_marked)).encode()
 
 
 def _write(file: IO[bytes]) -> bytes:

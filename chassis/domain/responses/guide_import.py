@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Literal, NotRequired, TypedDict
 
-from onehall.contracts.responses.guide_import import ImportReport, Status, WordedDifference
+from chassis.util.spreadsheets.review import Review
+from onehall.contracts.responses.guide_import import ImportOptions, ImportReport, Status, WordedDifference
+
+
+class UploadOptions(ImportOptions, total=False):
+    """`choices` answer the doubts of the reviews. Release 0.6 asks nothing, and sends none."""
+
+    choices: dict[str, str]
 
 
 class Remark(TypedDict):
@@ -41,6 +48,7 @@ class Findings(TypedDict):
     columns: list[Readings]
     omitted: int
     has_new_departments: bool
+    reviews: list[Review]
 
 
 class UploadReport(ImportReport, total=False):

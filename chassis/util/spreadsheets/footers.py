@@ -11,8 +11,6 @@ from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified
 
-FOOTER: Final = "a total, a signature or a remark"
-
 _DATE: Final = r"[0-9]{4} ?[-/.年] ?[0-9]{1,2} ?[-/.月] ?[0-9]{1,2} ?日?(?: ?[0-9:]+)?"
 _OFFICE: Final = rf"(?:\S+(?:局|厅|委|委员会|办|办公室|办事处|中心|政府|科|处|所)(?: ?\(.*\))?)? ?(?:{_DATE})?"
 _LABELS: Final = (

@@ -65,6 +65,9 @@ class SheetReader:
         self.table = table
         # spreadsheet programs save empty rows below a list as lines of commas
         self.first, self._rest = read_ahead((row for row in table.rows if any(map(str.strip, row[1]))), HEADING_ROWS)
+        if not table.is_text and len(self.first) < HEADING_ROWS:
+            # a damaged sheet must not pass for an empty one
+            next(self._rest, None)
         self.headings = find_headings(self.first, [layout for layout in layouts if layout.fits(table.name)] or layouts)
         self.layout = self.headings.layout
         self.review = _begin_review(table)
@@ -118,6 +121,10 @@ class SheetReader:
                     raise TooManyRows(line)
                 yield row
         self._finish()
+
+    def list_lines(self) -> Iterator[tuple[int, list[str]]]:
+        """Yield all lines with a text, instead of `rows`. Raise `BrokenTable`."""
+        return chain(self.first, self._rest)
 
     def is_misaligned(self, row: SheetRow, needed: Iterable[str]) -> bool:
         """Return whether a line of a text file has too many cells, or ends before one of the needed columns."""

@@ -9,13 +9,13 @@ from typing import Any
 
 import click
 
-from chassis.util.spreadsheets import table_reader
 from cli.commands.catalogue.link_sheet import SheetReader, list_type_names, write_sheet
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
+from cli.common.sheet_review import skip_hidden
 from cli.common.tables import (
     Column,
     print_table,
@@ -45,8 +45,9 @@ _COLUMNS = (
 @click.option("--confirm-sure", is_flag=True, help="Confirm all sure proposals.")
 @click.option("--publish", is_flag=True, help="Only publish the services that an interrupted run has left.")
 @click.option("--add-type", "new_types", metavar="NAME", multiple=True, help="A new document type that FILE uses.")
+@skip_hidden
 def link_documents(
-    file: Path | None, as_json: bool, confirm_sure: bool, publish: bool, new_types: tuple[str, ...]
+    file: Path | None, as_json: bool, confirm_sure: bool, publish: bool, new_types: tuple[str, ...], skips_marked: bool
 ) -> None:
     """Link materials to document types: links > links.csv, edit it, links links.csv
 
@@ -65,7 +66,7 @@ def link_documents(
         materials = load_materials(session)
     rows = list_rows(materials, links)
     if file:
-        _save(_read_sheet(file, SheetReader(rows, links, new_types)))
+        _save(_read_sheet(file, SheetReader(rows, links, new_types), skips_marked=skips_marked))
     elif confirm_sure:
         _save(commands.accept_sure(rows))
     elif as_json:
@@ -85,9 +86,8 @@ def publish_links() -> None:
         raise click.ClickException(translate("correct these services, and run `onehall catalogue links --publish`"))
 
 
-def _read_sheet(file: Path, reader: SheetReader) -> list[Decision]:
-    with file.open("rb") as opened:
-        decisions = reader.read(opened.read(table_reader.MAX_BYTES + 1))
+def _read_sheet(file: Path, reader: SheetReader, *, skips_marked: bool) -> list[Decision]:
+    decisions = reader.read(file, skips_marked=skips_marked)
     if reader.errors:
         refuse((f"{file}:{line}: {reason}" for line, reason in reader.errors), "changed")
     return decisions

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import click
 
-from chassis.util.spreadsheets import table_reader
 from cli.commands.catalogue.document_links import publish_links
 from cli.commands.catalogue.family_sheet import FamilySheetReader, write_sheet
 from cli.common.catalogue_messages import refuse
 from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database
+from cli.common.sheet_review import skip_hidden
 from cli.common.tables import (
     Column,
     Record,
@@ -50,9 +50,15 @@ _COLUMNS = (
     help="With --confirm: whether OneHall prints the certificate, or only a decision.",
 )
 @click.option("--add-type", "new_types", metavar="NAME", multiple=True, help="A new document type that FILE uses.")
+@skip_hidden
 @with_json_lines
 def link_families(
-    file: Path | None, type_name: str | None, printed: bool | None, new_types: tuple[str, ...], as_json: bool
+    file: Path | None,
+    type_name: str | None,
+    printed: bool | None,
+    new_types: tuple[str, ...],
+    skips_marked: bool,
+    as_json: bool,
 ) -> None:
     """Say what results do: families > families.csv, edit it, families families.csv
 
@@ -71,8 +77,7 @@ def link_families(
     rows = list_family_rows(services, links)
     if file:
         reader = FamilySheetReader(rows, links, new_types)
-        with file.open("rb") as opened:
-            decisions = reader.read(opened.read(table_reader.MAX_BYTES + 1))
+        decisions = reader.read(file, skips_marked=skips_marked)
         if reader.errors:
             refuse((f"{file}:{line}: {reason}" for line, reason in reader.errors), "changed")
         _save(decisions)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
 from typing import Final
 
 from chassis.util.spreadsheets import cells, csv_writer
@@ -62,10 +63,10 @@ class FamilySheetReader:
         self._lines: dict[str, int] = {}
         self.errors: list[tuple[int, str]] = []
 
-    def read(self, content: bytes) -> list[FamilyDecision]:
+    def read(self, file: Path, *, skips_marked: bool) -> list[FamilyDecision]:
         decisions = []
         try:
-            for line, row in read_answered_rows(content, _READ):
+            for line, row in read_answered_rows(file, _READ, [_PRINTED], skips_marked=skips_marked):
                 try:
                     decisions += [self._decide(line, row, code) for code in split_cell(row["事项编码"]) or [""]]
                 except WrongRow as wrong:
@@ -82,7 +83,7 @@ class FamilySheetReader:
             return FamilyDecision([service], None)
         if row["确认"] != "是" or not {row["长期有效"], row["交回原证"]} <= {"是", "否", ""}:
             raise WrongRow(translate("确认 must be 是, 撤销 or empty; 长期有效 and 交回原证 must be 是, 否 or empty"))
-        if row.get(_PRINTED, "") not in _ANSWERS:
+        if row[_PRINTED] not in _ANSWERS:
             raise WrongRow(translate("生成电子证照 must be 是, 否 or empty"))
         effects = _read_effects(row, service)
         name = row["证照类型"]
@@ -90,7 +91,7 @@ class FamilySheetReader:
         if not is_known and not WITHOUT_DOCUMENT.issuperset(dict(effects).values()):
             raise WrongRow(translate("there is no type {name}; correct it, or use --add-type").format(name=repr(name)))
         link = ResultLink(effects, is_unlimited=row["长期有效"] == "是", is_handed_back=row["交回原证"] == "是")
-        return FamilyDecision([service], link, name, _ANSWERS[row.get(_PRINTED, "")])
+        return FamilyDecision([service], link, name, _ANSWERS[row[_PRINTED]])
 
 
 def _read_effects(row: Mapping[str, str], service: Service) -> Effects:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -17,6 +18,7 @@ from cli.common.identity_context import operator_actor
 from cli.common.key_value_options import pairs
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
+from cli.common.sheet_review import skip_hidden
 from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.report import BrokenList, Report
@@ -49,6 +51,7 @@ _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
     is_flag=True,
     help="Withdraw imported, unedited services that the list cancels, or lacks for its departments and regions.",
 )
+@skip_hidden
 def import_list(
     file: tuple[Path, ...],
     is_dry: bool,
@@ -56,6 +59,7 @@ def import_list(
     always: dict[str, str],
     changes: Path | None,
     withdraws: bool,
+    skips_marked: bool,
 ) -> None:
     """Import an official list of services with their guides.
 
@@ -72,7 +76,7 @@ def import_list(
     if changes and (changes.suffix.lower() != ".xlsx" or changes.resolve() in map(Path.resolve, file)):
         raise click.BadParameter(translate("name an .xlsx file that is not the list"), param_hint="--changes")
     try:
-        mapping = read_mapping(columns, always, report)
+        mapping = replace(read_mapping(columns, always, report), skips_marked=skips_marked)
         with Progress(translate("reading {files}").format(files=names)) as progress:
 
             def show(done: int, count: int) -> None:

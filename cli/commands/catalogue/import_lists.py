@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
-from itertools import islice
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
 import click
 
 from chassis.domain import shared_option_lists
-from chassis.util.spreadsheets import cells, csv_writer, table_reader
-from chassis.util.spreadsheets.table_reader import BrokenTable, Row
+from chassis.util.spreadsheets import csv_writer, layouts, table_reader
+from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code
+from chassis.util.spreadsheets.footers import is_labelled, is_total
+from chassis.util.spreadsheets.review import Reason
+from chassis.util.spreadsheets.sheet_reader import TooManyRows, open_sheet
+from chassis.util.spreadsheets.table_reader import BrokenTable
 from cli.commands.catalogue.import_report import translate
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
+from cli.common.sheet_review import print_review, read_file, skip_hidden
 from cli.common.suggestions import Choice
 from cli.common.tables import (
     Column,
@@ -32,13 +36,12 @@ from services.cases.catalogue.source.translations import in_all_languages
 
 MAX_ENTRIES: Final = 5_000
 MAX_LENGTH: Final = 100
-_HEADINGS: Final = {
-    "zh-Hans": ("名称", "name"),
-    "zh-Hant": ("繁体名称", "traditional"),
-    "en": ("英文名称", "english"),
-    "code": ("代码", "编码", "code"),
-}
-_ROWS_WITH_TITLES: Final = 10
+_SHEET_COLUMNS: Final = (
+    layouts.Column("zh-Hans", "名称", ("名称", "name"), usual=".*名称", is_required=True),
+    layouts.Column("zh-Hant", "繁体名称", ("繁体名称", "traditional")),
+    layouts.Column("en", "英文名称", ("英文名称", "english")),
+    layouts.Column("code", "代码", ("代码", "编码", "code"), kind="code"),
+)
 _LIST_COLUMNS: Final = (Column("CODE", "code"), Column("ENTRIES", "entries"))
 _ENTRY_COLUMNS: Final = (
     Column("CODE", "code"),
@@ -70,7 +73,7 @@ def show_lists(code: str | None, as_json: bool) -> None:
         print_list(entries, _ENTRY_COLUMNS, as_json=as_json, empty="This list has no entries.")
         return
     rows = ([*map(each["name"].get, LANGUAGES), each.get("code")] for each in shared_option_lists.get(code).entries)
-    header = [spellings[0] for spellings in _HEADINGS.values()]
+    header = [column.title for column in _SHEET_COLUMNS]
     click.echo(csv_writer.write_file([header, *map(_without_derived, rows)]), nl=False)
 
 
@@ -83,7 +86,8 @@ def _without_derived(row: list[Any]) -> list[Any]:
 @click.argument("code")
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option("--dry-run", "is_dry", is_flag=True, help="Say what would change, and change nothing.")
-def import_shared_list(code: str, file: Path, is_dry: bool) -> None:
+@skip_hidden
+def import_shared_list(code: str, file: Path, is_dry: bool, skips_marked: bool) -> None:
     """Make or replace a shared list, which questions name with `list: CODE`.
 
     The file is a workbook or CSV with the column 名称, and perhaps 代码, 英文名称 and 繁体名称. It may have 5,000 rows.
@@ -92,8 +96,7 @@ def import_shared_list(code: str, file: Path, is_dry: bool) -> None:
     if not re.fullmatch("[a-z0-9][a-z0-9-]{1,62}[a-z0-9]", code):
         raise click.BadParameter(_translate("use 3 to 64 small letters, digits and hyphens"), param_hint="CODE")
     try:
-        with file.open("rb") as opened:
-            entries, errors = _entries_of(_read(opened.read(table_reader.MAX_BYTES + 1)))
+        entries, errors = _entries_of(_read(file, skips_marked=skips_marked))
     except BrokenTable as broken:
         entries, errors = [], [(broken.args[0] or 1, broken.args[1])]
     if errors:
@@ -120,38 +123,44 @@ def import_shared_list(code: str, file: Path, is_dry: bool) -> None:
         click.echo(_translate("the list was not changed"))
 
 
-def _read(content: bytes) -> dict[int, dict[str, str]]:
-    """Return the cells of each row by its line. Raise `BrokenTable`."""
-    found = []
-    for table in table_reader.tables(content, shows_errors=True):
-        for _, headings in islice(table.rows, _ROWS_WITH_TITLES):
-            columns = _columns_of([cells.word(each) for each in headings])
-            if "zh-Hans" in columns:
-                found.append(_cells_of(table.rows, columns, len(headings) if table.is_text else None))
-                break
-        if found and table.is_text:
-            break
-    if len(found) != 1 or not 0 < len(found[0]) <= MAX_ENTRIES:
+class _ListLayout(layouts.Layout):
+    def match(self, headings: Sequence[str]) -> Iterator[layouts.Match]:
+        # offices write 学校名称. Alone in its row, that may be the sheet's title, and beside 乡镇名称 it is ambiguous
+        matches = list(super().match(headings))
+        is_clear = sum(match.rank == layouts.USUAL for match in matches) == 1 and len(set(filter(None, headings))) > 1
+        return (match for match in matches if is_clear or match.rank < layouts.USUAL)
+
+    def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
+        name = values.get("zh-Hans", "")
+        if not name:
+            return super().reason_to_skip(values, cells)
+        # an entry may be called 负责人, or Total in English
+        if is_total([name]) or is_total(cells[:1]):
+            return "total"
+        return "footer" if re.search("[:：]", name) and is_labelled([name]) else None
+
+
+def _read(file: Path, *, skips_marked: bool) -> dict[int, dict[str, str]]:
+    """Print the review, and return the cells of each row by its line. Raise `BrokenTable`."""
+    sheet = open_sheet(table_reader.tables(read_file(file), shows_errors=True), _ListLayout(_SHEET_COLUMNS), None)
+    is_ambiguous = any(doubt["kind"] == "sheet" for doubt in sheet.review["doubts"])
+    try:
+        rows = list(sheet.rows(skips_marked=skips_marked, max_rows=MAX_ENTRIES))
+    except TooManyRows:
+        rows = []
+    if not rows or is_ambiguous or sheet.review["missing"]:
         raise BrokenTable(
             0, _translate("one sheet must have the heading 名称, and 1 to {limit:,} rows", limit=MAX_ENTRIES)
         )
-    return found[0]
-
-
-def _columns_of(headings: list[str]) -> dict[str, int]:
-    columns = {key: n for n, each in enumerate(headings) for key in _HEADINGS if each in _HEADINGS[key]}
-    # offices write 学校名称 or 机构名称. Alone in its row, that may be the sheet's title
-    names = [n for n, each in enumerate(headings) if each.endswith("名称") and n not in columns.values()]
-    return {"zh-Hans": names[0]} | columns if len(names) == 1 and sum(map(bool, headings)) > 1 else columns
-
-
-def _cells_of(rows: Iterable[Row], columns: dict[str, int], width: int | None) -> dict[int, dict[str, str]]:
     found = {}
-    for line, row in islice((each for each in rows if "".join(each[1]).strip()), MAX_ENTRIES + 1):
-        if width and any(row[width:]):
-            raise BrokenTable(line, _translate("more cells than headings; put a name with a comma in quotation marks"))
-        texts = {key: typed.text(cells.folded(row[index])) for key, index in columns.items() if index < len(row)}
-        found[line] = {key: csv_writer.unescape_formula(text) for key, text in texts.items() if text}
+    for row in rows:
+        if sheet.is_misaligned(row, ()):
+            raise BrokenTable(
+                row.line, _translate("more cells than headings; put a name with a comma in quotation marks")
+            )
+        texts = {key: typed.text(folded(cell)) for key, cell in row.values.items()}
+        found[row.line] = {key: csv_writer.unescape_formula(text) for key, text in texts.items() if text}
+    print_review(str(file), sheet.review)
     return found
 
 
@@ -164,7 +173,9 @@ def _entries_of(rows: dict[int, dict[str, str]]) -> tuple[list[ListEntry], list[
             continue
         if max(map(len, row.values())) > MAX_LENGTH:
             errors.append((line, _translate("a cell has more than {limit} characters; shorten it", limit=MAX_LENGTH)))
-        code = cells.plain_code(row.pop("code", ""))
+        code = plain_code(row.pop("code", ""))
+        if ROUNDED.search(code):
+            errors.append((line, _translate("the code is rounded; format its column as text, and type it again")))
         for each in filter(None, (row["zh-Hans"], code)):
             first = lines.setdefault(shared_option_lists.search_key(each), line)
             if first != line:

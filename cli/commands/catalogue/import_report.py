@@ -17,6 +17,7 @@ import click
 from chassis.domain.responses.guide_import import Reading
 from chassis.util.english_templates import TemplateCatalogue
 from cli.common import i18n
+from cli.common.sheet_review import print_review
 from services.cases.catalogue.data_import.importer import ReadList
 from services.cases.catalogue.data_import.report import Line, Report, group_lines
 from services.cases.catalogue.source import publishing
@@ -46,7 +47,13 @@ class ImportPrinter:
         self._report, self._is_dry = report, is_dry
 
     def print_readings(self) -> None:
-        """Print the ignored columns, and in a dry run how all other columns and their words were read."""
+        """Print how the tables were read, and in a dry run also their words."""
+        for name, review in self._report.reviews.items():
+            # the lines below name the ignored columns, and in a dry run all
+            shown = review.copy()
+            shown["ignored"] = []
+            shown["columns"] = [column for column in review["columns"] if column["is_hidden"] or not self._is_dry]
+            print_review(name, shown, err=not self._is_dry)
         for table in findings.list_headings(self._report):
             if self._is_dry:
                 self._echo("Columns of {table}, with the number of filled cells:", table=table["name"])

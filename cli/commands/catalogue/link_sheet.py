@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Final
 
 from chassis.util.spreadsheets import cells, csv_writer, table_reader
+from chassis.util.spreadsheets.layouts import Column, Layout
+from chassis.util.spreadsheets.review import Reason
+from chassis.util.spreadsheets.sheet_reader import open_sheet
 from chassis.util.spreadsheets.table_reader import BrokenTable
 from cli.common.i18n import translate
+from cli.common.sheet_review import print_review, read_file
 from onehall.contracts.questions.form import Holder
 from services.cases.catalogue.links.model import Link, Links, Target, normalize
 from services.cases.item_editing.linking.commands import MAX_TYPES, Decision, find_or_make_type, is_type_name
@@ -55,10 +60,10 @@ class SheetReader:
         self._lines: dict[Target, int] = {}
         self.errors: list[tuple[int, str]] = []
 
-    def read(self, content: bytes) -> list[Decision]:
+    def read(self, file: Path, *, skips_marked: bool) -> list[Decision]:
         decisions = []
         try:
-            for line, row in read_answered_rows(content, _READ):
+            for line, row in read_answered_rows(file, _READ, skips_marked=skips_marked):
                 try:
                     decisions.append(self._read_decision(line, row))
                 except WrongRow as wrong:
@@ -98,21 +103,32 @@ class SheetReader:
         return targets
 
 
-def read_answered_rows(content: bytes, columns: Sequence[str]) -> Iterator[tuple[int, dict[str, str]]]:
-    for table in table_reader.tables(content, shows_errors=True):
-        _, first = next(table.rows, (0, []))
-        headings = [cells.word(heading) for heading in first]
-        if not set(columns) <= set(headings):
-            continue
-        for line, values in table.rows:
-            texts = (csv_writer.unescape_formula(cells.folded(value)) for value in values)
-            row = dict.fromkeys(columns, "") | dict(zip(headings, texts, strict=False))
-            if row["确认"]:
-                yield line, row
-        return
-    raise BrokenTable(
-        0, translate("the first row must have the headings {headings}").format(headings=", ".join(columns))
-    )
+class _DecisionLayout(Layout):
+    def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
+        # most cells may be empty, and a material may be named like a remark
+        return None if len(set(values.values())) > 1 else super().reason_to_skip(values, cells)
+
+    def is_shifted(self, cells: Sequence[str], width: int) -> bool:
+        """People add notes beside the last column."""
+        return False
+
+
+def read_answered_rows(
+    file: Path, required: Sequence[str], optional: Sequence[str] = (), *, skips_marked: bool
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Print the review, and yield the rows with an answer in 确认. Raise `BrokenTable`."""
+    columns = [
+        Column(heading, heading, [heading], is_required=heading in required) for heading in (*required, *optional)
+    ]
+    sheet = open_sheet(table_reader.tables(read_file(file), shows_errors=True), _DecisionLayout(columns), None)
+    if sheet.review["missing"]:
+        raise BrokenTable(
+            0, translate("a sheet must have the headings {headings}").format(headings=", ".join(required))
+        )
+    answered = [row for row in sheet.rows(skips_marked=skips_marked) if cells.folded(row["确认"])]
+    print_review(str(file), sheet.review)
+    for row in answered:
+        yield row.line, {key: csv_writer.unescape_formula(cells.folded(row[key])) for key in sheet.layout.columns}
 
 
 def split_cell(cell: str) -> list[str]:

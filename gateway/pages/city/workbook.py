@@ -18,13 +18,14 @@ from starlette.responses import RedirectResponse, Response
 from chassis.util import clock
 from gateway import city
 from gateway.city_workbook import importer, sandbox_tasks
+from gateway.city_workbook.import_plan import is_undecided
 from gateway.city_workbook.importer import Review
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import LIMITS, report_of
 from gateway.files.download_names import attachment
-from gateway.files.multipart import FileForm
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.pages.account.security import Owner
+from gateway.pages.tables.upload import HELD, hold, read_upload
 from gateway.rpc_methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
@@ -85,22 +86,22 @@ async def download_filled(page: ThisPage) -> Response:
 @router.post("")
 async def preview(page: ThisPage) -> Response:
     _require_operator(page)
-    form, content = FileForm(page.request), bytearray()
-    if await form.next_file():
-        async for piece in form.pieces():
-            # browsers show the response only when they have sent everything
-            content += piece if len(content) <= MAX_BYTES else b""
-    await form.read_rest()
-    page.require_same_opener(form.fields)
+    upload = await read_upload(page, MAX_BYTES)
     _require_operator(page)
-    if not content:
-        return _render(page, 422, fault=page.translate("workbook.choose-file"))
-    disable_missing = "disable_missing" in form.fields
+    if not upload.content:
+        reason = "workbook.expired" if HELD in upload.posted else "workbook.choose-file"
+        return _render(page, 422, fault=page.translate(reason))
+    disable_missing = "disable_missing" in upload.posted
     try:
-        reviewed = await importer.review(bytes(content), _Services(page), disable_missing=disable_missing)
+        reviewed = await importer.review(
+            upload.content, _Services(page), upload.choices, disable_missing=disable_missing
+        )
     except ServiceUnavailable:
         return _render(page, 503, fault=page.translate("workbook.not-checked"))
-    return await _preview(page, bytes(content), reviewed)
+    if is_undecided(reviewed.plan):
+        held = await hold(page, upload.content)
+        return _render(page, reviews=reviewed.plan["reviews"], held=held, disables_missing=disable_missing)
+    return await _preview(page, upload.content, reviewed)
 
 
 @router.post("/import")
@@ -119,13 +120,15 @@ async def confirm(page: ThisPage) -> Response:
 
 async def _import(page: Page, shown: dict[str, Any]) -> Response:
     content, services = shown["content"], _Services(page)
-    reviewed = await importer.review(content, services, disable_missing=shown["disable_missing"])
+    # Version skew with 0.6: its previews have no choices, and show all rows.
+    choices = shown.get("choices")
+    reviewed = await importer.review(content, services, choices, disable_missing=shown["disable_missing"])
     if reviewed.digest != shown["digest"] or reviewed.plan["errors"]:
         return await _preview(page, content, reviewed, has_changed=True)
     try:
         await importer.save(reviewed, services)
     except (importer.Refused, TextChanged):
-        reviewed = await importer.review(content, services, disable_missing=shown["disable_missing"])
+        reviewed = await importer.review(content, services, choices, disable_missing=shown["disable_missing"])
         return await _preview(page, content, reviewed, has_changed=True)
     await city.refresh(page.rpc)
     done = "invited" if any(each["invitation"] for each in reviewed.staff) else "saved"
@@ -149,6 +152,8 @@ def _render(page: Page, status: int = 200, **values: Any) -> Response:
         "fault": "",
         "report": None,
         "sealed": "",
+        "reviews": [],
+        "held": "",
         "has_changed": False,
         "disables_missing": False,
     }
@@ -169,7 +174,13 @@ async def _preview(page: Page, content: bytes, reviewed: Review, *, has_changed:
     sealed = await asyncio.to_thread(_seal, page, content, reviewed) if can_import else ""
     status = 422 if report.errors else 409 if has_changed and can_import else 200
     return _render(
-        page, status, report=report, sealed=sealed, has_changed=has_changed, disables_missing=reviewed.disables_missing
+        page,
+        status,
+        report=report,
+        reviews=reviewed.plan["reviews"],
+        sealed=sealed,
+        has_changed=has_changed,
+        disables_missing=reviewed.disables_missing,
     )
 
 
@@ -177,6 +188,7 @@ def _seal(page: Page, content: bytes, reviewed: Review) -> str:
     shown = {
         "content": base64.b64encode(zlib.compress(content, 1)).decode(),
         "digest": reviewed.digest,
+        "choices": reviewed.choices,
         "disable_missing": reviewed.disables_missing,
         "by": page.signed_in.actor.subject,
         "until": clock.timestamp() + PREVIEW_SECONDS,

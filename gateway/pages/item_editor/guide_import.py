@@ -9,7 +9,8 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.guide_import import ServiceDifference
+from chassis.domain.responses.guide_import import ServiceDifference, UploadOptions
+from chassis.util.spreadsheets.review import list_open_doubts
 from gateway.files import list_upload
 from gateway.files.download_names import attachment
 from gateway.files.errors import FileRefused
@@ -17,12 +18,14 @@ from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.pages.item_editor.import_differences import describe_differences, write_workbook
+from gateway.pages.tables.upload import read_choices
 from gateway.problems import describe_error
+from gateway.rpc.calls import UnknownMethod
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.responses.guide_import import ImportOptions, Kind
+from onehall.contracts.responses.guide_import import Kind
 
 HERE: Final = "/operator/imports"
 router = APIRouter(prefix=HERE)
@@ -52,11 +55,12 @@ async def upload_list(page: ThisPage) -> Response:
         await posted.read_rest()
         reason = "guide-import.unreadable" if error.reason == "broken" else "guide-import.too-large"
         return _render_form(page, posted.fields, page.translate(reason))
-    options = ImportOptions(
+    options = UploadOptions(
         files=list(files),
         language=page.translate.language,
         always={column: value for column in _SUPPLIED if (value := text_in(posted.fields, column))},
         columns=text_in(posted.fields, "columns"),
+        choices={},
     )
     try:
         upload = await page.call(cases.begin_guide_import, options, content)
@@ -77,6 +81,18 @@ async def continue_import(page: ThisPage, upload: str) -> Response:
         await page.call(cases.continue_guide_import, upload, text_in(posted, "_version"), "withdraws" in posted)
     except InvalidInput as error:
         return await _render_import(page, upload, 0, describe_error(error.faults[0], page.translate))
+    return RedirectResponse(f"{HERE}/{upload}", 303)
+
+
+@router.post("/{upload:code}/choices")
+async def decide_import(page: ThisPage, upload: str) -> Response:
+    try:
+        await page.call(cases.decide_guide_import, upload, read_choices(await page.form()))
+    except InvalidInput as error:
+        return await _render_import(page, upload, 0, describe_error(error.faults[0], page.translate))
+    except UnknownMethod:
+        # Version skew with 0.6: it asks nothing.
+        return await _render_import(page, upload, 0, page.translate("guide-import.upgrading"))
     return RedirectResponse(f"{HERE}/{upload}", 303)
 
 
@@ -120,6 +136,8 @@ async def _render_import(page: Page, upload: str, offset: int, fault: str = "") 
     # in a thread, because comparing a page of services takes a fifth of a second
     differences = await asyncio.to_thread(describe_differences, found["differences"], page.translate)
     is_running = found["status"] in ("checking", "saving")
+    findings = found["report"].get("findings")
+    reviews = findings["reviews"] if findings else []
     return page.render(
         "item_editor/import.html",
         409 if fault else 200,
@@ -127,6 +145,8 @@ async def _render_import(page: Page, upload: str, offset: int, fault: str = "") 
         found=found,
         differences=differences,
         is_running=is_running,
+        reviews=reviews,
+        must_decide=found["status"] == "refused" and any(map(list_open_doubts, reviews)),
         kinds=get_args(Kind),
         url=f"{HERE}/{upload}",
         next_offset=offset + _PAGE_SIZE,

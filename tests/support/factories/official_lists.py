@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 import openpyxl
+from openpyxl.styles import Font
 
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.source.compiler import compile_source
@@ -51,6 +52,17 @@ def as_workbook(table: Iterable[Sequence[object]], *merged: str) -> bytes:
         book.active.append(row)
     for cells in merged:
         book.active.merge_cells(cells)
+    return saved(book)
+
+
+def with_marks(content: bytes, *, hidden: Iterable[int] = (), struck: Iterable[int] = (), sheet: int = 0) -> bytes:
+    """Return the workbook with these rows hidden, and those struck through."""
+    book = openpyxl.load_workbook(io.BytesIO(content))
+    for line in hidden:
+        book.worksheets[sheet].row_dimensions[line].hidden = True
+    for line in struck:
+        for cell in book.worksheets[sheet][line]:
+            cell.font = Font(strike=True)
     return saved(book)
 
 

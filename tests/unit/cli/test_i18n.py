@@ -25,6 +25,7 @@ CHINESE = ("zh-Hans", "zh-Hant")
 TRANSLATED_SOURCES = [
     *find_files("cli/local", "*.py"),
     ROOT / "cli/common/output.py",
+    ROOT / "cli/common/sheet_review.py",
     ROOT / "cli/commands/queues.py",
     ROOT / "cli/commands/catalogue/open_and_close.py",
     ROOT / "cli/commands/catalogue/document_links.py",

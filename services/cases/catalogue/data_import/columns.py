@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from chassis.util import yaml_files
 from chassis.util.spreadsheets.cells import word
+from chassis.util.spreadsheets.review import Choices
 from services.cases.catalogue.data_import.report import Line, Report
 from services.cases.catalogue.data_import.text_cleanup import plain_text
 
@@ -21,6 +22,10 @@ _PARTS: Final = ("columns", "values", "always")
 @cache
 def _vocabulary() -> Any:
     return yaml_files.read_shipped(Path(__file__).with_name("vocabulary.yaml"))
+
+
+def list_columns() -> list[str]:
+    return list(_vocabulary()["columns"])
 
 
 def headings_of(column: str) -> list[str]:
@@ -54,11 +59,17 @@ def labels(code_list: str) -> dict[str, str]:
 @dataclass(frozen=True, slots=True)
 class ColumnMapping:
     """`columns` maps headings to our columns, `values` the words in a column to known ones, and `always` has the values
-    of empty cells and missing columns."""
+    of empty cells and missing columns.
+
+    `choices` are the answers on the page, and None for the command, which leaves out hidden and struck rows only with
+    `skips_marked`.
+    """
 
     columns: Mapping[str, str] = field(default_factory=dict)
     values: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     always: Mapping[str, str] = field(default_factory=dict)
+    choices: Choices | None = None
+    skips_marked: bool = False
 
     def find_column(self, heading: str) -> tuple[int, str] | None:
         """Return the rank and the column of a heading."""

@@ -12,7 +12,8 @@ from typing import Final
 from chassis.util.spreadsheets.cells import word
 from services.cases.catalogue.data_import.code_mapping import Words
 from services.cases.catalogue.data_import.columns import headings_of, label_of
-from services.cases.catalogue.data_import.sheet_reader import CORE, NAMES, Row, Table
+from services.cases.catalogue.data_import.guide_layout import NAMES
+from services.cases.catalogue.data_import.sheet_reader import CORE, OWN_SERVICE, Row, Table
 
 _IDENTITY: Final = (*CORE, "main_item", "variant", "variant_code")
 _MATERIAL: Final = ("material", "necessity", "is_required", "may_follow", "original", "material_hint", "needed_if")
@@ -153,6 +154,10 @@ class GuideCollector:
                 self._report.warn(table.line, "this sheet is ignored: it is no list of services, and refers to none")
                 headings = self._report.headings[table.line.table]
                 headings[:] = [each._replace(column=None) for each in headings]
+                review = self._report.reviews.get(table.line.table)
+                # the choice of a column may yet make it a list
+                if review and all(doubt["kind"] != "column" for doubt in review["doubts"]):
+                    del self._report.reviews[table.line.table]
         elif unused:
             best = max(unused, key=lambda table: len(table.columns))
             missing = ", ".join(f"{each} ({', '.join(headings_of(each)[:3])})" for each in best.missing(self._mapping))
@@ -212,7 +217,7 @@ def _key(row: Row, column: str) -> tuple[str, str]:
 def _fill_down(rows: Sequence[Row]) -> None:
     """Give a row without a service that of the row above, because merged cells are empty in a text file."""
     for above, row in pairwise(rows):
-        if row.cells.keys() & {"item_code", "variant_code", "task_guid", "name", "main_item"}:
+        if row.cells.keys() & OWN_SERVICE:
             continue
         if row["variant"]:
             inherited = [*CORE, "parent_region", "main_item"]

@@ -13,6 +13,7 @@ from typing import Final
 
 from chassis.domain.department_codes import department_of, name_of
 from chassis.util.spreadsheets.cells import ROUNDED
+from chassis.util.spreadsheets.review import list_open_doubts
 from onehall.contracts import region_code
 from onehall.contracts.city import Directory, Text
 from services.cases.catalogue.data_import.code_mapping import Words, meaning_of
@@ -62,6 +63,8 @@ class ListReader:
         reader = TableReader(self._words.mapping, self._report)
         collector = GuideCollector(self._words)
         guides = collector.collect([reader.read(name, content) for name, content in files])
+        if self._words.mapping.choices is not None:
+            self._require_decisions()
         by_material = tables_by_material(guides)
         listed = [(guide.head, source) for guide in guides if (source := self._source(guide, by_material))]
         self._report.require_no_errors()
@@ -79,6 +82,13 @@ class ListReader:
         assign_services(sources, by_code)
         unlisted = {code: item for code, item in by_code.items() if code not in lines}
         return ReadList(sources, lines, self._report, self._find_cancelled(collector.cancelled, unlisted))
+
+    def _require_decisions(self) -> None:
+        undecided = [name for name, review in self._report.reviews.items() if list_open_doubts(review)]
+        for name in undecided:
+            self._report.error(Line(name, 0), "decide how this table is read")
+        if undecided:
+            self._report.require_no_errors()
 
     def _find_cancelled(self, guides: list[Guide], unlisted: Mapping[str, Description]) -> set[str]:
         # a reader with its own report, because an error in a cancelled row must not refuse the list

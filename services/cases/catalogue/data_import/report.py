@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chassis.util.english_templates import TemplateCatalogue
+from chassis.util.spreadsheets.review import Review
 
 MESSAGES = TemplateCatalogue(Path(__file__).with_name("zh-Hans.po"))
 
@@ -44,6 +45,7 @@ class Report:
     """Messages are English templates, which are translated into the operator's `language`.
 
     `directory_warnings` concern no single line. `readings` has the lines of each column, written word and meaning.
+    `reviews` are by the names of their tables. `is_partial` says that hidden rows were left out.
     """
 
     language: str = "en"
@@ -53,6 +55,8 @@ class Report:
     directory_warnings: list[str] = field(default_factory=list)
     has_new_departments: bool = False
     headings: dict[str, list[Heading]] = field(default_factory=dict)
+    reviews: dict[str, Review] = field(default_factory=dict)
+    is_partial: bool = False
     readings: dict[tuple[str, str, str], set[Line]] = field(default_factory=lambda: defaultdict(set))
 
     def text(self, template: str, **values: object) -> str:

@@ -10,17 +10,20 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import chain, islice
+from itertools import islice
 from typing import Any, Final, NamedTuple
 
-from chassis.util.spreadsheets import table_reader
+from chassis.util.spreadsheets.cells import folded
+from chassis.util.spreadsheets.review import Review
+from chassis.util.spreadsheets.review_text import ReviewText
+from chassis.util.spreadsheets.sheet_reader import SheetReader, TooManyRows, open_sheets
 from chassis.util.spreadsheets.table_reader import BrokenTable, Table, tables
 from onehall.contracts import typed
 from onehall.contracts.encodings import decode
 from services.cases.integrations.legacy_import import status_mapping
 from services.cases.integrations.legacy_import.column_mapping import Columns
-from services.cases.integrations.legacy_import.export_layouts import ANSWER, CASES, STATE
-from services.cases.integrations.legacy_import.header_detection import ROWS, Header, find_header
+from services.cases.integrations.legacy_import.export_layouts import ANSWER, CASES, STATE, TABLES, UNUSED
+from services.cases.integrations.legacy_import.header_detection import ExportLayout
 
 MAX_ROWS: Final = 200_000
 """The maximum number of rows in all files of a run. They are in memory together."""
@@ -35,10 +38,6 @@ _WHOLE: Final = re.compile(r"\A([0-9]+)\.0\Z")
 _WRAPPED: Final = re.compile(r'\s*\{\s*"[^"]*"\s*:\s*(?=\[)')
 """Matches the beginning of a file whose rows are the list in a single object, as some programs export them."""
 _BETWEEN: Final = re.compile(r"[\s,\[\]]*")
-
-
-class TooManyRows(ValueError):
-    """The files have more than `MAX_ROWS` rows."""
 
 
 class FileIssue(NamedTuple):
@@ -69,12 +68,13 @@ class Row(NamedTuple):
 class Export:
     """Everything that was read. `rows` has the rows of each table, also if it has none. `errors` are about files and
     rows that could not be read, and `broken_sheets` about lists of cases in a workbook that lack a column. `remarks`
-    name the sheets, columns and lines that are skipped."""
+    name the sheets, columns and lines that are skipped. `reviews` say what else there is to know about each table."""
 
     rows: dict[str, list[Row]] = field(default_factory=dict)
     errors: list[FileIssue] = field(default_factory=list)
     broken_sheets: list[FileIssue] = field(default_factory=list)
     remarks: list[FileIssue] = field(default_factory=list)
+    reviews: dict[str, Review] = field(default_factory=dict)
 
     def count_states(self) -> Counter[tuple[str, str | None]]:
         """Count the cases by the word for their state, and the state as which it is read."""
@@ -82,11 +82,12 @@ class Export:
         return Counter((row.state_word[:40], status_mapping.state(str(row.values[STATE]))) for row in rows)
 
 
-def read(files: Iterable[tuple[str, bytes]], columns: Columns) -> Export:
+def read(files: Iterable[tuple[str, bytes]], columns: Columns, *, skips_marked: bool = False) -> Export:
     """Read files, each given by its name and content. Raise `TooManyRows` before any row is interpreted."""
     export = Export()
+    layouts = [ExportLayout(table, columns) for table in TABLES]
     for name, content in files:
-        file = _File(name, columns, export)
+        file = _File(name, layouts, export, skips_marked)
         try:
             if content.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] in (b"{", b"["):
                 file.read_objects(decode(content))
@@ -108,19 +109,12 @@ def _cleaned(row: Row, columns: Columns, *, is_case: bool) -> Row:
     return Row(row.file, row.line, columns.completed(values, is_case=is_case), state_word)
 
 
-class _Sheet(NamedTuple):
-    """A table whose first rows were read to find its header."""
-
-    header: Header
-    first: Sequence[table_reader.Row]
-    table: Table
-
-
 @dataclass(frozen=True, slots=True)
 class _File:
     name: str
-    columns: Columns
+    layouts: Sequence[ExportLayout]
     export: Export
+    skips_marked: bool
 
     def add_error(self, line: int, reason: str) -> None:
         self.export.errors.append(FileIssue(self.name, line, reason))
@@ -133,97 +127,107 @@ class _File:
     def _require_room(self) -> None:
         export = self.export
         if max(sum(map(len, export.rows.values())), len(export.errors), len(export.remarks)) > MAX_ROWS:
-            raise TooManyRows
+            raise TooManyRows(0)
 
     def read_tables(self, content: bytes) -> None:
-        found = list(self._sheets(content))
+        found = open_sheets(tables(content), self.layouts, None)
         if not found:
             raise BrokenTable(0, "this is not valid CSV")
-        best = max(found, key=lambda sheet: sheet.header.rank)
-        if best.header.missing:
+        best = max(found, key=lambda sheet: sheet.headings.rank)
+        if error := self._explain_missing(best):
             # an error in the first lines is the better explanation
-            next(best.table.rows, None)
-            raise BrokenTable(best.first[best.header.at][0] if best.header.indexes else 0, best.header.error_message)
-        # a text is one table, and only one separator is right
-        sheets = [best] if best.table.is_text else [each for each in found if each.first or each.table.is_hidden]
-        has_several = sum(bool(each.first) for each in sheets) > 1
+            list(islice(best.list_lines(), len(best.first) + 1))
+            raise BrokenTable(best.headings.line, error)
+        sheets = [sheet for sheet in found if sheet.first or sheet.table.is_hidden]
+        has_several = sum(bool(sheet.first) for sheet in sheets) > 1
         for sheet in sheets:
             is_named = has_several or sheet.table.is_hidden
             file = replace(self, name=f"{self.name}[{sheet.table.name}]") if is_named else self
             file.read_sheet(sheet)
 
-    def read_sheet(self, sheet: _Sheet) -> None:
-        header = sheet.header
+    def read_sheet(self, sheet: SheetReader) -> None:
+        error = self._explain_missing(sheet)
         if sheet.table.is_hidden:
             self.remark(0, "skipped: this sheet is hidden")
-        elif not header.missing:
+        elif not error:
             try:
                 self._read_rows(sheet)
             except BrokenTable as broken:
                 line, reason = broken.args
                 self.add_error(line, f"{reason}. The rest of the file was not read")
-        elif header.table == CASES and header.rank[0] >= _LIKELY_A_LIST:
-            self.export.broken_sheets.append(FileIssue(self.name, sheet.first[header.at][0], header.error_message))
+            self._report_review(sheet)
+        elif self._get_layout(sheet).table == CASES and sheet.headings.rank[0] >= _LIKELY_A_LIST:
+            self.export.broken_sheets.append(FileIssue(self.name, sheet.headings.line, error))
         else:
             self.remark(sheet.first[0][0], "skipped: this sheet has no columns of a case")
 
-    def _sheets(self, content: bytes) -> Iterator[_Sheet]:
-        for table in tables(content):
-            if table.is_text:
-                first, rest = table_reader.read_ahead(_filled(table), ROWS)
-            else:
-                rest = _filled(table)
-                first = list(islice(rest, ROWS))
-            yield _Sheet(find_header(first, self.columns), first, replace(table, rows=rest))
+    def _get_layout(self, sheet: SheetReader) -> ExportLayout:
+        return next(layout for layout in self.layouts if layout is sheet.layout)
 
-    def _read_rows(self, sheet: _Sheet) -> None:
-        header, titles = sheet.header, sheet.first[sheet.header.at][1]
-        self.export.rows.setdefault(header.table, [])
-        self._name_ignored(header, titles)
-        # printed lists repeat the header on each page
-        rows = (row for row in chain(sheet.first[header.at + 1 :], sheet.table.rows) if row[1] != titles)
-        first, rest = table_reader.read_ahead(rows, MAX_ROWS + 1)
-        # counting rows is much quicker than converting their cells
-        if len(first) > MAX_ROWS and not header.reason_to_skip(first[-1][1]):
-            raise TooManyRows
-        for line, cells in chain(first, rest):
-            if reason := header.reason_to_skip(cells):
-                self.remark(line, f"skipped: {reason}")
-            elif sheet.table.is_text and (len(cells) < header.min_cells or any(map(str.strip, cells[len(titles) :]))):
-                self.add_error(line, f"the line has {len(cells)} cells, but the header has {len(titles)}")
-            else:
-                self._add(header, line, header.values_in(cells))
+    def _explain_missing(self, sheet: SheetReader) -> str:
+        return self._get_layout(sheet).explain_missing(sheet.indexes)
 
-    def _name_ignored(self, header: Header, titles: Sequence[str]) -> None:
-        if ignored := header.list_ignored(titles):
+    def _read_rows(self, sheet: SheetReader) -> None:
+        layout = self._get_layout(sheet)
+        self.export.rows.setdefault(layout.table, [])
+        self._name_ignored(sheet)
+        for row in sheet.rows(skips_marked=self.skips_marked and can_skip_marked(sheet.review), max_rows=MAX_ROWS):
+            if sheet.is_misaligned(row, layout.needed):
+                width = len(sheet.headings.texts)
+                self.add_error(row.line, f"the line has {len(row.cells)} cells, but the header has {width}")
+            else:
+                self._add(layout.table, row.line, row.values)
+
+    def _report_review(self, sheet: SheetReader) -> None:
+        """Each skipped line gets a remark, and the review keeps the rest."""
+        review, unused = sheet.review, UNUSED.get(self._get_layout(sheet).table, ())
+        groups = review["left_out"]
+        review["left_out"] = [group for group in groups if group["reason"] in ("title", "headings")]
+        for group in groups:
+            if group not in review["left_out"]:
+                for line in group["lines"]:
+                    self.remark(line, f"skipped: {ReviewText('en').reason(group['reason'])}")
+        review["columns"] = [column for column in review["columns"] if column["key"] not in unused]
+        review["ignored"], review["faults"] = [], []
+        self.export.reviews[self.name] = review
+
+    def _name_ignored(self, sheet: SheetReader) -> None:
+        unused = UNUSED.get(self._get_layout(sheet).table, ())
+        used = {indexes[0] for key, indexes in sheet.indexes.items() if key not in unused}
+        if ignored := [
+            folded(text)[:40] for at, text in enumerate(sheet.headings.texts) if at not in used and text.strip()
+        ]:
             self.remark(0, f"these columns are ignored: {', '.join(ignored)}")
 
     def read_objects(self, text: str) -> None:
-        """Read JSON: one object on each line, or a list of objects."""
-        headers: dict[tuple[str, ...], Header] = {}
+        """Read JSON: one object on each line, or a list of objects. Their keys are read like headings."""
+        sheets: dict[tuple[str, ...], SheetReader] = {}
         for line, parsed in _objects(text):
             if not isinstance(parsed, dict):
                 raise BrokenTable(line, "this is no JSON object")
             form = parsed.pop("form", None)
             names = tuple(parsed)
-            if names not in headers:
-                headers[names] = find_header([(line, list(names))], self.columns)
-                self._name_ignored(headers[names], () if headers[names].missing else names)
-            header = headers[names]
-            if header.missing:
-                self.add_error(line, header.error_message)
+            if names not in sheets:
+                sheets[names] = SheetReader(Table(iter([(line, list(names))]), is_text=True), self.layouts, None)
+                if not self._explain_missing(sheets[names]):
+                    self._name_ignored(sheets[names])
+            sheet = sheets[names]
+            if error := self._explain_missing(sheet):
+                self.add_error(line, error)
                 continue
+            values = {key: _plain(parsed[names[indexes[0]]]) for key, indexes in sheet.indexes.items()}
             answers = {f"{ANSWER}{name}": value for name, value in form.items()} if isinstance(form, dict) else {}
-            self._add(header, line, header.values_in([_plain(value) for value in parsed.values()]) | answers)
+            self._add(self._get_layout(sheet).table, line, values | answers)
 
-    def _add(self, header: Header, line: int, values: Mapping[str, Any]) -> None:
-        self.export.rows.setdefault(header.table, []).append(Row(self.name, line, values))
+    def _add(self, table: str, line: int, values: Mapping[str, Any]) -> None:
+        self.export.rows.setdefault(table, []).append(Row(self.name, line, values))
         self._require_room()
 
 
-def _filled(table: Table) -> Iterator[table_reader.Row]:
-    # spreadsheet programs save empty rows below a list as lines of commas
-    return (row for row in table.rows if any(cell.strip() for cell in row[1]))
+def can_skip_marked(review: Review) -> bool:
+    """Only a plain list of cases may lose rows. In other tables, a hidden row may say that a case has ended."""
+    keys = {column["key"] for column in review["columns"]}
+    return "applyer_name" in keys and "cd_time" not in keys
 
 
 def _value(cell: Any) -> Any:

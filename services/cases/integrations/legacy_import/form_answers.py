@@ -3,6 +3,7 @@ missing."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
@@ -18,6 +19,7 @@ from services.cases.integrations.legacy_import.legacy_case import LegacyCase
 from services.cases.rules import validation
 
 _SOURCE: Final = "former-system"
+_ROUNDED_NUMBER: Final = re.compile(r"[0-9](?:\.[0-9]+)?E\+[0-9]{2}", re.IGNORECASE)
 _YES: Final = ("是", "有", "true", "1", "yes", "y")
 _NO: Final = ("否", "无", "false", "0", "no", "n")
 
@@ -31,6 +33,9 @@ def answers_of(legacy: LegacyCase, errors: list[str]) -> dict[str, Any]:
             errors.append(f"form.{name}: {item.code} has no such field. Its fields are {', '.join(fields)}")
             continue
         if _is_date(fields[name], raw) and is_no_answer(raw, is_birth="birth" in name):
+            continue
+        if isinstance(raw, str) and _ROUNDED_NUMBER.fullmatch(raw):
+            errors.append(f"form.{name}: a spreadsheet has rounded this number; export it as text")
             continue
         found = fitting(item, name, _meant(fields[name], raw))
         if found is None:

@@ -74,7 +74,8 @@ def _list_gone(
 ) -> Iterator[Difference]:
     """A list speaks only for its own departments in its own regions. Those of the stored versions count, because the
     list of a successor need not have the services that it has inherited."""
-    regions = {region for _, region in offices}
+    # a service that a filter hides is not gone
+    regions = set() if read.report.is_partial else {region for _, region in offices}
     unlisted = [
         item.code
         for item in catalogue.all()

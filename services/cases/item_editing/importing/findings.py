@@ -59,6 +59,7 @@ def describe_findings(report: Report, errors: Iterable[tuple[Line, str]] = ()) -
         columns=columns,
         omitted=omitted,
         has_new_departments=report.has_new_departments,
+        reviews=list(report.reviews.values()),
     )
 
 

@@ -16,11 +16,11 @@ from pathlib import Path
 from typing import Final
 
 from chassis.db.database import Session
-from chassis.domain.responses.guide_import import UploadedImport, UploadReport
+from chassis.domain.responses.guide_import import UploadedImport, UploadOptions, UploadReport
 from chassis.runtime.rpc import rpc
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
-from onehall.contracts.responses.guide_import import ImportOptions, Status
+from onehall.contracts.responses.guide_import import Status
 from services.cases.core.base import CasesBase
 from services.cases.item_editing.importing import store
 from services.cases.rules.validation import field_error
@@ -31,7 +31,7 @@ _MAX_LIMIT: Final = 500
 
 class ImportingEntrypoints(CasesBase):
     @rpc
-    def begin_guide_import(self, options: ImportOptions, content: str) -> str:
+    def begin_guide_import(self, options: UploadOptions, content: str) -> str:
         """Begin the dry run, and return the import's id. `content` is as `gateway.files.list_upload` packs it."""
         author = _require_operator(self.actor)
         upload = str(uuid.uuid4())
@@ -58,7 +58,26 @@ class ImportingEntrypoints(CasesBase):
                 return
             _require_idle(session)
             status: Status = "saving" if is_confirmed else "checking"
-            store.restart(session, upload, status, self.actor.subject, withdraws=withdraws)
+            store.restart(session, upload, status, self.actor.subject, {"withdraws": withdraws})
+        _start_process(upload, self.database.url)
+
+    @rpc
+    def decide_guide_import(self, upload: str, choices: dict[str, str]) -> None:
+        """Check an import again with these answers to its doubts. Do nothing while it runs, or once it is saved."""
+        with self.database.transaction() as session:
+            store.lock(session)
+            found = _load(session, self.actor, upload, 0, 0)
+            if found["status"] not in ("refused", "checked", "outdated") or "findings" not in found["report"]:
+                return
+            _require_idle(session)
+            offered = {
+                doubt["id"]: option["value"]
+                for review in found["report"]["findings"]["reviews"]
+                for doubt in review["doubts"]
+                for option in doubt["options"]
+                if choices.get(doubt["id"]) == option["value"]
+            }
+            store.restart(session, upload, "checking", self.actor.subject, {"choices": offered})
         _start_process(upload, self.database.url)
 
 

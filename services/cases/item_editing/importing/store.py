@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from sqlalchemy import Row, text
@@ -64,8 +64,8 @@ def load_job(session: Session, upload: str) -> Row[Any]:
     return session.execute(_LOAD_JOB, {"id": upload}).one()
 
 
-def restart(session: Session, upload: str, status: Status, author: str, *, withdraws: bool) -> None:
-    options = json.dumps({"withdraws": withdraws})
+def restart(session: Session, upload: str, status: Status, author: str, changed_options: Mapping[str, object]) -> None:
+    options = json.dumps(changed_options)
     session.execute(_RESTART, {"id": upload, "status": status, "author": author, "options": options})
 
 

@@ -10,6 +10,7 @@ import zlib
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -17,11 +18,12 @@ from sqlalchemy import Row
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.domain.responses.guide_import import Findings, UploadReport
+from chassis.domain.responses.guide_import import Findings, UploadOptions, UploadReport
 from chassis.util import clock
 from chassis.util.spreadsheets.table_reader import Table
+from chassis.util.spreadsheets.transfer import load_table
 from onehall.contracts.errors import ServiceUnavailable
-from onehall.contracts.responses.guide_import import ImportOptions, Status
+from onehall.contracts.responses.guide_import import Status
 from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.report import BrokenList, Report
@@ -55,9 +57,10 @@ class UploadProcess:
     def _import(self, job: Row[Any], report: Report) -> None:
         with self._database.transaction() as session:
             catalogue = cache.load(session)
-        options: ImportOptions = job.options
+        options: UploadOptions = job.options
         columns = Path("--columns") if options["columns"] else None
         mapping = read_mapping(columns, options["always"], report, options["columns"].encode())
+        mapping = replace(mapping, choices=options.get("choices"))
         files = zip(options["files"], _unpack(job.content), strict=True)
         checked = check_list(self._database, catalogue, files, mapping, report, self._note_progress)
         add_warnings(self._database, checked, is_preview=True)
@@ -92,7 +95,16 @@ def _unpack(content: bytes) -> Iterator[Content]:
         if isinstance(file, str):
             yield base64.b64decode(file)
         else:
-            yield [Table(iter(rows), is_text=False, name=name) for name, rows in file]
+            yield [_unpack_sheet(name, rows) for name, rows in file]
+
+
+def _unpack_sheet(name: str, rows: list[Any]) -> Table:
+    if not rows or rows[0][0]:
+        # release 0.6 packed no marks
+        return Table(iter(rows), is_text=False, name=name, knows_marks=False)
+    table = load_table(rows[0][2])
+    marked = dict(table.rows)
+    return replace(table, rows=((line, marked.get(line, cells)) for line, cells in rows[1:]))
 
 
 def _begin_report(findings: Findings) -> UploadReport:

@@ -28,6 +28,8 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         # until a city declares its directory, its departments are those of its items
         implied, _ = read_directory(database, checked.catalogue)
         _warn_of_departments(report, read.sources, implied)
+    if report.is_partial:
+        report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")
     for code, reason in checked.plan.skipped.items():
         if reason == publishing.MISSING_LIMIT:
             report.skip(read.lines[code], "it was opened, and this list lacks its time limits; supply them with --set")

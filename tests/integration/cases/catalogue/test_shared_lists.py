@@ -10,6 +10,7 @@ from chassis.domain import shared_option_lists
 from gateway import city
 from services.cases.rules import validation
 from tests.support.cases.city import Replica
+from tests.support.factories.official_lists import as_workbook, with_marks
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.servers.command_line import call_command
 
@@ -89,17 +90,30 @@ def test_a_workbook_may_have_a_title_and_other_columns(run):
     assert run("lists", "schools")[1].splitlines()[1:] == ["实验小学,,Lab School,"]
 
 
+def test_hidden_rows_are_named_and_totals_are_no_entries(run, tmp_path):
+    table = [["岗位名称", "代码"], ["负责人"], ["会计", "2"], ["出纳", "3"], ["合计", "3"], ["制表人：蒋丽"]]
+    (tmp_path / "posts.xlsx").write_bytes(with_marks(as_workbook(table), hidden=[3], struck=[4]))
+    code, output, review = run("import-list", "posts", "posts.xlsx")
+    assert (code, output) == (0, "posts: 3 entries, 3 new, 0 no longer offered\n")
+    expected = ("“岗位名称” is read as “名称”", "hidden or filtered out: row 3", "row 5: a total", "--skip-hidden")
+    assert [words for words in expected if words not in review] == []
+    assert "2 no longer offered" in run("import-list", "posts", "posts.xlsx", "--skip-hidden")[1]
+
+
 def test_a_broken_list_names_its_lines_and_saves_nothing(run, load):
     broken = {
         f"名称,代码\n甲,1\n甲,2\n乙,1\n,3\n#N/A,4\n{'长' * 101},5\n": [3, 4, 5, 6, 7],
         "名称\n甲,乙\n": [2],
+        "名称,代码\n甲,5.11602E+17\n": [2],
+        "学校名称,乡镇名称\n甲,乙\n": [1],
         "学校\n甲\n": [1],
         "名称\n": [1],
         "名称\n" + "\n".join(map(str, range(5_001))): [1],
     }
     for content, lines in broken.items():
         code, _, errors = load(content)
-        assert (code, [int(each.split(":")[1]) for each in errors.splitlines()[:-1]]) == (2, lines)
+        named = [int(each.split(":")[1]) for each in errors.splitlines() if each.startswith("list.csv:")]
+        assert (code, named) == (2, lines)
     assert "schools" not in run("lists")[1]
 
 

@@ -1,5 +1,6 @@
 """People confirm links on the real pages and with the command, and applicants upload less."""
 
+import csv
 import json
 import uuid
 
@@ -16,6 +17,7 @@ from services.cases.catalogue.source.file_validation import check_files
 from services.cases.item_editing.linking import commands
 from tests.support.cases.linking import COMPANY, OPERATOR, PERSON, SUPERVISOR, LinkDriver, guide
 from tests.support.checks.sql_counter import counting
+from tests.support.factories.official_lists import as_workbook, with_marks
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 GUIDES = [
@@ -139,6 +141,18 @@ def test_a_sheet_is_saved_whole_or_not_at_all(city, tmp_path):
     listed = {entry["names"][0]: entry for entry in json.loads(city.run("--json")[1])}
     assert (listed["=船照"]["types"], listed["=船照"]["holder"]) == (["渔船证书"], "spouse")
     assert [entry["is_sure"] for entry in (listed["居民身份证"], *listed["居民身份证"]["exceptions"])] == [True, False]
+
+
+def test_a_struck_row_of_a_sheet_is_named_or_skipped(city, tmp_path):
+    printed = city.run()[1].replace("'=船照,,,", "'=船照,船检证书,配偶,是").lstrip("\ufeff")
+    table = [["材料关联"], *csv.reader(printed.splitlines())]
+    line = next(line for line, cells in enumerate(table, 1) if "船检证书" in cells)
+    sheet = tmp_path / "links.xlsx"
+    sheet.write_bytes(with_marks(as_workbook(table), struck=[line]))
+    errors = city.run(str(sheet))[2]
+    assert f"Read although struck through: row {line}" in errors
+    assert "there is no type 船检证书" in errors
+    assert "0 names decided" in city.run(str(sheet), "--skip-hidden")[1]
 
 
 def test_an_editor_sees_the_link_and_can_name_another_holder(city):

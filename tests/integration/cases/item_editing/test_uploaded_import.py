@@ -15,6 +15,8 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.item_editing.importing import service
 from services.cases.item_editing.importing.upload_process import UploadProcess
 from tests.support.cases.city import Replica
+from tests.support.factories.official_lists import as_workbook, with_marks
+from tests.support.gateway.item_editing import HEADERS, staff_client
 
 OPERATOR = Actor("otto", "web", roles=("operator",))
 LIST = "事项名称,区划\n养犬登记,511602\n".encode("gbk")
@@ -27,7 +29,7 @@ class Uploads:
         self.content = asyncio.run(list_upload.pack([LIST]))
 
     def begin(self, actor=OPERATOR, language="en"):
-        options = {"files": ["list.csv"], "language": language, "always": self.always, "columns": ""}
+        options = {"files": ["list.csv"], "language": language, "always": self.always, "columns": "", "choices": {}}
         return self.replica.call("begin_guide_import", options, self.content, actor=actor)
 
     def read(self, upload, actor=OPERATOR):
@@ -95,6 +97,31 @@ def test_a_preview_is_data_about_rows_words_and_versions(uploads):
     [service] = uploads.read(begin(3, "en"))["differences"]
     [change] = describe_differences([service], CATALOGUES["en"])[0]["changes"]
     assert (service["kind"], service["changes"], change["before"], change["after"]) == ("changed", [], "5", "3")
+
+
+def test_the_page_asks_about_hidden_rows_and_their_services_are_not_gone(uploads):
+    content = as_workbook([["事项名称", "区划"], *([name, "511602"] for name in ("养犬登记", "犬只年检", "犬只注销"))])
+    uploads.content = asyncio.run(list_upload.pack([content]))
+    whole = uploads.begin()
+    assert uploads.confirm(whole, uploads.read(whole)["report"]["digest"]) == "saved"
+
+    pages = staff_client(uploads.replica, None, ("operator",))
+
+    def upload(content):
+        files = {"files": ("list.xlsx", content)}
+        return pages.post("/operator/imports", data=uploads.always, files=files, headers=HEADERS).headers["location"]
+
+    for marks, doubt, counts in (({"hidden": [3]}, "hidden", {}), ({"struck": [3]}, "struck", {"unlisted": 1})):
+        url = upload(with_marks(content, **marks))
+        upload_id = url.rpartition("/")[2]
+        assert f'name="choice.1-0.{doubt}"' in pages.get(url, headers=HEADERS).text
+        assert uploads.confirm(upload_id, "") == "refused"
+        pages.post(f"{url}/choices", data={f"choice.1-0.{doubt}": "leave-out"}, headers=HEADERS)
+        assert 'name="_version"' in pages.get(url, headers=HEADERS).text
+        report = uploads.read(upload_id)["report"]
+        assert (report["counts"], report["unchanged"]) == (counts, 2)
+    with pytest.raises(NotPermitted):
+        uploads.replica.call("decide_guide_import", upload_id, {}, actor=replace(OPERATOR, roles=("officer",)))
 
 
 def test_a_preview_of_release_0_6_is_checked_again_before_it_is_saved(uploads, cases_database):

@@ -11,13 +11,13 @@ import pytest
 from cli.commands.catalogue import import_report
 from onehall.contracts.city import empty_directory
 from onehall.contracts.questions import conditional_documents
-from services.cases.catalogue.data_import.columns import read_mapping
+from services.cases.catalogue.data_import.columns import ColumnMapping, read_mapping
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.catalogue.data_import.report import MESSAGES, BrokenList, Report
 from services.cases.catalogue.data_import.text_cleanup import fingerprint
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.catalogue.validation import item_rules
-from tests.support.factories.official_lists import as_csv, as_workbook, saved
+from tests.support.factories.official_lists import as_csv, as_workbook, saved, with_marks
 from tests.support.repository import ROOT
 
 DOG = {"事项名称": "养犬登记", "实施主体": "区公安分局", "行政区划代码": "511602"}
@@ -398,6 +398,45 @@ def test_ditto_means_the_cell_above():
     found = [(each["department"], each["region"], each["guide"]) for each in sources]
     assert found == [("civil-affairs", "511602", {"place": "二楼"})] * 3
     assert documents_of(sources[2]) == [{"name": "身份证", "may_be_absent": True}]
+
+
+def test_rows_that_are_left_out_take_their_materials_along():
+    table = [
+        [*DOG, "材料名称", "办理地点"],
+        [*DOG.values(), "申请表", "一楼"],
+        ["犬只年检", "同上", "同上", "犬证", "二楼"],
+        ["", "", "", "免疫证明"],
+        ["犬只注销", "同上", "同上", "声明", "同上"],
+        ["犬只寄养", "同上", "同上", "合同"],
+    ]
+    files = [("list", with_marks(as_workbook(table), hidden=[3], struck=[6]))]
+    everything = ListReader().read(files)
+    assert (len(everything.sources), len(everything.report.reviews["list"]["marked"])) == (4, 2)
+    found = ListReader(ColumnMapping(skips_marked=True)).read(files)
+    assert [(source["name"], len(source["documents"]), source["guide"]["place"]) for source in found.sources] == [
+        ("养犬登记", 1, "一楼"),
+        ("犬只注销", 1, "二楼"),
+    ]
+    assert sorted(line.number for line, _ in found.report.skipped) == [3, 4, 6]
+
+
+def test_the_page_asks_for_a_column_of_each_file_by_itself():
+    def read_with(choices, report):
+        files = [(name, text_of([[*DOG, "事项名称"], [*DOG.values(), name]])) for name in ("犬只年检", "犬只注销")]
+        return ListReader(ColumnMapping(choices=choices), report).read(files).sources
+
+    report = Report()
+    with pytest.raises(BrokenList):
+        read_with({}, report)
+    first, second = (review["doubts"][0]["id"] for review in report.reviews.values())
+    assert [source["name"] for source in read_with({first: "A", second: "D"}, Report())] == ["养犬登记", "犬只注销"]
+
+
+def test_a_fee_is_read_in_the_unit_of_its_heading():
+    assert source_of({"收费标准（万元）": "0.5"})["fee"] == "5000.00"
+    table = [[*DOG, "收费标准", "材料名称"], [*DOG.values(), 20, "申请表"], [*DOG.values(), "", "照片"]]
+    (source,) = ListReader(ColumnMapping(choices={})).read([("list", as_workbook(table, "D2:D3"))]).sources
+    assert source["fee"] == "20.00"
 
 
 def test_a_material_that_is_a_conditional_sentence_is_optional():

@@ -10,7 +10,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, day_of
-from chassis.util.spreadsheets.footers import FOOTER
+from chassis.util.spreadsheets.sheet_reader import TooManyRows
 from chassis.util.spreadsheets.table_reader import tables
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.integrations.legacy_import import attachment_folders, column_mapping, export_reader
@@ -26,10 +26,11 @@ from services.cases.integrations.legacy_import.value_parsers import moment
 from services.cases.rules.workflow.deadlines import OVERDUE, RULES
 from tests.support.cases.transactions import SHIPPED
 from tests.support.factories.legacy_exports import NOW, TABLES, LegacySystem, as_csv, when
-from tests.support.factories.official_lists import as_workbook, saved
+from tests.support.factories.official_lists import as_workbook, saved, with_marks
 from tests.support.repository import ROOT
 
 ACCEPT, STEPS, PAUSES, DOCUMENTS, RESULTS = TABLES
+FOOTER = "a total, a signature or a remark"
 
 
 @pytest.fixture
@@ -727,11 +728,34 @@ def test_sheets_and_columns_that_are_not_imported_are_named():
     assert [each[:2] for each in result.errors] == [("x.xlsx[c]", 1)]
 
 
+def test_hidden_cases_are_read_unless_skipped_and_a_hidden_result_still_ends_its_case():
+    cases = [LISTED | {"办件编号": f"JZ000{number}", "办件状态": "已受理"} for number in range(1, 5)]
+    files = {
+        "list": with_marks(as_workbook([list(LISTED), *(list(row.values()) for row in cases)]), hidden=[2], struck=[3]),
+        "results": with_marks(as_workbook([["办件编号", "办结时间"], ["JZ0003", "2026-12-22"]]), hidden=[2]),
+    }
+    marked = read(files.items(), Columns()).reviews["list"]["marked"]
+    assert marked == [{"reason": "hidden", "lines": [2]}, {"reason": "struck", "lines": [3]}]
+    assert [case.number for case in found(files).running] == ["JZ0001", "JZ0002", "JZ0004"]
+    result = find_running(read(files.items(), Columns(), skips_marked=True), ItemMatcher(SHIPPED, Columns()), NOW)
+    assert [case.number for case in result.running] == ["JZ0004"]
+    assert {"list:2: skipped: hidden or filtered out", "list:3: skipped: struck through"} < set(
+        map(str, result.remarks)
+    )
+
+
+def test_an_expected_end_ends_no_case_and_a_rounded_answer_is_refused():
+    (case,) = found(listed({"办结时间（预计）": "2026-12-22", "form.current_address": "6.22202E+18"})).running
+    errors = []
+    answers_of(case, errors)
+    assert errors == ["form.current_address: a spreadsheet has rounded this number; export it as text"]
+
+
 def test_too_many_rows_are_refused_before_any_is_interpreted(monkeypatch):
     monkeypatch.setattr(export_reader, "MAX_ROWS", 2)
     assert found(listed({}, {})).rows == 2
     monkeypatch.setattr(export_reader, "_cleaned", None)
-    with pytest.raises(export_reader.TooManyRows):
+    with pytest.raises(TooManyRows):
         found(listed({}, {}) | {"more.csv": listed({})["list.csv"]})
 
 

@@ -20,13 +20,18 @@ from tests.support.repository import find_files
 NOBODY = {"departments": [], "halls": []}
 
 
-def plan_of(content, directory=None, source="database", in_use=NOBODY):
+def plan_of(content, directory=None, source="database", in_use=NOBODY, **reading):
     city = {"revision": 1, "source": source, "directory": deepcopy(directory) or empty_directory(), "site": {}}
-    return directory_diff.make_plan(content, city, in_use)
+    return directory_diff.make_plan(content, city, in_use, **reading)
 
 
 def found(plan, what="errors"):
     return {(f"{each['sheet']}!{each['cell']}", each["rule"]) for each in plan[what]}
+
+
+def left_out(plan):
+    groups = ((review["sheet"], group) for review in plan["reviews"] for group in review["left_out"])
+    return {(f"{sheet}!{line}", group["reason"]) for sheet, group in groups for line in group["lines"]}
 
 
 def changes(plan):
@@ -64,7 +69,7 @@ def test_the_examples_are_never_imported():
     template = writer.write(empty_directory(), [])
     plan = plan_of(template)
     assert found(plan) == {("!", "no-rows")}
-    assert found(plan, "notices") == {(f"{sheet}!4", "example") for sheet in SHEETS}
+    assert left_out(plan) >= {(f"{sheet}!4", "example") for sheet in SHEETS}
     book = load_workbook(io.BytesIO(template))
     assert book.sheetnames == list(SHEETS)
     assert book["区划"].column_dimensions["A"].number_format == "@"
@@ -155,10 +160,9 @@ def test_an_untidy_workbook_gives_the_same(first):
     )
     plan = plan_of(content)
     assert (plan["errors"], plan["put"], plan["staff"]) == ([], first["put"], first["staff"])
-    assert found(plan, "notices") == {
-        *(("说明!", "other-sheet"), ("部門!1", "title"), ("部門!7", "footer"), ("人员!4", "footer")),
-        *(("大厅!A", "other-column"), ("大厅!G", "other-column"), ("大厅!3", "no-data")),
-    }
+    assert found(plan, "notices") == {("说明!", "other-sheet")}
+    assert left_out(plan) == {("部門!1", "title"), ("部門!7", "footer"), ("人员!4", "footer"), ("大厅!3", "empty")}
+    assert [column["heading"] for review in plan["reviews"] for column in review["ignored"]] == ["序号", "负责人"]
 
 
 def test_merged_cells_hidden_rows_and_csv(first, city):
@@ -167,10 +171,21 @@ def test_merged_cells_hidden_rows_and_csv(first, city):
     book["人员"].row_dimensions[2].hidden = True
     plan = plan_of(saved(book))
     assert (plan["put"], plan["staff"]) == (first["put"], first["staff"])
+    assert plan["reviews"][3]["marked"] == [{"reason": "hidden", "lines": [2]}]
+    assert [person["name"] for person in plan_of(saved(book), skips_marked=True)["staff"]] == ["林涛"]
     text = "\r\n".join(";".join(row) for row in SHEETS["人员"])
     assert plan_of(text.encode("gb18030"), city)["staff"] == first["staff"]
     assert plan_of("姓名,角色\nئالىم توختى,窗口".encode(), city)["staff"][0]["name"] == "ئالىم توختى"
     assert plan_of("姓名,角色\n王五,窗口".encode(), city)["staff"][0]["keeps"] == ["department", "hall"]
+
+
+def test_the_page_asks_only_about_columns_that_are_ambiguous(first):
+    assert plan_of(workbook(**SHEETS, 说明=[["名称", "备注"], ["甲"]]), choices={})["put"] == first["put"]
+    assert plan_of(writer.write(first["put"], []), first["put"], choices={})["errors"] == []
+    content = workbook(人员=[["姓名", "职责", "姓名"], ["王五", "窗口", "赵六"]])
+    assert found(plan_of(content, choices={})) == {("!", "undecided")}
+    (person,) = plan_of(content, choices={"0.column.name": "C", "0.column.roles": "B"})["staff"]
+    assert (person["name"], person["roles"]) == ("赵六", ["clerk"])
 
 
 def test_unreadable_hours_stay_as_a_text_until_they_are_corrected(city):

@@ -11,6 +11,7 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts.city import empty_directory
 from onehall.contracts.errors import ServiceUnavailable
 from tests.support.factories.city_workbooks import SHEETS, workbook
+from tests.support.factories.official_lists import with_marks
 from tests.support.gateway.staff_admin import PAGE, POSTED, at
 
 HERE = "/operator/city/workbook"
@@ -69,6 +70,19 @@ def test_only_the_differences_that_were_shown_are_saved(operator):
     done = confirm(gateway, again)
     assert saves(rpc) == ["cases.change_directory", "identity.import_staff", "identity.import_staff"]
     assert "/operator/staff/invitations" in gateway.get(done.headers["location"], headers=PAGE).text
+
+
+@pytest.mark.slow
+def test_hidden_staff_are_neither_imported_nor_disabled_without_a_decision(operator):
+    rpc, gateway = operator
+    asked = upload(gateway, with_marks(workbook(**SHEETS), hidden=[3], sheet=3))
+    assert 'name="sealed"' not in asked.text
+    answers = {"sealed_table": re.search(r'name="sealed_table" value="([^"]+)"', asked.text)[1]}
+    answers["choice.3.hidden"] = "leave-out"
+    assert "the staff in them would be disabled" in upload(gateway, b"", **answers, disable_missing="yes").text
+    assert confirm(gateway, upload(gateway, b"", **answers)).status_code == 303
+    _, (_, rows, is_dry, *_), _ = next(call for call in reversed(rpc.calls) if call[0] == "identity.import_staff")
+    assert ([row["name"] for row in rows], is_dry) == (["陈静"], False)
 
 
 @pytest.mark.slow

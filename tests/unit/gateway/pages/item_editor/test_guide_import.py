@@ -33,6 +33,7 @@ def test_the_page_puts_findings_into_words() -> None:
         "columns": [{"name": "kind", "readings": [{"written": "", "meaning": "other", "count": 7}]}],
         "omitted": 4,
         "has_new_departments": True,
+        "reviews": [],
     }
     page = preview({"findings": findings})
     expected = ("a &lt;total&gt;", "Row 3, 9", "Further rows: 3", "Ignored", "(not given)", "here: 4", "new department")
@@ -43,6 +44,7 @@ def test_a_preview_that_release_0_6_has_stored_still_opens() -> None:
     service = SERVICE | {"changes": [{"label": "Fee", "before": "5元", "after": "8元"}]}
     page = preview({"notes": ["list.csv:3: skipped"], "readings": ["How kind was read:"]}, [service])
     assert [words for words in ("8元", "list.csv:3: skipped", "How kind was read:") if words not in page] == []
+    assert "not checked for hidden or struck rows" in page
     assert "list.csv:2: name is empty" in preview({"errors": ["list.csv:2: name is empty"]}, status="refused")
 
 
