@@ -64,6 +64,20 @@ class CallView(TypedDict):
     postal_address: str
 
 
+class AnswerOrigin(TypedDict):
+    """`source` is one of `applicant_facts.SOURCES`, and `state` is `kept`, `changed` or `emptied`."""
+
+    source: str
+    state: str
+
+
+class LicenceRemovals(TypedDict):
+    """What an approval removes from the chosen licence: the names of fields, and the titles of the annex's tables."""
+
+    fields: list[str]
+    tables: list[dict[str, str]]
+
+
 class StaffFields(TypedDict):
     """The fields of a `CaseFile` that are empty or absent for readers who are not staff."""
 
@@ -75,6 +89,7 @@ class StaffFields(TypedDict):
     repeats: list[dict[str, Any]]
     earlier_cases: NotRequired[EarlierCases | None]
     differs_from_account: list[str]
+    origins: NotRequired[dict[str, AnswerOrigin]]
     filed_by: NotRequired[FiledBy]
     parties: NotRequired[list[Party]]
     applicant_label: NotRequired[str | None]
@@ -136,6 +151,7 @@ class CaseFile(StaffFields):
     """The documents whose originals the applicant brings, if the case is finished in person."""
     result_file: NotRequired[AttachmentView]
     licence: NotRequired[CaseLicence]
+    licence_removals: NotRequired[LicenceRemovals]
     held_licences: NotRequired[HeldLicenceList]
     """For officers, while a case that issues a licence, or names one on paper, is open."""
     renewal: NotRequired[CaseRenewal]

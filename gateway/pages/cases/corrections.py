@@ -15,7 +15,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
-from gateway.pages.cases import action_forms
+from gateway.pages.cases import action_forms, corrected_licence
 from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page
 from gateway.pages.cases.move_or_delete_file import change_files
 from gateway.pages.cases.question_thread import REPLY
@@ -77,6 +77,8 @@ async def correct_case(page: ThisPage, number: str) -> Response:
         return await correction_page(page, file, form, 422, posted=posted)
     if row := pressed_row(posted, file["item"]) or pressed_row(posted, file["item"], FROM_ROW):
         return _row_page(page, file, form, posted, row) or await _show_again(page, file, posted)
+    if _answer_action(file) and (followed := await corrected_licence.follow_choice(page, file, form, posted)):
+        return await correction_page(page, file, followed, 409, posted=corrected_licence.mark_shown(posted, followed))
     if more := form.newly_asked(posted):
         return await correction_page(page, file, more, posted=posted)
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
@@ -270,6 +272,7 @@ async def correction_page(
         missing=action_forms.missing_of(file, page.translate),
         is_unsent=action_forms.is_unsent(file),
         papers_named=[*named, *sorted(added)],
+        shown_licence=corrected_licence.find_shown(file, posted),
         reply=text_in(posted, REPLY),
         reply_error=at.get(REPLY, ""),
         seen_at_counter=action_forms.seen_in(posted) if page.channel is VISIT_CHANNEL else None,

@@ -25,6 +25,8 @@ class ShownLicence:
     """The title of each field, its value, and the new one if the case changes it."""
     added: list[tuple[str, str]]
     changed_tables: list[str]
+    removed: list[tuple[str, str]]
+    removed_tables: list[str]
     is_handed_back: bool
     obstacle: str
 
@@ -35,14 +37,19 @@ def describe_licence(file: CaseFile, translate: Catalogue) -> ShownLicence | Non
         return None
     changes = {field["name"]: answer_in_words(field, translate) for field in licence["changes"]}
     stated = {field["name"] for field in licence["fields"]}
+    # Version skew with 0.6: it removes nothing.
+    removals = file.get("licence_removals", {"fields": [], "tables": []})
+    staying = [field for field in licence["fields"] if field["name"] not in removals["fields"]]
     return ShownLicence(
         effect=licence["effect"],
         name=translate.pick(licence["name"]),
         number=licence["number"],
         valid_until=licence["valid_until"],
-        facts=[(*in_words([field], translate)[0], changes.get(field["name"], "")) for field in licence["fields"]],
+        facts=[(*in_words([field], translate)[0], changes.get(field["name"], "")) for field in staying],
         added=in_words([field for field in licence["changes"] if field["name"] not in stated], translate),
         changed_tables=[translate.pick(title) for title in licence["changed_tables"]],
+        removed=in_words([field for field in licence["fields"] if field not in staying], translate),
+        removed_tables=[translate.pick(title) for title in removals["tables"]],
         is_handed_back=licence["is_handed_back"] and file["case"]["delivered_by"] != "counter",
         obstacle=describe_error(licence["obstacle"], translate) if licence["obstacle"] else "",
     )

@@ -58,6 +58,8 @@ class Answer:
     value: str
     is_different: bool
     ask: Choice | None
+    origin: str = ""
+    """The source of an answer that the applicant has left as it was filled in, unless that is their account."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -318,7 +320,8 @@ def _rows(
         if not (field.is_asked and field.has_answer) and field.name not in unknown:
             continue
         value = _describe_value(form, field, unknown) if form else ""
-        answer = Answer(field.name, field.label, value, field.name in differing, can_be_asked.get(field.name))
+        origin = _find_origin(file, field.name)
+        answer = Answer(field.name, field.label, value, field.name in differing, can_be_asked.get(field.name), origin)
         if (document := field.schema.get("x-shown-by", "")) in beside or not field.row_title:
             beside.get(document, others).append(answer)
         elif row_of(field.name) in of_rows:
@@ -328,6 +331,13 @@ def _rows(
     placed = {each["code"] for row in (*first, *last) for each in row.papers}
     left = [each for each in documents if each["code"] not in placed]
     return [*first, *([Row(left, others)] if left or others else []), *last]
+
+
+def _find_origin(file: CaseFile, name: str) -> str:
+    origin = file.get("origins", {}).get(name)
+    if origin is None or origin["state"] != "kept" or origin["source"] == "account":
+        return ""
+    return origin["source"]
 
 
 def _tables(

@@ -42,8 +42,27 @@ def posted_over(item: dict[str, Any], saved: Mapping[str, Any], posted: FormData
     return replace(
         FilledForm.filled(item, answers, translate),
         content=model.asked(answers),
-        row_changes=urlencode({key: as_posted(value) for key, value in changes.items()}, doseq=True),
+        row_changes=_encode(changes),
     )
+
+
+def filled_over(
+    item: dict[str, Any], saved: Mapping[str, Any], answers: dict[str, Any], translate: Catalogue
+) -> FilledForm:
+    """Return the form with these answers, so that its pages pass on how their rows differ from the `saved` ones."""
+    model = Form.of(item)
+    changes: dict[str, Any] = {}
+    for group in model.groups:
+        changes |= {row.key: None for row in model.rows(group.name, saved)}
+        for row in answers.get(group.name, ()):
+            key = f"{group.name}-{row['id']}"
+            changes[key] = True
+            changes |= {f"{key}-{name}": row.get(name) for name, column in group.columns.items() if not column.computed}
+    return replace(FilledForm.filled(item, answers, translate), row_changes=_encode(changes))
+
+
+def _encode(changes: Mapping[str, Any]) -> str:
+    return urlencode({key: as_posted(value) for key, value in changes.items()}, doseq=True)
 
 
 def _passed_changes(form: Form, posted: FormData) -> dict[str, Any]:

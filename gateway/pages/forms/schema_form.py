@@ -252,6 +252,9 @@ class FilledForm:
             lambda field: replace(field, choices=found.choices, control=found.control) if field.name == name else field
         )
 
+    def with_fault_at(self, names: Collection[str], message: str) -> FilledForm:
+        return self._with_each(lambda field: replace(field, fault=message) if field.name in names else field)
+
     def with_requested(self, names: Collection[str]) -> FilledForm:
         return self._with_each(lambda field: replace(field, is_requested=True) if field.name in names else field)
 

@@ -32,6 +32,7 @@ from services.cases.documents.declarations import commands as declaration_comman
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
 from services.cases.documents.prefilling import commands as prefilling
+from services.cases.documents.prefilling import licence_correction
 from services.cases.documents.requirements import correction_effects, outstanding_requests
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.rules import validation
@@ -177,17 +178,24 @@ def _apply_answer(
     return replace(change, details={**change.details, **details})
 
 
-def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> dict[str, Any]:
+def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> dict[str, Any]:
     """Save the corrected form, and return the details for the history. `item` is the version under which the case was
     filed, not the newest one."""
-    filed = store.load_form(tx.session, case.number) if item.form.groups or item.validator.refuses_past_days else {}
-    validation.require_row_ids(form, filed, item.validator)
-    form = validation.as_filed(form, item.validator)
+    has_licence = held_licence.is_in(item.description)
+    needs_filed = has_licence or item.form.groups or item.validator.refuses_past_days
+    filed = store.load_form(tx.session, case.number) if needs_filed else {}
+    validation.require_row_ids(sent, filed, item.validator)
+    form = validation.as_filed(sent, item.validator)
     validation.require_valid(form, item.validator, filed)
+    if has_licence and (followed := licence_correction.follow_choice(tx, item, case, filed, form)) != form:
+        form = followed
+        validation.require_valid(form, item.validator, filed)
     licence_choices.require_choice(tx, item, case, form)
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
     details = save_corrected(tx, case, form, requested)
+    if has_licence:
+        licence_correction.update_origins(tx, item, case, filed, sent)
     if ended:
         details["unused_consents"] = ended
     prefilling.update_mismatches(tx, case.number, item, form, joint=case.joint)

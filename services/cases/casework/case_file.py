@@ -243,7 +243,7 @@ def file_of(
         file["granted_before"] = result_queries.granted_before(tx, number, item)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
-    add_licence(tx, file, item, case, form)
+    add_licence(tx, file, item, case, form, found.prefilled)
     renewal_views.add_to_case(tx, file, case)
     if "transfer" in actions:
         file["choices"]["transfer"] = offices_view(case, tx.places)
@@ -376,6 +376,9 @@ def _for_staff(
         "repeats": duplicate_claims.list_repeats(tx, case, form),
         "earlier_cases": earlier_cases.describe_for_officer(tx, case, form),
         "differs_from_account": list(found.differing),
+        "origins": {
+            name: {"source": origin.source, "state": origin.state.value} for name, origin in found.prefilled.items()
+        },
         "filed_by": (filed_by := get_filed_by(tx, found)),
         "parties": list_parties(tx, found, filed_by),
         "applicant_label": get_applicant_label(tx, found, filed_by),

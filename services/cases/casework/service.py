@@ -34,6 +34,7 @@ from services.cases.core.partners.views import hide_ratings
 from services.cases.documents.declarations import verification as declaration_checks
 from services.cases.documents.evidence import commands as evidence_commands
 from services.cases.documents.evidence.source_requests_and_history import LIMIT as EVIDENCE_LIMIT
+from services.cases.documents.prefilling import licence_correction
 
 DEADLINE_EVENTS = (deadline_timers.CLOCK, declaration_checks.DEADLINE_EVENT, EVIDENCE_LIMIT)
 """The scheduled events of deadlines that are counted in working days."""
@@ -100,6 +101,7 @@ class CaseworkEntrypoints(
     ask_applicant = rpc_in_transaction(applicant_questions.ask_applicant)
     answer_question = rpc_in_transaction(applicant_questions.answer_question)
     get_answer_changes = rpc_in_transaction(case_file.get_answer_changes)
+    get_followed_answers = rpc_in_transaction(licence_correction.get_followed_answers)
     get_step_records = rpc_in_transaction(case_file.get_step_records)
     save_step_record = rpc_in_transaction(save_step_record)
 

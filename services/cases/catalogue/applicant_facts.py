@@ -35,6 +35,8 @@ BIRTH_DATE: Final = "birth-date"
 ADDRESS: Final = "address"
 POSTAL_ADDRESS: Final = "postal-address"
 POSTAL_CODE: Final = "postal-code"
+BANK: Final = "bank"
+BANK_ACCOUNT: Final = "bank-account"
 
 COMPANY_NAME: Final = "company-name"
 CREDIT_CODE: Final = "credit-code"
@@ -53,6 +55,11 @@ OF_AGENT: Final = frozenset(
     {NAME, DOCUMENT, ID_NUMBER, PHONE, MAIL, BIRTH_DATE, *HOME_ADDRESSES, "here-since", "employer"}
 )
 """The facts that a company's form asks about the member who acts. Postal address and bank account are the company's."""
+
+OF_PAYMENT: Final = frozenset({BANK, BANK_ACCOUNT})
+"""The facts that are only true together."""
+OF_FILER: Final = frozenset({PHONE, MAIL, POSTAL_ADDRESS, POSTAL_CODE})
+"""How to reach whoever files. This also holds if the form is about a relative."""
 
 FOR_EVERY_CLIENT: Final = frozenset(OF_COMPANY).union(
     {NAME, MAIL, ADDRESS, POSTAL_ADDRESS, POSTAL_CODE, "registered-address", "here-since", "employer"}
@@ -127,6 +134,21 @@ def is_about(known: Known, account: Collection[Known]) -> bool:
             return _compared(fact, known.facts[fact]) in own
     # a form that asks for neither number nor name is about its applicant
     return True
+
+
+def names_somebody_else(known: Known, account: Collection[Known]) -> bool:
+    """Return whether these facts are surely about another person. The same name with another number may be the same
+    person's passport, and a number that is still being typed says nothing."""
+    stated = {
+        fact: known.facts[fact]
+        for fact in (ID_NUMBER, NAME)
+        if any(fact in own.facts for own in account) and fact in known.facts
+    }
+    if ID_NUMBER in stated and not recognized(str(stated[ID_NUMBER])):
+        return False
+    return bool(stated) and not any(
+        is_about(Known(known.source, {fact: value}), account) for fact, value in stated.items()
+    )
 
 
 def _compared(fact: str, value: Any) -> Any:

@@ -9,7 +9,7 @@ import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from datetime import date, datetime
-from types import NoneType
+from types import MappingProxyType, NoneType
 from typing import Any, Final, Literal, NamedTuple, get_args, get_origin, get_type_hints
 
 from sqlalchemy import (
@@ -44,6 +44,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.events import DocumentsUndone
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import origins
 from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OPEN
@@ -147,7 +148,7 @@ _LOAD_TO_SHOW = Prepared(
         EXISTS (SELECT FROM attachments WHERE number = :number)
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
-        (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant))
+        (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins
     FROM cases WHERE number = :number
     """,  # noqa: S608
 )
@@ -303,6 +304,7 @@ class LoadedCase(NamedTuple):
     """The encrypted record of who has filed it."""
     company: Company | None = None
     """The company that applies, or that the applicant has stated."""
+    prefilled: origins.Origins = MappingProxyType({})
 
 
 def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -390,7 +392,7 @@ def load_to_show(session: Session, number: str) -> LoadedCase | None:
     row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
     if row is None:
         return None
-    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row[:-1]
     company = Company(**copy) if copy else None
     case = Case(*columns)
     return LoadedCase(
@@ -404,6 +406,7 @@ def load_to_show(session: Session, number: str) -> LoadedCase | None:
         has_files,
         filer,
         company,
+        origins.parse(row[-1]),
     )
 
 

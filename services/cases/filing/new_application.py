@@ -19,7 +19,7 @@ from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.ways import Facts, always
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
-from services.cases.filing.drafts import offers
+from services.cases.filing.drafts import offers, prefills
 from services.cases.rules.validation import field_error
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import COUNTER
@@ -69,6 +69,7 @@ class NewApplication:
         absent = absences.move_to_case(tx, self.draft, applicant, self._resolved, self.joint or self._first_number)
         if self.joint:
             offers.share_with_parts(tx, self.joint, chosen)
+        prefills.move_to_cases(tx, self.draft, applicant, item, self.answers, self.cases)
         drafts.file_draft(tx.session, self.draft, applicant, item.code)
         return TakenOver(bool(chosen or moved), absent)
 

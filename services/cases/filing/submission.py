@@ -27,6 +27,7 @@ from services.cases.filing.automatic.approval import approve_or_refer
 from services.cases.filing.automatic.confirmation import require_shown
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
+from services.cases.filing.drafts import prefills
 from services.cases.filing.idempotency import case_filed_with, is_repeat, require_key, require_repeat
 from services.cases.filing.new_application import NewApplication
 from services.cases.rules.workflow import roles
@@ -67,6 +68,8 @@ def submit_case(
     new = NewApplication(filing, item.description, form, draft, {case.item: case})
     new.attach_files(tx)
     taken_over = new.take_over_draft(tx)
+    if offer is not None and draft is None:
+        prefills.save_for_offer(tx, case, form)
     if taken_over.has_evidence:
         case = require_case(store.load_case(tx.session, case.number), case.number)
     case = declaration_commands.declare_with_filing(tx, case, filing)

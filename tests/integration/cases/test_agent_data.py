@@ -19,12 +19,12 @@ from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.attachments.commands import delete_attachment, receive_part
 from services.cases.documents.attachments.move_file import move_attachment
 from services.cases.documents.attachments.queries import get_attachment
-from services.cases.documents.attachments.reusable_files import list_earlier_files
 from services.cases.documents.results.queries import get_result
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import store as draft_store
+from services.cases.filing.drafts.earlier_files import list_earlier_files
 from services.cases.filing.drafts.queries import get_draft, list_documents
 from services.cases.filing.drafts.renewal import renew_certificate
 from services.cases.filing.joint.commands import act_on_joint_case, submit_joint_draft

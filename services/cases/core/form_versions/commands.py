@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
+from services.cases.core import origins
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import index_answers
 from services.cases.core.form_versions import store
@@ -30,6 +31,7 @@ def save_corrected(tx: Transaction, case: Case, answers: dict[str, Any], request
         stated_company.follow_correction(tx, case, before, answers)
     form = tx.item(case.item, case.item_version).form
     changed = answer_changes.list_changed(form, before, answers)
+    origins.mark_changed(tx.session, case.number, changed, answers)
     details = {answer_changes.CHANGED: changed}
     if unrequested := answer_changes.list_unrequested(form, changed, requested):
         details[answer_changes.UNREQUESTED] = unrequested

@@ -1,6 +1,7 @@
 """Finds reusable files: those that a person has handed in before, for the documents that a draft or case asks for now.
 
-A file fits a document that accepts its type from the same holder.
+A file fits a document that accepts its type from the same holder. What staff have rejected is not offered, and neither
+is a file of a refused case, because nobody records which one was the reason.
 """
 
 from __future__ import annotations
@@ -21,20 +22,19 @@ from services.cases.core import access_log
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, joint_documents, private_files, store
-from services.cases.documents.attachments.access import require_target
+from services.cases.documents.attachments.access import UploadTarget
+from services.cases.documents.attachments.subjects import Subject
 from services.cases.documents.attachments.views import to_check_view
 
 MAX_AGE: Final = timedelta(days=365)
 """How old a file may be to be offered again. The content of an older one may be outdated, like an old photo."""
 
 
-def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[str, Any]]]:
-    """Map the documents of a draft or case to the files that the same person handed in for them the last time.
+def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject) -> dict[str, list[dict[str, Any]]]:
+    """Map the documents of a draft or case to the files that were handed in for the same `subject` the last time.
 
-    `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Somebody who acts for the person sees only
-    files of the cases that their mandate covers. The access is logged.
+    Somebody who acts for the person sees only files of the cases that their mandate covers. The access is logged.
     """
-    upload_target = require_target(tx, target)
     asking = tx.item(upload_target.item, upload_target.item_version)
     description = joint_documents.described(tx.catalogue, asking)
     asked = map(Document.of, description.get("documents", ()))
@@ -46,22 +46,30 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     found: dict[str, list[dict[str, Any]]] = {}
     origins: dict[str, tuple[str | None, str]] = {}
     meaning = _Meanings(tx.session)
-    for item, version, file in store.list_filed(
-        tx.session, tx.ciphers.files, Scope(upload_target.applicant, tx.actor.mandate), tx.now - MAX_AGE
-    ):
-        if file.number == upload_target.number:
+    scope = Scope(upload_target.applicant, tx.actor.mandate)
+    earlier_files = store.list_filed(tx.session, tx.ciphers.files, scope, tx.now - MAX_AGE)
+    # another case may have a copy of a rejected file
+    rejected = {earlier.file.sha256 for earlier in earlier_files if earlier.is_rejected}
+    for earlier in earlier_files:
+        file = earlier.file
+        if file.number == upload_target.number or earlier.was_refused:
             continue
         if not private_files.may_reuse(tx.actor, file):
             continue
-        filed = next((known for known in tx.item(item, version).documents if known.code == file.document), None)
+        item = tx.item(earlier.item, earlier.item_version)
+        filed = next((known for known in item.documents if known.code == file.document), None)
         if filed is None or filed.own_in:
+            continue
+        if not Subject.of_case(item, earlier.form, earlier.differing or ()).shares(filed, subject):
             continue
         for document in wanted:
             is_same = is_same_document(filed, document) or _is_accepted(
-                meaning.find(filed, tx.item(item, version)), meaning.find(document, asking)
+                meaning.find(filed, item), meaning.find(document, asking)
             )
             # all pages come from one document of one case, the newest that has it
-            if is_same and origins.setdefault(document.code, (file.number, filed.code)) == (file.number, filed.code):
+            if not is_same or origins.setdefault(document.code, (file.number, filed.code)) != (file.number, filed.code):
+                continue
+            if file.sha256 not in rejected:
                 copy = to_check_view(replace(file, document=document.code), documents[document.code])
                 found.setdefault(document.code, []).append(copy)
     if not found:

@@ -9,7 +9,6 @@ from services.cases.documents.attachments import (
     blank_forms,
     move_file,
     result_file,
-    reusable_files,
     unsent_files,
 )
 from services.cases.documents.attachments import commands as attachment_commands
@@ -21,7 +20,6 @@ class AttachmentEntrypoints(CasesBase):
     get_upload = rpc_of_filer(attachment_queries.get_upload)
     receive_part = rpc_of_filer(attachment_commands.receive_part)
     get_attachment = rpc_of_filer(attachment_queries.get_attachment)
-    list_earlier_files = rpc_in_transaction(reusable_files.list_earlier_files)
     delete_attachment = rpc_of_filer(attachment_commands.delete_attachment)
     get_attachment_for = rpc_in_transaction(move_file.get_attachment_for)
     move_attachment = rpc_in_transaction(move_file.move_attachment)

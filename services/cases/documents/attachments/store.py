@@ -9,7 +9,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import fields
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Row, text
 
@@ -17,6 +17,7 @@ from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.core.authorization_sql import Scope, in_scope
+from services.cases.core.holdings.store import WAS_REFUSED
 from services.cases.documents.attachments import domain
 from services.cases.documents.attachments.domain import Attachment
 
@@ -84,15 +85,31 @@ _LIST_OF_JOINT = text(
     " WHERE (joint = :joint OR number IN (SELECT number FROM joint_parts WHERE joint = :joint))"
     " AND status <> 'abandoned' ORDER BY created_at, id"
 )
+# staff have asked for its document after they could read it; a file of a joint case is read in each of its parts
+_IS_REJECTED = f"""EXISTS (
+    SELECT FROM case_history AS entry
+    WHERE entry.number IN (
+        SELECT attachments.number UNION ALL SELECT number FROM joint_parts WHERE joint = attachments.joint
+    ) AND entry.at >= attachments.expires_at
+        AND (entry.number <> attachments.number OR entry.sequence > coalesce(attachments.answers, 0))
+        AND entry.details -> 'missing'
+            @> jsonb_build_array(jsonb_build_object('document', {document_in("attachments", "entry.number")}))
+)"""  # noqa: S608
+_REJECTED = text(f"SELECT CAST(id AS text) FROM attachments WHERE {_OF_CASE} AND {_IS_REJECTED}")  # noqa: S608
 # the newest cases first, each with its files in order; a file of a joint case is found through the part it is saved
 # with
 _FILED = text(
     f"""
     WITH filed AS (
-        SELECT number AS filed, item, item_version FROM cases
-        WHERE {in_scope()} AND status <> 'withdrawn' ORDER BY number DESC LIMIT :most
+        SELECT number AS filed, item, item_version, form, {WAS_REFUSED} AS was_refused, (
+            SELECT fields FROM account_differences AS differing
+            WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
+        ) AS differing
+        FROM cases WHERE {in_scope()} AND (status <> 'withdrawn' OR asked_at IS NOT NULL)
+        ORDER BY number DESC LIMIT :most
     )
-    SELECT item, item_version, {_columns_in("filed")} FROM filed JOIN attachments ON number = filed
+    SELECT item, item_version, form, differing, was_refused, {_IS_REJECTED} AS is_rejected, {_columns_in("filed")}
+    FROM filed JOIN attachments ON number = filed
     WHERE applicant = :applicant AND status = 'clean' AND created_at >= :since
     ORDER BY filed DESC, created_at, attachments.id
     """  # noqa: S608
@@ -282,13 +299,38 @@ def list_of_many(
     return files
 
 
-def list_filed(
-    session: Session, cipher: DataCipher, scope: Scope, since: datetime
-) -> list[tuple[str, int, Attachment]]:
-    """Return the files that the person has handed in after `since` for their last cases. Each comes with the case's
-    item and its version."""
+class FiledFile(NamedTuple):
+    """A file with what its case says. `differing` are the answers that differed from the account."""
+
+    item: str
+    item_version: int
+    form: dict[str, Any]
+    differing: list[str] | None
+    was_refused: bool
+    is_rejected: bool
+    file: Attachment
+
+
+def list_rejected(session: Session, number: str) -> set[str]:
+    """Return the ids of a case's files for whose documents staff have asked again."""
+    return set(session.execute(_REJECTED, {"number": number}).scalars())
+
+
+def list_filed(session: Session, cipher: DataCipher, scope: Scope, since: datetime) -> list[FiledFile]:
+    """Return the files that the person has handed in after `since` for their last cases."""
     rows = session.execute(_FILED, scope.values | {"since": since, "most": domain.MAX_EARLIER_CASES})
-    return [(row.item, row.item_version, _from_row(row, cipher)) for row in rows]
+    return [
+        FiledFile(
+            row.item,
+            row.item_version,
+            row.form,
+            row.differing,
+            row.was_refused,
+            row.is_rejected,
+            _from_row(row, cipher),
+        )
+        for row in rows
+    ]
 
 
 def list_of_joint(session: Session, cipher: DataCipher, joint: str) -> list[Attachment]:

@@ -6,7 +6,15 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from onehall.contracts.identity_documents import recognized
-from services.cases.catalogue.applicant_facts import DOCUMENT, ID_NUMBER, MARK, SOMEBODY_ELSE, Known
+from services.cases.catalogue.applicant_facts import (
+    BANK_ACCOUNT,
+    DOCUMENT,
+    ID_NUMBER,
+    MARK,
+    OF_PAYMENT,
+    SOMEBODY_ELSE,
+    Known,
+)
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.rules import answer_validation, validation
 
@@ -31,6 +39,7 @@ def fill(
     """
     properties: Mapping[str, Any] = item.description["form"]["properties"]
     filled: Answers = {}
+    payment = _find_payment(item, known, given)
     for name, field in properties.items():
         fact = field.get(MARK)
         if fact in (None, DOCUMENT, SOMEBODY_ELSE) or name in given or (allowed is not None and fact not in allowed):
@@ -38,13 +47,26 @@ def fill(
         if fact == ID_NUMBER and field.get(answer_validation.DOCUMENT) in given:
             # the kind of document was chosen already, and the known number may belong to another kind
             continue
-        for each in known:
+        for each in payment if fact in OF_PAYMENT else known:
             found = fitting(item, name, each.facts[fact]) if fact in each.facts else None
             if found is not None:
                 filled |= {answered: (value, each.source) for answered, value in found.items()}
                 break
     asked = item.form.asked({name: value for name, (value, _) in filled.items()} | dict(given))
     return {name: answer for name, answer in filled.items() if is_ahead or name in asked}
+
+
+def _find_payment(item: ServiceItem, known: Sequence[Known], given: Mapping[str, Any]) -> list[Known]:
+    """Return the one source of bank and account number, if any: the first that has a number, and that agrees with what
+    is `given` of them. If it lacks the bank, the form asks."""
+    marks = {name: field.get(MARK) for name, field in item.description["form"]["properties"].items()}
+    answered = {fact: given[name] for name, fact in marks.items() if fact in OF_PAYMENT and given.get(name) is not None}
+    if BANK_ACCOUNT not in marks.values():
+        return list(known)
+    for source in known:
+        if BANK_ACCOUNT in source.facts and all(source.facts.get(fact) == value for fact, value in answered.items()):
+            return [source]
+    return []
 
 
 def fitting(item: ServiceItem, name: str, value: Any) -> dict[str, Any] | None:

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.authorization import Target, is_applicant, may_file
 from services.cases.catalogue import applicant_facts
-from services.cases.catalogue.applicant_facts import Known
+from services.cases.catalogue.applicant_facts import BANK_ACCOUNT, OF_PAYMENT, Known
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
@@ -55,12 +55,26 @@ def known_answers(
     offered = tx.catalogue.get_online(item)
     own = list(applicant_facts.of_account(account or {}))
     # a company's earlier forms have the personal data of other handlers
-    earlier = () if applicant.is_company else _stated(tx, applicant.subject)
-    stated = [each for each in earlier if applicant_facts.is_about(each, own)]
-    found = fill(offered, [*own, *stated], given, list_allowed_facts(tx.actor), is_ahead=is_ahead)
+    stated = [] if applicant.is_company else _list_stated(tx, applicant.subject, own)
+    allowed = list_allowed_facts(tx.actor)
+    named = applicant_facts.of_answers(applicant_facts.CASE, offered.description["form"], given)
+    if applicant_facts.names_somebody_else(named, identify_person(tx.actor, account)):
+        allowed = applicant_facts.OF_FILER.intersection(allowed or applicant_facts.OF_FILER)
+    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
     if found:
         access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found
+
+
+def identify_person(actor: Actor, account: Mapping[str, Any] | None) -> tuple[Known, ...]:
+    """Return the name and the ID numbers of the person whose facts are filled in. A company has none."""
+    if actor.is_company:
+        return ()
+    identifying = (applicant_facts.NAME, applicant_facts.ID_NUMBER)
+    return tuple(
+        Known(known.source, {fact: value for fact, value in known.facts.items() if fact in identifying})
+        for known in applicant_facts.of_account(account or {})
+    )
 
 
 def list_allowed_facts(actor: Actor) -> frozenset[str] | None:
@@ -68,15 +82,39 @@ def list_allowed_facts(actor: Actor) -> frozenset[str] | None:
     return None if actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
 
 
-def _stated(tx: Transaction, applicant: str) -> Iterator[Known]:
-    """Yield the facts in certificates and cases. An agent only gets those of items that their mandate covers."""
+def _list_stated(tx: Transaction, applicant: str, own: Collection[Known]) -> list[Known]:
+    """Return the applicant's facts in certificates and cases, without those that staff have rejected. An agent only
+    gets those of items that their mandate covers.
+
+    Nobody records why a case was refused. Its bank account may be closed, so older sources do not bring it back.
+    """
+    rejected: list[tuple[str, Any]] = []
+    of_cases = []
+    for case in store.list_answered(tx.session, applicant, MAX_CASES):
+        known = _of(tx, applicant_facts.CASE, case, case.form)
+        if case.was_refused:
+            rejected.append((BANK_ACCOUNT, known.facts.get(BANK_ACCOUNT)))
+            continue
+        fields = {named.get("field") for named in case.requested or ()}
+        wrong = {name: value for name, value in case.form.items() if name in fields}
+        rejected += _of(tx, applicant_facts.CASE, case, wrong).facts.items()
+        is_readable = is_applicant(tx.actor, Target(applicant, case.item, joint_item=case.joint_item))
+        if is_readable and applicant_facts.is_about(known, own):
+            of_cases.append(_without(known, rejected))
+    of_certificates = []
     day = filing_day(tx.now)
     for result, content in results.list_valid(tx.session, tx.ciphers.results, applicant, day, MAX_CERTIFICATES):
-        if may_file(tx.actor, result.item):
-            yield _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
-    for case in store.list_answered(tx.session, applicant, MAX_CASES):
-        if is_applicant(tx.actor, Target(applicant, case.item, joint_item=case.joint_item)):
-            yield _of(tx, applicant_facts.CASE, case, case.form)
+        known = _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
+        if may_file(tx.actor, result.item) and applicant_facts.is_about(known, own):
+            of_certificates.append(_without(known, rejected))
+    return [*of_certificates, *of_cases]
+
+
+def _without(known: Known, rejected: Collection[tuple[str, Any]]) -> Known:
+    dropped = {fact for fact, value in known.facts.items() if (fact, value) in rejected}
+    if dropped & OF_PAYMENT:
+        dropped |= OF_PAYMENT
+    return Known(known.source, {fact: value for fact, value in known.facts.items() if fact not in dropped})
 
 
 def _of(tx: Transaction, source: str, filed: Any, answers: Mapping[str, Any]) -> Known:

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Row, select, text
+from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.cases.core.store import cases
-from services.cases.rules.workflow.states import WITHDRAWN
+from services.cases.core.holdings.store import WAS_REFUSED
 
 # saves the names of fields, never their values; for a part of a joint case, `number` is the number of the joint case
 _SAVE = Prepared(
@@ -19,18 +18,24 @@ _SAVE = Prepared(
     " ON CONFLICT (number, item) DO UPDATE SET fields = excluded.fields",
 )
 _LOAD = text("SELECT fields FROM account_differences WHERE number = :number AND item = :item")
+_ANSWERED = text(
+    f"""
+    SELECT item, item_version, joint_item, form, {WAS_REFUSED} AS was_refused, CASE WHEN answer_by IS NOT NULL THEN (
+        SELECT details -> 'missing' FROM case_history
+        WHERE number = cases.number AND details -> 'missing' IS NOT NULL ORDER BY sequence DESC LIMIT 1
+    ) END AS requested
+    FROM cases WHERE applicant = :applicant AND (status <> 'withdrawn' OR asked_at IS NOT NULL)
+    ORDER BY number DESC LIMIT :limit
+    """  # noqa: S608
+)
 
 
 def list_answered(session: Session, applicant: str, limit: int) -> list[Row[Any]]:
-    """List `item`, `item_version`, `joint_item` and `form` of the last cases, the newest first.
+    """List the last cases with their forms, the newest first. `requested` is what staff wait for now.
 
-    Withdrawn cases are left out, because their answers may have been wrong.
+    A withdrawn case may have had wrong answers, so it is listed only if it counts as refused.
     """
-    row = cases.c
-    found = select(row.item, row.item_version, row.joint_item, row.form).where(
-        row.applicant == applicant, row.status != WITHDRAWN
-    )
-    return list(session.execute(found.order_by(row.number.desc()).limit(limit)))
+    return list(session.execute(_ANSWERED, {"applicant": applicant, "limit": limit}))
 
 
 def save_differing(session: Session, number: str, item: str, fields: Sequence[str]) -> None:

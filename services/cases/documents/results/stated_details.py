@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from onehall.contracts.questions import Question
@@ -25,9 +25,10 @@ def select_annex(item: ServiceItem, answers: Mapping[str, Any]) -> list[AnnexTab
     return tables
 
 
-def update_annex(before: Sequence[AnnexTable], own: Sequence[AnnexTable]) -> list[AnnexTable]:
-    """A successor keeps each table for which its application has none with the same title."""
-    return list({table["schema"]["x-title"]["zh-Hans"]: table for table in (*before, *own)}.values())
+def update_annex(before: Sequence[AnnexTable], own: Sequence[AnnexTable], removed: Collection[str]) -> list[AnnexTable]:
+    """A successor keeps each table for which its application has none with the same title, unless that is `removed`."""
+    tables = {table["schema"]["x-title"]["zh-Hans"]: table for table in (*before, *own)}
+    return [table for title, table in tables.items() if title not in removed]
 
 
 def add_other_texts(

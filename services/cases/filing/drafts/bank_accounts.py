@@ -12,7 +12,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
-from services.cases.catalogue.applicant_facts import MARK
+from services.cases.catalogue.applicant_facts import BANK_ACCOUNT, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.filing.drafts.domain import Draft
@@ -57,5 +57,5 @@ def _list_fields(item: ServiceItem) -> list[str]:
     return [
         question.name
         for question in item.form.questions.values()
-        if question.kind in ("bank-card", "bank-account") or question.schema.get(MARK) == "bank-account"
+        if question.kind in ("bank-card", "bank-account") or question.schema.get(MARK) == BANK_ACCOUNT
     ]

@@ -36,6 +36,13 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
             entries[key] = entry
     carried = {key: entry.value for key, entry in entries.items()}
     left = {key: value for key, value in draft.answers.items() if not is_whole(value, carried.get(key))}
+    # an answer that the new form has dropped was not emptied by the applicant
+    dropped = {key.partition("-")[0] for key in left}
+    prefills = {
+        name: prefill
+        for name, prefill in draft.prefills.items()
+        if name not in dropped and (name in groups or (name in entries and entries[name].revision < revision))
+    }
     members = draft.members
     if members is not None:
         # colleagues have answered the previous questions, so their facts are filled in again
@@ -50,6 +57,7 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
         expires_at=at + TTL,
         entries=entries,
         members=members,
+        prefills=prefills,
         left_over={**draft.left_over, **left},
         left_over_versions={**draft.left_over_versions, **dict.fromkeys(left, draft.item_version)},
     )

@@ -19,14 +19,14 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from onehall.contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
-from services.cases.catalogue.applicant_facts import SOURCES
+from services.cases.catalogue.applicant_facts import SOURCES, Known
 from services.cases.core import access_log, draft_access, handler_id_masking
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
-from services.cases.documents.prefilling.queries import known_answers
+from services.cases.documents.prefilling.queries import identify_person, known_answers
 from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import bank_accounts, domain, licence_prefill, member_answers, store
+from services.cases.filing.drafts import bank_accounts, domain, licence_prefill, member_answers, prefills, store
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
@@ -52,6 +52,7 @@ def save_draft(
     sources: Mapping[str, str] | None = None,
     save: object = None,
     item_version: int | None = None,
+    about: tuple[Known, ...] = (),
 ) -> SavedDraft:
     """Save changed answers in a draft, in their canonical spelling.
 
@@ -62,12 +63,12 @@ def save_draft(
     The only check is that the fields exist. Other errors are reported when the form is filed. `sources` maps fields
     that no person has typed to the source of their value, one of `applicant_facts.SOURCES`.
 
-    `save` is the id of this save (`domain.SaveId`), if the sender gives it one.
+    `save` is the id of this save (`domain.SaveId`), if the sender gives it one. `about` is only for a new draft.
     """
     applicant = roles.applicant_of(tx.actor)
     values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
     before = lock_draft(tx, draft_access.require_id(draft_id))
-    draft = before or _begin(tx, draft_id, item, base, item_version)
+    draft = before or replace(_begin(tx, draft_id, item, base, item_version), about=about)
     offered = tx.item(draft.item, draft.item_version)
     validator = offered.validator
     if masked := handler_id_masking.masked_fields(tx, offered):
@@ -79,8 +80,10 @@ def save_draft(
     if is_strict and domain.has_unseen_changes(draft, known, save_id):
         raise DraftChanged(draft.id, draft.revision)
     merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
-    merge = replace(merge, draft=licence_prefill.follow_choice(tx, offered, draft, merge.draft))
-    merge = replace(merge, draft=bank_accounts.record_authors(tx.actor, offered, draft, merge.draft))
+    saved = prefills.record(draft, merge.draft, filled)
+    saved = licence_prefill.follow_choice(tx, offered, draft, saved)
+    saved = prefills.drop_unfitting(tx, offered, draft, saved, values.keys() - filled.keys())
+    merge = replace(merge, draft=bank_accounts.record_authors(tx.actor, offered, draft, saved))
     require_within_limits(merge.draft, draft, validator)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     _persist(tx, merge.draft, before)
@@ -116,7 +119,10 @@ def begin_draft(
         found = {name: known for name, known in found.items() if answered.get(name) == published.get(name)}
     answers = {name: value for name, (value, _) in found.items()}
     sources = {name: source for name, (_, source) in found.items()}
-    return save_draft(tx, draft_id, item, answers | given, 0, sources=sources, save=save, item_version=item_version)
+    about = identify_person(tx.actor, account)
+    return save_draft(
+        tx, draft_id, item, answers | given, 0, sources=sources, save=save, item_version=item_version, about=about
+    )
 
 
 def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None, item_version: int | None) -> Draft:

@@ -16,6 +16,7 @@ from types import MappingProxyType
 from typing import Any, Final
 
 from onehall.contracts.errors import InvalidInput
+from services.cases.catalogue.applicant_facts import Known
 
 MAX_DRAFTS: Final = 20
 """The largest number of drafts that one person can have."""
@@ -90,6 +91,16 @@ class Entry:
 
 
 @dataclass(frozen=True, slots=True)
+class Prefill:
+    """A value as it was filled in. It is remembered when a person changes or empties the answer."""
+
+    source: str
+    value: Any
+    licence: str | None = None
+    """The number of the chosen licence, if that states it. Otherwise it is about the person of the account."""
+
+
+@dataclass(frozen=True, slots=True)
 class Members:
     """Whose personal answers a company's draft has (`member_answers`).
 
@@ -137,6 +148,10 @@ class Draft:
     members: Members | None = None
     authors: Mapping[str, str] = field(default_factory=dict)
     """Who has last changed each bank account. Releases up to 0.6 did not record it."""
+    prefills: Mapping[str, Prefill] = field(default_factory=dict)
+    """By the name of the question or the group."""
+    about: tuple[Known, ...] = ()
+    """The name and the ID numbers of the person for whom it was prefilled."""
 
     @property
     def answers(self) -> dict[str, Any]:
@@ -168,6 +183,10 @@ class Draft:
     def sources(self) -> dict[str, str]:
         """Map the fields that were filled in automatically, and not changed since, to the source of their value."""
         return {key: source for key in self.answers if (source := self.entries[key].source)}
+
+    def list_sources(self, name: str) -> set[str | None]:
+        """Return where an answer or the cells of a group come from. None stands for a person."""
+        return {self.entries[key].source for key in self.answers if key.partition("-")[0] == name}
 
 
 @dataclass(frozen=True, slots=True)

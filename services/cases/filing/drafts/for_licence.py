@@ -14,10 +14,11 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
+from services.cases.documents.prefilling.licence_answers import list_answers
 from services.cases.documents.results.access import require_holder
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.licences import choices
-from services.cases.filing.drafts import commands, licence_prefill, store
+from services.cases.filing.drafts import commands, store
 from services.cases.rules.workflow.states import ENDED
 
 
@@ -51,7 +52,7 @@ def begin_anew(
     tx: Transaction, held: tuple[Result, Content], item: str, account: Mapping[str, Any] | None, situation: str | None
 ) -> LicenceDraft:
     """Begin the application for a new licence like this one, in a family that has no renewal."""
-    answers = licence_prefill.list_answers(tx, tx.catalogue.get_online(item), *held) | _answer_situation(situation)
+    answers = list_answers(tx, tx.catalogue.get_online(item), *held) | _answer_situation(situation)
     return _begin(tx, held[0], item, account, situation, answers)
 
 

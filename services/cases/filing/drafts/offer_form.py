@@ -9,6 +9,7 @@ from chassis.domain.responses.offer_page import OfferForm, OfferPage
 from onehall.contracts import access
 from onehall.contracts.questions import held_licence
 from services.cases.casework.offer_views import describe_offer, fit_to_item
+from services.cases.catalogue.applicant_facts import CASE
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.validation.automatic_rules import is_generated, list_obstacles
 from services.cases.core import access_log
@@ -44,8 +45,12 @@ def _describe_form(tx: Transaction, offer: Offer, account: Mapping[str, Any] | N
         return None
     answers = draft.form if draft else {}
     sources = draft.sources if draft else {}
+    # the earlier case may have been refused since the draft was begun
+    reused = [name for name, source in sources.items() if source == CASE]
+    for name in reused:
+        del answers[name], sources[name]
     for name, (value, source) in known_answers(tx, item.code, account, answers).items():
-        if draft is None or name not in draft.entries:
+        if draft is None or name not in draft.entries or name in reused:
             answers[name] = value
             sources[name] = source
     return {

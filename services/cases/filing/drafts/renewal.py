@@ -164,9 +164,10 @@ def _files(tx: Transaction, offered: ServiceItem, result: Result, answers: Mappi
     """Return the earlier case's files for documents that the applicant still has to hand in today."""
     applicable = [each.described for each in offered.form.documents_for(answers)]
     documents = documents_of(offered.description | {"documents": applicable})
+    rejected = attachments.list_rejected(tx.session, result.number)
     return [
-        to_check_view(file, documents[file.document])
+        to_check_view(file, documents[file.document]) | {"is_reused": True}
         for file in attachments.list_of_case(tx.session, tx.ciphers.files, result.number)
         if file.status == CLEAN and file.document in documents and documents[file.document].source == "applicant"
-        if private_files.may_reuse(tx.actor, file)
+        if file.id not in rejected and private_files.may_reuse(tx.actor, file)
     ]

@@ -15,6 +15,7 @@ from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.drafts import (
     absent_documents,
     device_handover,
+    earlier_files,
     evidence,
     for_licence,
     for_offer,
@@ -55,6 +56,7 @@ class DraftEntrypoints(CasesBase):
         with self.transaction() as tx:
             return draft_commands.begin_draft(tx, id, item, account, form, save=save, item_version=item_version)
 
+    list_earlier_files = rpc_in_transaction(earlier_files.list_earlier_files)
     save_absent_documents = rpc_in_transaction(absent_documents.save_absent_documents)
     join_draft = rpc_in_transaction(draft_commands.join_draft)
     renew_draft = rpc_of_filer(draft_commands.renew_draft)

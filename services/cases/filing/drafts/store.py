@@ -13,8 +13,9 @@ from sqlalchemy import Row, text
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.pipelining import with_next
+from services.cases.catalogue.applicant_facts import Known
 from services.cases.core.draft_access import ADVISORY_LOCK_SQL
-from services.cases.filing.drafts.domain import Draft, Entry, Members
+from services.cases.filing.drafts.domain import Draft, Entry, Members, Prefill
 
 # people apply twice if they forget a draft that they have begun elsewhere; cases that ended without an approval do not
 # count
@@ -41,6 +42,8 @@ _NON_COLUMNS = (
     "left_over_versions",
     "members",
     "authors",
+    "prefills",
+    "about",
 )
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
@@ -187,6 +190,8 @@ def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
             "sources": sources,
             "members": asdict(draft.members) if draft.members else None,
             "authors": dict(draft.authors),
+            "prefills": {name: asdict(prefill) for name, prefill in draft.prefills.items()},
+            "about": list(map(asdict, draft.about)),
             "array_saves": dict(draft.array_saves),
             "pages": {name: each for name, each in pages.items() if each["page"]},
         },
@@ -217,6 +222,8 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         left_over_versions=content.get("left_over_versions", {}),
         members=_read_members(content.get("members")),
         authors=content.get("authors", {}),
+        prefills={name: Prefill(**prefill) for name, prefill in content.get("prefills", {}).items()},
+        about=tuple(Known(**known) for known in content.get("about", ())),
     )
 
 

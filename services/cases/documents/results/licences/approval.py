@@ -18,13 +18,16 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT, Effect
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, PUBLIC, VALID_UNTIL, Fields, granted_in
+from services.cases.core import origins
 from services.cases.core import store as cases
+from services.cases.core.origins import Origins
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, holder, store
 from services.cases.documents.results.domain import Content, HoldingCompany, Licence, Result
 from services.cases.documents.results.licences import choices, on_paper, values
 from services.cases.documents.results.licences.on_paper import PaperCase
 from services.cases.documents.results.licences.pending_renewals import is_case_deemed_granted
+from services.cases.documents.results.licences.removals import Removals, find_removals
 from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.stated_details import add_other_texts, update_annex
 from services.cases.rules.workflow.action_context import Details
@@ -50,6 +53,7 @@ class Approval:
     paper: PaperCase | None = None
     is_deemed_granted: bool = False
     """The licence has ended while its timely renewal was undecided, so the successor begins at that end."""
+    removals: Removals = field(default_factory=Removals)
 
     @property
     def line(self) -> str | None:
@@ -64,7 +68,8 @@ def require_approval(tx: Transaction, item: ServiceItem, case: Case, sent: Detai
         return Approval(item)
     answers = cases.load_form(tx.session, case.number)
     store.lock_certificates(tx.session, case.applicant, item.result.code)
-    approval = plan(tx, item, answers, choices.require_choice(tx, item, case, answers))
+    licence = choices.require_choice(tx, item, case, answers)
+    approval = plan(tx, item, answers, licence, origins.load(tx.session, case.number) if licence else {})
     approval = replace(approval, is_deemed_granted=is_case_deemed_granted(tx, case))
     if paper := on_paper.load_paper_case(tx, item, case, answers, sent.granted or {}):
         if faults := on_paper.list_faults(tx, paper, sent.granted or {}):
@@ -109,7 +114,9 @@ def _fit_to_program(approval: Approval, sent: Details) -> Approval:
     return replace(approval, item=ServiceItem(approval.item.description | {"result": decision}))
 
 
-def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence: Licence | None) -> Approval:
+def plan(
+    tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence: Licence | None, prefilled: Origins
+) -> Approval:
     effect = choices.find_effect(item, answers)
     if item.result is None or effect is None or item.result.effects == {"pays"}:
         return Approval(item, effect)
@@ -126,9 +133,9 @@ def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence
     if licence is None:
         return Approval(item, effect)
     granted = granted_in(item.description)
-    kept = values.carry(
-        apply_answers(tx, item, licence, answers), values.list_fields(item, without=item.form.questions)
-    )
+    removals = find_removals(tx, item, licence, answers, prefilled)
+    applied = apply_answers(tx, item, licence, answers).without(removals.fields)
+    kept = values.carry(applied, values.list_fields(item, without=item.form.questions))
     optional = set(kept)
     if _keeps_last_day(effect, licence):
         optional.update(values.find_day_fields(item).values())
@@ -136,7 +143,7 @@ def plan(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence
     if granted:
         required = [name for name in declared["granted"].get("required", ()) if name not in optional]
         declared["granted"] = declared["granted"] | {"required": required}
-    return Approval(ServiceItem(item.description | {"result": declared}), effect, licence, kept)
+    return Approval(ServiceItem(item.description | {"result": declared}), effect, licence, kept, removals=removals)
 
 
 def _ask_last_day(item: ServiceItem, answers: Mapping[str, Any]) -> ServiceItem:
@@ -170,19 +177,21 @@ def apply_answers(tx: Transaction, item: ServiceItem, licence: Licence, answers:
 
 def preview_successor(
     tx: Transaction,
-    item: ServiceItem,
+    approval: Approval,
     case: Case,
     licence: Licence,
     answers: Mapping[str, Any],
     granted: Mapping[str, Any],
 ) -> Stated:
     """Return what the successor would state if the office granted these values."""
+    item = approval.item
     company = holder.load_at_decision(tx, item, case, licence)
     if company:
         answers = holder.restate(item, answers, company)
     own = add_other_texts(item.form.questions, domain.stated(item.description["result"], answers), answers)
     own |= domain.in_order(granted_in(item.description), granted)
-    return _restate_company(_state_successor(load_stated(tx, licence), item, answers, own), company)
+    before = load_stated(tx, licence).without(approval.removals.fields)
+    return _restate_company(_state_successor(before, item, answers, own), company)
 
 
 def _state_successor(before: Stated, item: ServiceItem, given: Mapping[str, Any], own: Mapping[str, Any]) -> Stated:
@@ -217,8 +226,8 @@ def insert_follower(
         stated = replace(stated, schemas={name: schema | {PUBLIC: False} for name, schema in stated.schemas.items()})
         store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
     else:
-        stated = _state_successor(before, approval.item, given, content.fields)
-        content = replace(content, annex=update_annex(licence.content.annex, content.annex))
+        stated = _state_successor(before.without(approval.removals.fields), approval.item, given, content.fields)
+        content = replace(content, annex=update_annex(licence.content.annex, content.annex, approval.removals.tables))
         result = replace(result, valid_from=_find_first_day(approval, licence.result, result))
         if VALID_UNTIL not in given:
             result = replace(result, valid_until=_find_last_day(approval, licence, result))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
 from chassis.domain.responses.held_licences import HeldLicenceDetails, HeldLicenceView
 from onehall.contracts import access
 from onehall.contracts.authorization import may_file
@@ -15,6 +15,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import access_log
 from services.cases.core import store as cases
+from services.cases.core.origins import Origins
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import AT_REQUEST, RENEWED, VALID, Licence
 from services.cases.documents.results.licences import approval, choices, on_paper
@@ -27,7 +28,9 @@ from services.cases.rules.workflow.case import Case
 _MAX_SHOWN: Final = 5
 
 
-def add_licence(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> None:
+def add_licence(
+    tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, answers: Mapping[str, Any], origins: Origins
+) -> None:
     """Add the `licence`, and fit the item's result and choices to this case."""
     paper = None
     if case.status in states.OPEN and roles.is_officer(tx.actor, case):
@@ -40,7 +43,7 @@ def add_licence(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, 
     if declared is None or declared.effect is None:
         return
     licence = choices.load_chosen(tx, item, case.applicant, answers)
-    planned = approval.plan(tx, item, answers, licence)
+    planned = approval.plan(tx, item, answers, licence, origins)
     if paper:
         planned = approval.add_paper(planned, paper, is_asked=True)
         file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
@@ -70,9 +73,10 @@ def add_licence(tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, 
         view["fields"] = stated_fields(licence.content, tx.item(result.item, result.item_version))
         view["valid_until"] = result.valid_until.isoformat() if result.valid_until else None
         if planned.effect != "ends":
-            changes = find_changes(tx, planned.item, case, licence, answers, {})
+            changes = find_changes(tx, planned, case, licence, answers, {})
             view["changes"] = changes.fields
             view["changed_tables"] = changes.tables
+            file["licence_removals"] = LicenceRemovals(fields=changes.removed_fields, tables=changes.removed_tables)
         file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
     file["licence"] = view
 

@@ -21,23 +21,32 @@ class Changes:
     """The fields that are changed or added, with their new values."""
     tables: list[dict[str, str]]
     """The titles of the annex's tables that are changed or added."""
+    removed_fields: list[str]
+    removed_tables: list[dict[str, str]]
 
 
 def find_changes(
     tx: Transaction,
-    item: ServiceItem,
+    planned: approval.Approval,
     case: Case,
     licence: Licence,
     answers: Mapping[str, Any],
     granted: Mapping[str, Any],
 ) -> Changes:
+    item = planned.item
     before = stated_fields(licence.content, tx.item(licence.result.item, licence.result.item_version))
-    successor = approval.preview_successor(tx, item, case, licence, answers, granted)
+    successor = approval.preview_successor(tx, planned, case, licence, answers, granted)
     after = stated_fields(replace(licence.content, fields=successor.values, schemas=successor.schemas), item)
     unchanged = {(field["name"], read_value(field)) for field in before}
     return Changes(
         [field for field in after if (field["name"], read_value(field)) not in unchanged],
         list_changed_tables(item, licence, answers),
+        [field["name"] for field in before if field["name"] in planned.removals.fields - successor.values.keys()],
+        [
+            table["title"]
+            for table in annex_view(licence.content)
+            if table["title"]["zh-Hans"] in planned.removals.tables
+        ],
     )
 
 

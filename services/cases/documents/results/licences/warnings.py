@@ -179,17 +179,18 @@ def _list_changed(
     """Return the names of what the successor states differently. It is no change if it only identifies its holder more
     fully than before."""
     item = approval.item
-    changes = find_changes(tx, item, case, licence, answers, {**approval.kept, **granted})
+    changes = find_changes(tx, approval, case, licence, answers, {**approval.kept, **granted})
     known = known_in(item.description)
     unstated = {name for name in known if known[name].get(facts.MARK) in _OF_HOLDER} - licence.content.fields.keys()
     ignored = {*unstated, *values.find_day_fields(item).values()}
     names = [field["name"] for field in changes.fields if field["name"] not in ignored]
+    names += changes.removed_fields
     company = holder.load_company(tx, case.applicant)
     issuer = tx.item(licence.result.item, licence.result.item_version)
     former_name = holder.find_company_name(licence.result, licence.content, issuer)
     is_renamed = company is not None and former_name not in (None, company["name"])
     if is_renamed and former_name not in licence.content.fields.values():
         names.append("holder_name")
-    if changes.tables:
+    if changes.tables or changes.removed_tables:
         names.append("annex")
     return names

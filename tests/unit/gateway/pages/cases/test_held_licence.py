@@ -5,9 +5,12 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from lxml import html
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions import held_licence
+from services.cases.catalogue.source.compiler import compile_item
 from tests.support.gateway.fakes import FILE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 PAGE = "/cases/OH-1?lang=en"
@@ -52,6 +55,39 @@ def test_the_page_shows_what_changes_and_what_is_added() -> None:
     assert translate("licence.becomes", value="bass") in page
     assert translate("licence.added", value="well") in page
     assert translate("licence.table-changes") in page
+
+
+def test_the_page_shows_what_is_removed() -> None:
+    removals = {"fields": ["Fish"], "tables": [named("Carts")]}
+    page = officer(LICENCE | {"changes": []}, licence_removals=removals).get(PAGE).text
+    assert page.count(translate("licence.removed")) == 2
+    assert page.count("carp") == 1
+
+
+def test_a_correction_shows_the_values_of_another_licence_before_it_is_sent() -> None:
+    result = {"code": "stall", "name": "摊点证", "form": "certificate", "effect": "replaces"}
+    source = {"code": "stall", "name": "变更", "department": "civil-affairs", "region": "511602", "result": result}
+    source |= {"promised_days": 5, "statutory_days": 10}
+    source["asks"] = {"摊点": {"place": "经营地点", "carts": {"title": "餐车", "rows": {"plate": "车牌号"}}}}
+    item = compile_item(source, "stall", online=True)
+    item = held_licence.with_choices(item, {number: named(number) for number in ("OH-0-1", "OH-2-1")})
+    filed = item["example"] | {"held_licence": "OH-0-1", "place": "North", "carts": [{"id": "a", "plate": "X1"}]}
+    followed = {"place": "South", "carts": [{"id": "b", "plate": "X2"}]}
+    file = FILE | {"item": item, "case": FILE["case"] | {"form": filed}, "actions": ["correct"]}
+    rpc = FakeRpc({"cases.get_case_file": file, "cases.get_followed_answers": followed, "cases.act_on_case": {}})
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+
+    def send(page: str, **typed: str) -> Any:
+        fields = dict(html.fromstring(page).get_element_by_id("correction").form_values())
+        return gateway.post("/cases/OH-1/correct?lang=en", data=fields | typed, follow_redirects=False)
+
+    shown = send(gateway.get("/cases/OH-1/correct").text, held_licence="OH-2-1")
+    assert translate("licence.followed") in shown.text
+    assert "South" in shown.text
+    assert send(shown.text, place="North").status_code == 303
+    (sent,) = (call[2][3] for call in rpc.calls if call[1] == "cases.act_on_case")
+    assert (sent["held_licence"], sent["place"], sent["carts"]) == ("OH-2-1", "North", followed["carts"])
 
 
 def test_the_question_about_a_shorter_licence_names_the_day() -> None:

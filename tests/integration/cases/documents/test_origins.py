@@ -1,0 +1,246 @@
+"""A reused value or file keeps its origin: what goes together, what was emptied, and what is not offered again."""
+
+import uuid
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import text
+
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source.compiler import compile_item
+from services.cases.documents.results import store as results
+from tests.support.cases.driver import Driver
+from tests.support.cases.transactions import ID_NUMBER
+
+OFFICER = Actor("eve", "web", roles=("officer", "supervisor"), department="market-regulation")
+ACCOUNT = {
+    "name": "李桂芳",
+    "is_name_confirmed": True,
+    "documents": [["id_number", ID_NUMBER]],
+    "phone": "+8613800000000",
+}
+SELF = {"full_name": "李桂芳", "id_number": ID_NUMBER}
+MOTHER = {"full_name": "王秀英", "id_number": "110101189001010147"}
+FIRST = {"bank": "工商银行", "bank_account": "6222020200112233445"}
+SECOND = "6217000010012345678"
+STALL = {
+    "place": "经营地点",
+    "partner": {"title": "共同经营人", "optional": True},
+    "carts": {"title": "餐车", "optional": True, "rows": {"plate": "车牌号"}},
+}
+LICENCE = {"code": "stall-licence", "name": "摊点证", "form": "certificate", "electronic": True, "valid_months": 12}
+LICENCE |= {"fields": ["full_name", "place", "partner"], "annex": ["carts.plate"]}
+LEASE = {"lease": "摊位租赁合同"}
+
+
+def service(code, **keys):
+    terms = {"department": "market-regulation", "region": "511602", "promised_days": 5, "statutory_days": 10}
+    return ServiceItem(compile_item({"code": code, "name": code, **terms, **keys}, code, online=True))
+
+
+CATALOGUE = Catalogue(
+    [
+        service("stall-refund", applicant=["bank", "bank_account", "address"]),
+        service("stall-fare", applicant=["bank_account"]),
+        service("stall-rent", documents=LEASE),
+        service(
+            "stall-child", documents=LEASE, asks={"子女": {"child": {"title": "子女姓名", "known": "somebody-else"}}}
+        ),
+        service("stall", asks={"摊点": STALL}, result=LICENCE | {"effect": "issues"}),
+        service(
+            "stall-change",
+            asks={"摊点": STALL | {"place": {"title": "变更后的经营地点", "optional": True}}},
+            result=LICENCE | {"effect": "replaces"},
+        ),
+    ]
+)
+
+
+class Holder(Driver):
+    catalogue = CATALOGUE
+    account = ACCOUNT
+    officer = OFFICER
+    versions = "*"
+
+    def prefill(self, item, **answers):
+        return self.call("begin_draft", str(uuid.uuid4()), item, ACCOUNT, answers)
+
+    def change(self, draft, **changes):
+        return self.call("save_draft", draft["id"], None, changes, None)
+
+    def apply(self, item, **answers):
+        return self.file(item, **SELF | answers)
+
+    def decide(self, number, action="approve"):
+        self.act(number, "accept")
+        self.act(number, action)
+        return number
+
+    def known(self):
+        answers = self.call("get_known_answers", "stall-refund", ACCOUNT)["answers"]
+        return {name: answers[name] for name in FIRST if name in answers}
+
+    def issue(self):
+        number = self.apply("stall", place="北街5号", partner="钱小满", carts=[{"plate": "X1"}])
+        return f"{self.decide(number)}-1"
+
+    def apply_for_change(self, licence, **changes):
+        draft = self.change(self.prefill("stall-change", held_licence=licence), **changes)
+        return self.call("submit_draft", draft["id"])["number"]
+
+    def correct(self, number, without=(), **changes):
+        self.act(number, "request_correction", missing=[{"text": "请核对"}])
+        form = {name: value for name, value in self.read_case(number)["case"]["form"].items() if name not in without}
+        self.act(number, "correct", self.citizen, form=form | changes)
+
+    def approved(self, number):
+        """Approve a change, and return the place, the partner and the plates that the new licence states."""
+        self.decide(number)
+        ((_, content),) = self.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
+        plates = [row["plate"] for table in content.annex for row in table["rows"]]
+        return content.fields["place"], content.fields.get("partner"), plates
+
+    def hand_in(self, item, name, **answers):
+        draft = self.prefill(item, **answers)["id"]
+        self.upload({"draft": draft}, "lease", name=name)
+        return self.call("submit_draft", draft)["number"]
+
+    def offered(self, item="stall-rent", **answers):
+        found = self.call("list_earlier_files", {"draft": self.prefill(item, **answers)["id"]})
+        return [file["name"] for file in found.get("lease", ())]
+
+
+@pytest.fixture
+def holder(cases_database):
+    yield Holder(cases_database)
+    # other tests read all results and scheduled events with the shipped catalogue
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM schedule WHERE key IN (SELECT number FROM cases WHERE item LIKE 'stall%')"))
+        session.execute(text("DELETE FROM results WHERE item LIKE 'stall%'"))
+
+
+@pytest.fixture
+def client(holder):
+    """The same person through the API."""
+    return holder.given(citizen=replace(holder.citizen, client="app", channel="app"))
+
+
+def test_bank_and_number_come_from_one_case_that_was_not_refused(holder):
+    holder.decide(holder.apply("stall-refund", **FIRST))
+    number = holder.apply("stall-fare", bank_account=SECOND)
+    assert holder.known() == {"bank_account": SECOND}
+    holder.decide(number, "refuse")
+    assert holder.known() == FIRST
+    assert "bank" not in holder.prefill("stall-refund", bank_account=SECOND)["form"]
+
+
+@pytest.mark.parametrize("is_refused", [True, False])
+def test_an_older_case_does_not_bring_back_a_rejected_account(holder, is_refused):
+    holder.decide(holder.apply("stall-refund", **FIRST))
+    number = holder.apply("stall-fare", bank_account=FIRST["bank_account"])
+    if is_refused:
+        holder.decide(number, "refuse")
+    else:
+        holder.act(number, "request_correction", missing=[{"field": "bank_account"}])
+    assert holder.known() == {}
+
+
+def test_a_page_drops_the_bank_of_a_replaced_number_and_the_api_keeps_what_it_omits(holder, client):
+    holder.apply("stall-refund", **FIRST)
+    assert "bank" not in holder.change(holder.prefill("stall-refund"), bank_account=SECOND)["form"]
+    assert client.change(client.prefill("stall-refund"), bank_account=SECOND)["form"]["bank"] == FIRST["bank"]
+
+
+def test_a_form_about_a_relative_has_none_of_the_applicants_reused_values(holder):
+    holder.apply("stall-refund", **FIRST)
+    for draft in (holder.prefill("stall-refund", **MOTHER), holder.change(holder.prefill("stall-refund"), **MOTHER)):
+        assert draft["form"].keys().isdisjoint({"bank", "bank_account", "address"})
+        assert draft["form"]["telephone"]
+
+
+def test_origins_last_through_filing_and_corrections(holder):
+    holder.apply("stall-refund", **FIRST)
+    draft = holder.change(holder.prefill("stall-refund"), address="南街9号院")
+    number = holder.call("submit_draft", draft["id"])["number"]
+
+    def states():
+        origins = holder.read_case(number)["origins"]
+        return {name: origin["state"] for name, origin in origins.items() if origin["source"] == "case"}
+
+    assert states() == {"bank": "kept", "bank_account": "kept", "address": "changed"}
+    holder.correct(number, bank="农业银行")
+    assert states() == {"bank": "changed", "bank_account": "kept", "address": "changed"}
+
+
+def test_what_the_holder_empties_leaves_the_licence_unless_every_licence_needs_it(holder):
+    number = holder.apply_for_change(holder.issue(), place=None, partner=None, carts=[])
+    removals = holder.read_case(number)["licence_removals"]
+    assert (removals["fields"], [title["zh-Hans"] for title in removals["tables"]]) == (["partner"], ["餐车"])
+    holder.correct(number)
+    assert holder.approved(number) == ("北街5号", None, [])
+
+
+def test_an_answer_that_a_client_omits_stays_and_null_in_a_correction_empties_it(client):
+    draft = client.prefill("stall-change", held_licence=client.issue())
+    form = {name: value for name, value in draft["form"].items() if name not in ("partner", "carts")}
+    number = client.file("stall-change", form=form, key=draft["id"])
+    assert client.approved(number) == ("北街5号", "钱小满", ["X1"])
+
+    number = client.apply_for_change(f"{number}-1")
+    client.correct(number, without=["carts"], partner=None)
+    assert client.approved(number) == ("北街5号", None, ["X1"])
+
+
+def test_a_correction_on_a_page_empties_and_restores(holder):
+    number = holder.apply_for_change(holder.issue(), partner=None)
+    holder.correct(number, without=["carts"], partner="孙立")
+    assert holder.approved(number) == ("北街5号", "孙立", [])
+
+
+def test_choosing_the_successor_in_a_correction_undoes_no_approved_change(client):
+    licence = client.issue()
+    late = client.apply_for_change(licence, partner=None)
+    first = client.apply_for_change(licence, place="南街9号", carts=[{"plate": "X2"}])
+    client.approved(first)
+    client.correct(late, held_licence=f"{first}-1")
+    assert client.approved(late) == ("南街9号", None, ["X2"])
+
+
+def test_a_page_learns_what_follows_another_licence_and_may_then_type_the_old_value(holder):
+    licence = holder.issue()
+    late = holder.apply_for_change(licence, partner="孙立")
+    first = holder.apply_for_change(licence, place="南街9号", partner="周平")
+    holder.approved(first)
+    holder.act(late, "request_correction", missing=[{"field": "held_licence"}])
+    form = holder.read_case(late)["case"]["form"] | {"held_licence": f"{first}-1"}
+    assert holder.call("get_followed_answers", late, form, licence) == {"place": "南街9号"}
+    for stranger in (Holder(holder.database).citizen, OFFICER):
+        with pytest.raises(NotFound):
+            holder.call("get_followed_answers", late, form, licence, actor=stranger)
+    holder.act(late, "correct", holder.citizen, form=form)
+    assert holder.approved(late) == ("北街5号", "孙立", ["X1"])
+
+
+def test_a_rejected_file_is_not_offered_and_neither_is_an_older_one(holder):
+    holder.hand_in("stall-rent", "older.pdf")
+    number = holder.hand_in("stall-rent", "expired.pdf")
+    holder.now += timedelta(minutes=1)
+    holder.act(number, "request_correction", missing=[{"document": "lease", "reason": "expired"}])
+    assert holder.offered() == []
+    holder.upload({"number": number}, "lease", name="new.pdf")
+    holder.act(number, "correct", holder.citizen)
+    assert holder.offered() == ["new.pdf"]
+    holder.decide(number, "refuse")
+    assert holder.offered() == ["older.pdf"]
+
+
+def test_a_file_is_offered_only_for_the_person_whom_it_is_about(holder):
+    holder.hand_in("stall-rent", "own.pdf")
+    holder.hand_in("stall-rent", "mother.pdf", **MOTHER)
+    assert (holder.offered(), holder.offered(**MOTHER)) == (["own.pdf"], ["mother.pdf"])
+    holder.hand_in("stall-child", "elder.pdf", child="李大")
+    assert holder.offered("stall-child", child="李大") == ["elder.pdf"]
+    assert holder.offered("stall-child", child="李二") == ["own.pdf"]
