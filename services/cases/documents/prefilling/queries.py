@@ -57,10 +57,12 @@ def known_answers(
     # a company's earlier forms have the personal data of other handlers
     stated = [] if applicant.is_company else _list_stated(tx, applicant.subject, own)
     allowed = list_allowed_facts(tx.actor)
-    named = applicant_facts.of_answers(applicant_facts.CASE, offered.description["form"], given)
+    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
+    answers = {name: value for name, (value, _) in found.items()} | dict(given)
+    named = applicant_facts.of_answers(applicant_facts.CASE, offered.description["form"], answers)
     if applicant_facts.names_somebody_else(named, identify_person(tx.actor, account)):
         allowed = applicant_facts.OF_FILER.intersection(allowed or applicant_facts.OF_FILER)
-    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
+        found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
     if found:
         access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import html
+import re
 from typing import Any
 
 import pytest
-from lxml import html
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from onehall.contracts.errors import InvalidInput
@@ -75,18 +76,20 @@ def test_a_correction_shows_the_values_of_another_licence_before_it_is_sent() ->
     followed = {"place": "South", "carts": [{"id": "b", "plate": "X2"}]}
     file = FILE | {"item": item, "case": FILE["case"] | {"form": filed}, "actions": ["correct"]}
     rpc = FakeRpc({"cases.get_case_file": file, "cases.get_followed_answers": followed, "cases.act_on_case": {}})
+    rpc.answers["identity.get_web_session"] = web_session()
     gateway = make_gateway_client(rpc)
     gateway.cookies.set("onehall_web", "w-1")
 
-    def send(page: str, **typed: str) -> Any:
-        fields = dict(html.fromstring(page).get_element_by_id("correction").form_values())
-        return gateway.post("/cases/OH-1/correct?lang=en", data=fields | typed, follow_redirects=False)
+    def send(page: str) -> Any:
+        inputs = re.findall(r'<input type="hidden" name="(_[a-z_]+)" value="([^"]*)"', page)
+        fields = {name: html.unescape(value) for name, value in inputs} | {"place": "North", "held_licence": "OH-2-1"}
+        return gateway.post("/cases/OH-1/correct?lang=en", data=fields, follow_redirects=False)
 
-    shown = send(gateway.get("/cases/OH-1/correct").text, held_licence="OH-2-1")
+    shown = send(gateway.get("/cases/OH-1/correct").text)
     assert translate("licence.followed") in shown.text
     assert "South" in shown.text
-    assert send(shown.text, place="North").status_code == 303
-    (sent,) = (call[2][3] for call in rpc.calls if call[1] == "cases.act_on_case")
+    assert send(shown.text).status_code == 303
+    (sent,) = (arguments[3] for arguments in rpc.of("cases.act_on_case"))
     assert (sent["held_licence"], sent["place"], sent["carts"]) == ("OH-2-1", "North", followed["carts"])
 
 
