@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
 from gateway.certificates.template_context import answer_in_words, in_words
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error
@@ -38,7 +38,7 @@ def describe_licence(file: CaseFile, translate: Catalogue) -> ShownLicence | Non
     changes = {field["name"]: answer_in_words(field, translate) for field in licence["changes"]}
     stated = {field["name"] for field in licence["fields"]}
     # Version skew with 0.6: it removes nothing.
-    removals = file.get("licence_removals", {"fields": [], "tables": []})
+    removals = file.get("licence_removals") or LicenceRemovals(fields=[], tables=[])
     staying = [field for field in licence["fields"] if field["name"] not in removals["fields"]]
     return ShownLicence(
         effect=licence["effect"],

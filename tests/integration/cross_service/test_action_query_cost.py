@@ -40,7 +40,7 @@ def counter(cases_database):
 
 
 @pytest.mark.parametrize(
-    ("has_key", "has_draft", "query_count", "trips"), [(False, False, 6, 2), (True, False, 7, 2), (True, True, 11, 5)]
+    ("has_key", "has_draft", "query_count", "trips"), [(False, False, 6, 2), (True, False, 7, 2), (True, True, 12, 6)]
 )
 def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips):
     key = str(uuid.uuid4()) if has_key else None

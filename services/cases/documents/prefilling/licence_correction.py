@@ -65,7 +65,7 @@ def _list_followed(
     access_log.log_personal_data_access(tx, case.applicant, access.RESULT)
     former = load_answers(tx, item, case.applicant, before)
     answers = validation.as_filed(form, item.validator)
-    followed = {}
+    followed: dict[str, Any] = {}
     for name in former | stated:
         answer = answers.get(name)
         if is_same_answer(former.get(name), stated.get(name)) or is_same_answer(answer, stated.get(name)):
