@@ -53,6 +53,7 @@ ICONS: Final = (
     "scan",
     "search",
     "send",
+    "settings",
     "speakerphone",
     "star",
     "trash",

@@ -14,17 +14,20 @@ from onehall.contracts.city import Hall
 COUNTER: Final = "/hall/"
 QUEUE: Final = "/hall/queue"
 PLATFORM: Final = "/operator/platform"
+SETUP: Final = "/department/setup"
+SUBSCRIPTIONS: Final = "/department/"
 GUIDE: Final = "/help/staff"
 _AT_CASES: Final = frozenset({"clerk", "officer"})
 
 
 class Link(NamedTuple):
-    """A link in the staff's sidebar. `title` is a key in the catalogues."""
+    """A link in the staff's sidebar or on the page for setting up. `title` and `about` are keys in the catalogues."""
 
     group: str
     path: str
     title: str
     icon: str
+    about: str = ""
 
 
 _WORK: Final = (
@@ -38,12 +41,8 @@ _WORK: Final = (
     ({"officer"}, Link("work", "/department/letters", "letters.title", "mail")),
     ({"officer"}, Link("results", "/work/statistics", "workplace.statistics", "chart-bar")),
     ({"supervisor"}, Link("results", "/work/mend", "mend.title", "bulb")),
-    ({"officer"}, Link("department", "/department/items", "opening.title", "forms")),
-    ({"officer"}, Link("department", "/department/texts", "navigation.texts", "blockquote")),
-    ({"officer"}, Link("department", "/department/bulletins", "navigation.bulletins", "speakerphone")),
-    ({"supervisor"}, Link("department", "/department/archive", "archive.page-title", "download")),
-    ({"officer"}, Link("department", "/work/systems", "workplace.systems", "plug")),
-    ({"officer"}, Link("department", "/department/", "subscriptions.title", "rss")),
+    ({"editor"}, Link("department", "/department/items", "opening.title", "forms")),
+    ({"officer"}, Link("department", SETUP, "setup.title", "settings")),
     ({"operator"}, Link("platform", PLATFORM, "platform.title", "activity")),
     ({"operator"}, Link("platform", "/operator/staff", "operator.title", "users")),
     ({"operator"}, Link("platform", "/operator/clients", "clients.title", "plug")),
@@ -57,6 +56,38 @@ _WORK: Final = (
 )
 """The work pages of staff, each with the roles that it is for. After signing in, staff see the first page for their
 roles. Somebody who is both officer and clerk begins with the worklist, because its cases have time limits."""
+
+_SETUP: Final = (
+    ({"officer"}, Link("setup.services", "/department/items", "opening.title", "forms", "setup.items")),
+    ({"supervisor"}, Link("setup.services", "/department/document-links", "links.title", "certificate", "setup.links")),
+    (
+        {"supervisor"},
+        Link("setup.services", "/department/document-links/families", "families.title", "folders", "setup.families"),
+    ),
+    ({"officer"}, Link("setup.services", "/department/offers", "list-offer.lists", "list-check", "setup.offers")),
+    (
+        {"editor", "supervisor"},
+        Link("setup.services", "/department/blank-forms", "bulk-blanks.title", "upload", "setup.blanks"),
+    ),
+    ({"officer"}, Link("setup.services", "/department/places", "rated-places.title", "qrcode", "setup.places")),
+    ({"officer"}, Link("setup.systems", SUBSCRIPTIONS, "subscriptions.title", "rss", "setup.subscriptions")),
+    ({"officer"}, Link("setup.systems", "/work/systems", "workplace.systems", "plug", "setup.case-systems")),
+    ({"supervisor"}, Link("setup.systems", "/department/archive", "archive.page-title", "download", "setup.archive")),
+    ({"officer"}, Link("setup.texts", "/department/texts", "navigation.texts", "blockquote", "setup.standard-texts")),
+    (
+        {"officer"},
+        Link("setup.texts", "/department/bulletins", "navigation.bulletins", "speakerphone", "setup.bulletins"),
+    ),
+)
+"""What a department sets up now and then. The sidebar has one link for all of it, and keeps to the daily work."""
+
+SETUP_PATHS: Final = tuple(link.path for _, link in _SETUP)
+
+
+def list_setup_pages(actor: Actor) -> list[Link]:
+    links = [link for needed, link in _SETUP if not needed.isdisjoint(actor.roles)]
+    # a subscription has the events of all regions, so staff of one region may not see it
+    return [link for link in links if link.path != SUBSCRIPTIONS or not actor.region]
 
 
 def start_of(actor: Actor, *, has_hall: bool) -> str:

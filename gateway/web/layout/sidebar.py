@@ -9,7 +9,7 @@ from typing import Final
 
 from markupsafe import Markup
 
-from gateway.web.layout.navigation import COUNTER, GUIDE, Link
+from gateway.web.layout.navigation import COUNTER, GUIDE, SETUP, SETUP_PATHS, Link
 from gateway.web.templates import TEMPLATES
 
 _WORK_AREAS: Final = ("/work/", "/department/", "/operator/", "/auditor/", "/hall/", "/inbox/", "/account/", GUIDE)
@@ -26,9 +26,12 @@ class Sidebar:
     has_search: bool
 
     def html(self, section: str, path: str, language: str, unread: int) -> Markup:
-        """Render the links. The highlighted one has the longest path that `section` is below."""
-        above = [each.path for each in self.links if f"{section}/".startswith(f"{each.path.rstrip('/')}/")]
-        current = max((each for each in above if each != "/"), key=len, default=None)
+        """Render the links. The highlighted one leads to the longest path that `section` is below."""
+        link_of = {link.path: link.path for link in self.links if link.path != "/"}
+        if SETUP in link_of:
+            link_of = dict.fromkeys(SETUP_PATHS, SETUP) | link_of
+        above = [start for start in link_of if f"{section}/".startswith(f"{start.rstrip('/')}/")]
+        current = link_of[max(above, key=len)] if above else None
         return _render(self, current, current == path, language, unread)
 
 

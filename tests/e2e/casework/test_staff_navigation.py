@@ -83,6 +83,18 @@ def test_two_clicks_lead_to_work_and_one_more_to_each_page_of_the_navigation(bas
             assert [each for each, is_current in navigation_of(response).items() if is_current] == [path]
 
 
+@pytest.mark.parametrize("username", ["officer", "supervisor"])
+def test_each_page_of_the_set_up_opens_and_marks_the_set_up_in_the_navigation(base, username):  # noqa: F811
+    with httpx2.Client(base_url=base, headers={"Accept": "text/html"}, follow_redirects=True) as client:
+        client.post(client.get("/login/start").url, data={"username": username, "password": PASSWORD})
+        paths = re.findall(r'<li><a href="([^"]+)".*"oh-meta"', client.get("/department/setup").text)
+        assert "/department/offers" in paths
+        for path in paths:
+            response = client.get(path)
+            assert (response.status_code, response.url.path) == (httpx2.codes.OK, path)
+            assert '<a href="/department/setup" aria-current="true"' in response.text, path
+
+
 @browser_variants
 def test_a_clerk_who_is_also_an_officer_switches_between_roles_with_one_click(
     browser,  # noqa: F811

@@ -46,6 +46,27 @@ def test_citizens_and_their_pages_have_no_sidebar(roles: list[str], path: str) -
     assert "oh-sidebar" not in gateway.get(path).raise_for_status().text
 
 
+@pytest.mark.parametrize(
+    ("roles", "entries", "has_links"),
+    [(["officer"], 8, False), (["officer", "editor"], 9, False), (["officer", "supervisor"], 9, True)],
+)
+def test_the_sidebar_has_the_daily_work_and_one_entry_for_setting_up(
+    roles: list[str], entries: int, has_links: bool
+) -> None:
+    _, gateway = signed_in({}, roles=roles, department="civil-affairs")
+    page = gateway.get("/department/setup").raise_for_status().text
+    sidebar, _, setup = page.partition("oh-sidebar")[2].partition("</nav>")
+    assert len(re.findall(r'<li><a href="/(?:work|cases|department)', sidebar)) == entries
+    assert ('href="/department/items"' in sidebar) == ("editor" in roles)
+    assert 'href="/department/"' in setup
+    assert ('href="/department/document-links/families"' in setup) == has_links
+
+
+def test_only_officers_have_the_page_for_setting_up() -> None:
+    _, gateway = signed_in({}, roles=["clerk"], department="civil-affairs")
+    assert gateway.get("/department/setup").status_code == 403
+
+
 def test_the_search_box_opens_a_case() -> None:
     _, gateway = staff()
     response = gateway.post("/work/person", data={"case_search": "202612270000000019"})
