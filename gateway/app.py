@@ -20,6 +20,7 @@ from chassis.webhooks.ssrf_guard import Resolver
 from gateway import api, asyncapi, city, health_check, openapi
 from gateway.api.cases.acting_staff_names import NAME_TTL_SECONDS
 from gateway.api.documents.resumable_uploads import TusVersionMiddleware
+from gateway.assistants import endpoint as assistants
 from gateway.auth.external_login_client import ExternalLoginClient
 from gateway.auth.sessions import CookieCipher, Cookies, Visits, WebSessions
 from gateway.auth.tokens import Tokens
@@ -110,6 +111,8 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
     app.add_route("/api/openapi.json", openapi.show)
     _fill_state(app, settings, rpc)
     app.router.routes.append(ROUTE_INDEX)
+    if settings.assistants:
+        app.router.routes.append(assistants.make_route())
     app.mount("/static", static_files.files())
     _handle_errors(app)
     action_metrics.init_counters()

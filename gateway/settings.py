@@ -84,6 +84,10 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
             "server URL is `ONEHALL_BASE_URL` with `/callbacks/wechat`, in plain text mode"
         ),
     )
+    assistants: bool = Field(
+        default=False,
+        description="`on` offers [tools for assistants](docs/integrate/assistants.md) at `/mcp`, as the demo does",
+    )
     departments_broker_url: str = Field(
         default="",
         pattern=r"^$|^amqps://[\w.-]+(:[0-9]{1,4}|:[1-5][0-9]{4})?/?$",

@@ -171,7 +171,7 @@ def _short_secrets(settings: Environment) -> Iterator[str]:
 def _wide_networks(settings: Environment) -> Iterator[str]:
     """Find settings that allow a network that is too large to belong to one organisation, or that let webhooks reach
     this machine in production."""
-    for name in ("ONEHALL_TRUSTED_PROXIES", _WEBHOOKS):
+    for name in ("ONEHALL_TRUSTED_PROXIES", "ONEHALL_ASSISTANT_NETWORKS", _WEBHOOKS):
         for network in _networks(settings.get(name, "")):
             leads_here = any(each.version == network.version and network.overlaps(each) for each in _FORBIDDEN_NETWORKS)
             is_wrong = leads_here and name == _WEBHOOKS and _is_production(settings)

@@ -65,6 +65,8 @@ SET_BY_YOU = (
     "ONEHALL_LETTERS",
     "ONEHALL_DEMO",
     "ONEHALL_PLACE_NAME",
+    "ONEHALL_ASSISTANTS",
+    "ONEHALL_ASSISTANT_NETWORKS",
     "ONEHALL_OBSERVE",
     "ONEHALL_PROMETHEUS_URL",
     "ONEHALL_POLL_SCALE",
@@ -190,6 +192,7 @@ def make_environment(
 def _of_demo(ports: Mapping[str, int]) -> dict[str, str]:
     return {
         "ONEHALL_PLACE_NAME": _PLACE_NAME,
+        "ONEHALL_ASSISTANTS": "on",
         # the URL of the demo's registers of evidence, which `onehall demo seed` saves in the database
         "ONEHALL_DEMO_REGISTERS_URL": f"http://{HOST}:{ports['registry']}",
         # the URL of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects

@@ -21,7 +21,7 @@ from gateway.auth.sessions import DISTRICT, KIOSK_HALL, LANGUAGE_SECONDS, SESSIO
 from onehall.contracts.regions import nearest
 
 ALL: Final = "all"
-_CHOICE: Final = re.compile(f"[0-9]{{6,12}}|{ALL}")
+_REGION: Final = re.compile("[0-9]{6,12}")
 
 
 class District:
@@ -75,8 +75,12 @@ class District:
         return hall["region"] if (hall := city.current().hall(code)) else ""
 
 
+def is_region_code(text: str) -> bool:
+    return _REGION.fullmatch(text) is not None
+
+
 def _valid(choice: str | None) -> str:
-    return choice if choice and _CHOICE.fullmatch(choice) else ""
+    return choice if choice and (choice == ALL or is_region_code(choice)) else ""
 
 
 def _session_of(visitor: Visitor) -> str:

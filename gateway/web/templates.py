@@ -26,6 +26,7 @@ from gateway.fee_text import fee_in_words
 from gateway.i18n import CATALOGUES, SITE_NAME, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
 from gateway.masking import mask, mask_within_family
+from gateway.questions.condition_text import describe_condition, label_choice
 from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.components import Components, describe_control, html_attributes
@@ -237,6 +238,8 @@ def _environment(translate: Catalogue) -> Environment:
         "event_of": event_of,
         "in_one_line": partial(in_one_line, translate=translate),
         "fee_in_words": partial(fee_in_words, translate=translate),
+        "describe_condition": partial(describe_condition, translate=translate),
+        "label_choice": partial(label_choice, translate=translate),
         "fields_in_words": partial(in_words, translate=translate),
         "receipt_of": receipt_of,
         "dial": dial,

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from pydantic import Field
+from pydantic import Field, field_validator
 
 from chassis.config.settings import EncryptionKey, RpcSettings
 from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.domain.front_office_settings import FrontOfficeSettings
 from chassis.domain.official_seal_settings import SealSettings
 from chassis.domain.place_settings import PlaceSettings
+from chassis.webhooks.ssrf_guard import parse_networks
 
 
 class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, FrontOfficeSettings):
@@ -27,6 +28,13 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
     )
     webhook_key: EncryptionKey
     other_webhook_key: EncryptionKey | None = None
+    assistant_networks: str = Field(
+        default="",
+        description=(
+            "the networks from which the city's [assistants](docs/integrate/assistants.md#limits) call, such as "
+            "`10.20.7.0/28`. An IP address there may send ten times as many wrong progress codes"
+        ),
+    )
     fairness_figures: bool = Field(
         default=True,
         description=(
@@ -37,3 +45,9 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
     answer_days: int = Field(
         default=10, ge=1, le=365, description="working days that an applicant has to reply, if no date is set"
     )
+
+    @field_validator("assistant_networks")
+    @classmethod
+    def _require_networks(cls, value: str) -> str:
+        parse_networks(value)
+        return value

@@ -60,7 +60,7 @@ async def respond_to_code(page: Page, template: str = "cases/progress.html", for
     number, error_text = read_number(page, text_in(posted, "number"))
     if error_text:
         return _form(page, form, 422, number=number, is_older=True, number_fault=error_text)
-    if not link and not number and _is_older(code):
+    if not link and not number and is_older_code(code):
         # keep the code, so that people need not type it again
         message = page.translate("progress.number-needed")
         return _form(page, form, 422, number="", is_older=True, number_fault=message, code=code)
@@ -86,7 +86,7 @@ async def respond_to_code(page: Page, template: str = "cases/progress.html", for
     )
 
 
-def _is_older(code: str) -> bool:
+def is_older_code(code: str) -> bool:
     """Return whether a text is a progress code of releases up to 0.2. Such a code only works together with the case
     number."""
     read = readable_codes.read(code)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import urlencode
@@ -58,13 +58,16 @@ class ChosenSituation:
         return f"?{urlencode(self.fields)}" if self.answers else ""
 
     def documents_of(self, item: Mapping[str, Any]) -> list[dict[str, Any]]:
-        """Return the documents that the choice leaves. Before any choice, these are the common ones.
+        """Return the documents that the choice leaves. Before any choice, these are the common ones."""
+        return self.list_documents(item, self.answers.keys() or {each.name for each in self.questions})
+
+    def list_documents(self, item: Mapping[str, Any], decided: Collection[str]) -> list[dict[str, Any]]:
+        """Return the documents that are left once the questions `decided` have their final answers.
 
         `depends_on` has the open questions that decide about a document, each with its unit. `row` names its rows.
         """
         if not self.form.documents:
             return list(item.get("documents", ()))
-        decided = self.answers.keys() or {each.name for each in self.questions}
         listed = []
         for each in self.form.documents:
             if (left := each.asked_if.decide(self.answers, decided)) is not None:

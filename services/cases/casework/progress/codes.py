@@ -15,17 +15,22 @@ import hmac
 import struct
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from ipaddress import IPv6Address, ip_address
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher, DecryptionError, derive
 from chassis.crypto.ff1 import Permutation
 from chassis.db.rate_limits import Bucket, Rule, client_network
 from chassis.util import readable_codes, request_context
+from chassis.webhooks.ssrf_guard import parse_networks
 from services.cases.rules.case_number import build_case_number, filing_day, is_case_number, parts_of
 
 PROGRESS_IP: Final = Rule("progress-address", 60, timedelta(seconds=10))
 """The rate limit for wrong numbers and codes from one IP address, for all cases. All people in a hall share one IP
 address."""
+
+PROGRESS_ASSISTANT: Final = Rule("progress-assistant", 600, timedelta(seconds=1))
+"""Replaces `PROGRESS_IP` in the networks of the city's assistants, each of which asks for all who chat with it."""
 
 PROGRESS_CASE: Final = Rule("progress-case", 20, timedelta(minutes=1))
 """The rate limit for wrong codes for one case number, from all IP addresses.
@@ -74,7 +79,8 @@ class ProgressKeys:
     Those made with ONEHALL_OTHER_CASES_KEY work as long as that key is set.
     """
 
-    def __init__(self, key: str, other_key: str | None = None) -> None:
+    def __init__(self, key: str, other_key: str | None = None, assistant_networks: str = "") -> None:
+        self._assistant_networks = parse_networks(assistant_networks)
         keys = [each for each in (key, other_key) if each]
         self._permutations = [Permutation(derive(each, f"{_PURPOSE}.numbers"), _RADIX, _LENGTH) for each in keys]
         self._legacy_keys = [derive(each, f"{_PURPOSE}.codes") for each in keys]
@@ -124,8 +130,18 @@ class ProgressKeys:
         through the gateway.
         """
         ip = request_context.client_ip.get()
-        ip_buckets = [self._bucket(PROGRESS_IP, client_network(ip))] if ip else []
+        ip_buckets = [self._bucket(self._choose_rule(ip), client_network(ip))] if ip else []
         return [*ip_buckets, *([self._bucket(PROGRESS_CASE, number)] if number else [])]
+
+    def _choose_rule(self, ip: str) -> Rule:
+        try:
+            address = ip_address(ip)
+        except ValueError:
+            # WeChat's chat names its user instead
+            return PROGRESS_IP
+        if isinstance(address, IPv6Address) and address.ipv4_mapped:
+            address = address.ipv4_mapped
+        return PROGRESS_ASSISTANT if any(address in network for network in self._assistant_networks) else PROGRESS_IP
 
     def _bucket(self, rule: Rule, who: str) -> Bucket:
         return Bucket(rule, hmac.digest(self._hashing, who.encode("utf-8", "surrogatepass"), "sha256").hex())

@@ -12,7 +12,7 @@ from onehall.contracts import typed
 from onehall.contracts.actors import OWN_CLIENTS, Actor, is_company
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError
 from services.cases.casework.progress import store
-from services.cases.casework.progress.codes import PROGRESS_IP, Access, Decoded, ProgressKeys
+from services.cases.casework.progress.codes import PROGRESS_ASSISTANT, PROGRESS_IP, Access, Decoded, ProgressKeys
 from services.cases.casework.progress.views import lateness_view, progress_view, status_view
 from services.cases.core import contact_details
 from services.cases.core import store as case_store
@@ -74,7 +74,7 @@ def _find(
     Wrong attempts count against the rate limits.
     """
     exceeded = rate_limits.take(tx.session, buckets, tx.now)
-    if PROGRESS_IP in exceeded:
+    if PROGRESS_IP in exceeded or PROGRESS_ASSISTANT in exceeded:
         return too_many(exceeded)
     for case, access in store.find(tx.session, numbers):
         if is_right(case.number, access.renewals) and access.is_open and not is_company(case.applicant):

@@ -81,7 +81,7 @@ class ProgressEntrypoints(CasesBase):
         return case | {"progress_link": queries.link_for(tx, self._progress_keys(), case["number"])}
 
     def _progress_keys(self) -> ProgressKeys:
-        return _keys(*self._cases_keys)
+        return _keys(*self._cases_keys, self.settings.assistant_networks)
 
 
 # making these keys costs more than a code

@@ -7,13 +7,21 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
+from chassis.db import rate_limits
 from chassis.util import readable_codes, request_context
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, TooManyAttempts
 from services.cases.casework.progress import commands as progress_commands
 from services.cases.casework.progress import queries, rateable_encounters
-from services.cases.casework.progress.codes import LINK_DAYS, PROGRESS_CASE, PROGRESS_IP, Decoded, ProgressKeys
+from services.cases.casework.progress.codes import (
+    LINK_DAYS,
+    PROGRESS_ASSISTANT,
+    PROGRESS_CASE,
+    PROGRESS_IP,
+    Decoded,
+    ProgressKeys,
+)
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.cases.driver import OFFICER, CaseDriver
 from tests.support.cases.transactions import transaction
@@ -66,9 +74,9 @@ class Progress(CaseDriver):
             raise found
         return found
 
-    def refused(self, code, number=None):
+    def refused(self, code, number=None, keys=KEYS):
         with pytest.raises((NotFound, TooManyAttempts)) as refusal:
-            self.look_up(code, number)
+            self.look_up(code, number, keys)
         return refusal.value
 
     def renew(self, actor=None):
@@ -258,6 +266,21 @@ def test_the_rate_limit_per_ip_spans_cases_and_counts_only_wrong_codes(progress)
         assert progress.look_up(code)
     progress.now += timedelta(minutes=2)
     assert progress.look_up(code)
+
+
+def test_an_assistant_has_a_larger_limit_for_its_ip_and_the_same_for_a_case(progress):
+    keys = ProgressKeys("A" * 43, assistant_networks="198.51.100.0/28")
+    with calling_from("198.51.100.3"):
+        refusals = [progress.refused(WRONG, keys=keys) for _ in range(PROGRESS_IP.burst + 1)]
+        assert sum(isinstance(refusal, NotFound) for refusal in refusals) == PROGRESS_CASE.burst
+        assert progress.look_up(progress.code(), keys=keys)
+        with progress.database.transaction() as session:
+            for _ in range(PROGRESS_ASSISTANT.burst):
+                rate_limits.take(session, keys.buckets(""), progress.now)
+        assert progress.refused(progress.code(), "", keys).args == (PROGRESS_ASSISTANT.seconds,)
+    for other in ("198.51.100.16", "wechat somebody"):
+        with calling_from(other):
+            assert keys.buckets("")[0].rule == PROGRESS_IP
 
 
 def test_codes_are_not_stored_in_plain_text(progress, cases_database):
