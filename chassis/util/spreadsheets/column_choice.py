@@ -53,13 +53,15 @@ class ColumnChoice:
         if self._doubts.can_ask:
             matches = [match for match in matches if not self._is_unseen(match.at)] or matches
         if not matches:
-            return self._ask(column, self._list_unknown()) if column.is_required and self._doubts.can_ask else []
+            return self._ask(column, self._list_unknown(column)) if self._doubts.can_ask else []
         best = [match.at for match in matches if match.rank == matches[0].rank]
         # 姓名（户主） is no better than 老人姓名, but a command goes on reading it
         is_declared = matches[0].rank < (WITH_REMARK if self._doubts.can_ask else USUAL)
         rivals = best if is_declared and column.kind != "amount" else [match.at for match in matches]
         # a heading that is merged over two columns names them once
-        rivals = [at for at in rivals if at == best[0] or not has_mark(self._headings, at, Mark.FROM_LEFT)]
+        rivals = [
+            at for at in dict.fromkeys(rivals) if at == best[0] or not has_mark(self._headings, at, Mark.FROM_LEFT)
+        ]
         is_sure = matches[0].rank < SIMILAR
         if is_sure and (column.repeats or len(rivals) == 1) and not self._needs_consent(best[0]):
             return best
@@ -76,9 +78,10 @@ class ColumnChoice:
         meanings = {match.key for match in self._headings.matches if match.at == at and match.rank == USUAL}
         return self._doubts.can_ask and (self._is_unseen(at) or len(meanings) > 1)
 
-    def _list_unknown(self) -> list[int]:
+    def _list_unknown(self, column: Column) -> list[int]:
         known = {match.at for match in self._headings.matches if match.rank < USUAL}
-        return [at for at, text in enumerate(self._headings.texts) if text.strip() and at not in known]
+        unknown = {at: text for at, text in enumerate(self._headings.texts) if text.strip() and at not in known}
+        return [at for at, text in unknown.items() if column.is_required or self._headings.layout.may_mean_any(text)]
 
     def _ask(self, column: Column, candidates: list[int]) -> list[int]:
         if not candidates:

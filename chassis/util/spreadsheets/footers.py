@@ -35,12 +35,13 @@ _BEGINNING: Final = re.compile(
 )
 # a rule, a sentence, or the name of an office with the day
 _WHOLE: Final = re.compile(f"[-=+_| ]+|[^0-9]{{2,12}}:.*|.*。|{_OFFICE}")
-_MAY_BE_TOTAL: Final = re.compile("[计計总總]|total", re.IGNORECASE)
+_MAY_BE_TOTAL: Final = re.compile("[共计計总總]|total", re.IGNORECASE)
 _TOTAL_LABEL: Final = re.compile(
     r"(?:[\u4e00-\u9fff]{0,10}(?:合计|总计|小计|共计)|累计|汇总|总(?=金?额))(?:金?额|人数|人民币)?(?![\u4e00-\u9fff])"
-    r"|(?:grand|sub)?total(?![a-z])",
+    r"|(?:以上|本页)?共有?[0-9,]+[人户家条项笔](?![\u4e00-\u9fff])|(?:grand|sub)?total(?![a-z])",
     re.IGNORECASE,
 )
+_NOTE: Final = re.compile(rf"(?:{_LABELS}|金额单位|填表说明)(?:\(.{{2}}\))?:")
 _MAX_LENGTH: Final = 500
 
 
@@ -68,6 +69,12 @@ def is_total(cells: Sequence[str]) -> bool:
     """Return whether a row states a total or a subtotal. Its label may follow a serial number or a place."""
     first = islice((cell for cell in cells if cell.strip()), 2)
     return any(_TOTAL_LABEL.match(_normalized(cell).replace(" ", "")) for cell in first if _MAY_BE_TOTAL.search(cell))
+
+
+def is_note(cells: Sequence[str]) -> bool:
+    """Return whether a row has only one text, which begins with a label and a colon, as in 注：金额以万元计."""
+    texts = {cell for cell in cells if cell.strip()}
+    return len(texts) == 1 and _NOTE.match(_normalized(texts.pop()).replace(" ", "")) is not None
 
 
 def is_subtotal(cells: Sequence[str]) -> bool:

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
 from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.footers import is_footer, is_total
+from chassis.util.spreadsheets.footers import is_footer, is_note, is_total
+from chassis.util.spreadsheets.marks import Mark, get_marks
 from chassis.util.spreadsheets.review import Reason
 
 WITH_REMARK: Final = 1_000
@@ -109,6 +110,10 @@ class Layout:
                 elif column.similar and (re.fullmatch(column.similar, bare) or re.fullmatch(column.similar, spelled)):
                     yield SIMILAR, column.key
 
+    def may_mean_any(self, heading: str) -> bool:
+        """Return whether the person is asked if an unknown heading means an optional column that the sheet lacks."""
+        return False
+
     def rank(self, matches: Sequence[Match]) -> tuple[int, bool, int]:
         """Return the sort key among possible headings: those that name more columns are more likely right."""
         keys = {match.key for match in matches}
@@ -130,9 +135,9 @@ class Layout:
         if is_total(cells):
             return "total"
         # a remark that is merged over the table has its text in each column
-        is_merged = len(values) > 1 and len({cell for cell in cells if cell.strip()}) == 1
+        is_merged = any(Mark.FROM_LEFT in get_marks(cell) for cell in values.values())
         is_complete = bool(values) and not is_merged and all(key in values for key in self._required)
-        if not is_complete and is_footer(cells):
+        if is_note(cells) or (not is_complete and is_footer(cells)):
             return "footer"
         return None if values else "empty"
 

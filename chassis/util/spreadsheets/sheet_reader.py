@@ -151,7 +151,7 @@ class SheetReader:
                 key=key,
                 title=self.layout.columns[key].title,
                 unit=self._amounts[key].unit if key in self._amounts else "",
-                is_hidden=has_mark(self.headings, at, Mark.HIDDEN_COLUMN),
+                is_hidden=any(Mark.HIDDEN_COLUMN in get_marks(cells[at]) for _, cells in self.first if at < len(cells)),
             )
             self.review["columns"].append(column)
         used = {at for at, _ in read}

@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import json
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.util.spreadsheets.review import Choices, Review, is_settled, list_open_doubts
 from gateway.files.multipart import FileForm
-from gateway.files.sheets import MAX_BYTES, read_sheets
+from gateway.files.sheets import MAX_BYTES, read_tables
 from gateway.pages.documents.attachments import require_same_opener
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.draft_context import IMPORTED, ORIGIN, DraftContext, open_draft, origin_query
-from gateway.pages.forms.sheet_rows import SheetRefused, list_typed_columns, read_rows
+from gateway.pages.forms.sheet_rows import ReadRows, TooWide, list_typed_columns, read_rows
+from gateway.pages.tables.upload import Upload, hold, read_upload
 from gateway.problems import describe_error
-from gateway.web.page import Page, ThisPage
+from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.questions import Form, Question, cell_key, decimals
 
@@ -25,6 +29,16 @@ router = APIRouter(prefix="/drafts")
 
 _MAX_LINES: Final = 2_000
 """Far more than any group takes, because a template may have numbered lines that nobody has filled in."""
+_PASTED: Final = "_is_pasted"
+_REVIEWED: Final = "_is_reviewed"
+
+
+@dataclass(frozen=True, slots=True)
+class _Source:
+    content: bytes
+    is_pasted: bool
+    choices: Choices
+    is_reviewed: bool
 
 
 class _Refused(Exception):
@@ -39,12 +53,17 @@ async def show_row_import(page: ThisPage, draft: str, group: str) -> Response:
 
 @router.post("/{draft:code}/rows/{group:key}")
 async def import_rows(page: ThisPage, draft: str, group: str) -> Response:
-    posted, content = await read_form_with_file(page, MAX_BYTES)
+    upload = await read_upload(page, MAX_BYTES)
+    posted = upload.posted
     opened = await open_draft(page, draft)
     question = _require_group(opened, group)
     try:
-        rows = await _read_rows(page, question, content, str(posted.get("pasted", "")))
-        saved = await save_draft(page, draft, opened.item["code"], _changes(opened, question, rows, posted), posted)
+        source = _choose_source(page, upload)
+        read = await _read_rows(page, question, source)
+        if not (is_settled(read.review) and (read.is_ordinary or source.is_reviewed)):
+            return await _show_review(opened, question, posted, source, read.review)
+        changes = _changes(opened, question, read.rows, posted)
+        saved = await save_draft(page, draft, opened.item["code"], changes, posted)
     except _Refused as refusal:
         return _render(opened, question, posted, str(refusal))
     except InvalidInput as error:
@@ -77,21 +96,42 @@ async def read_form_with_file(page: Page, max_bytes: int) -> tuple[FormData, byt
     return form.fields, bytes(content)
 
 
-async def _read_rows(page: Page, group: Question, content: bytes, pasted: str) -> list[dict[str, Any]]:
-    if bool(content) == bool(pasted.strip()):
+def _choose_source(page: Page, upload: Upload) -> _Source:
+    """Newly pasted cells replace the table that the page holds."""
+    pasted = text_in(upload.posted, "pasted")
+    if upload.is_held and not pasted.strip():
+        return _Source(upload.content, _PASTED in upload.posted, upload.choices, _REVIEWED in upload.posted)
+    has_file = bool(upload.content) and not upload.is_held
+    if has_file == bool(pasted.strip()):
         raise _Refused(page.translate("row-import.one-way"))
-    sheets = await read_sheets(content or pasted.encode(), _MAX_LINES, is_pasted=not content)
-    if not sheets or any(len(sheet) == _MAX_LINES for sheet in sheets):
+    return _Source(upload.content if has_file else pasted.encode(), not has_file, {}, is_reviewed=False)
+
+
+async def _read_rows(page: Page, group: Question, source: _Source) -> ReadRows:
+    tables = await read_tables(source.content, _MAX_LINES, MAX_BYTES, is_pasted=source.is_pasted)
+    lines = [list(table.rows) for table in tables]
+    if not tables or any(len(rows) == _MAX_LINES for rows in lines):
         raise _Refused(page.translate("row-import.unreadable", size=MAX_BYTES // 2**20, number=group.max_rows))
+    tables = [replace(table, rows=iter(rows)) for table, rows in zip(tables, lines, strict=True)]
     try:
-        rows = read_rows(group, sheets)
-    except SheetRefused as error:
-        if error.heading:
-            raise _Refused(page.translate("row-import.unknown-heading", heading=error.heading[:60])) from error
+        read = await asyncio.to_thread(
+            read_rows, group, tables, source.choices, page.translate, is_pasted=source.is_pasted
+        )
+    except TooWide as error:
         raise _Refused(page.translate("row-import.too-wide")) from error
-    if not rows:
+    if not read.rows and is_settled(read.review):
         raise _Refused(page.translate("row-import.no-rows"))
-    return rows
+    return read
+
+
+async def _show_review(
+    opened: DraftContext, group: Question, posted: FormData, source: _Source, review: Review
+) -> Response:
+    flags = [_PASTED] if source.is_pasted else []
+    # the summary is whole only when the sheet and its columns are known
+    if not any(doubt["kind"] in ("sheet", "column") for doubt in list_open_doubts(review)):
+        flags.append(_REVIEWED)
+    return _render(opened, group, posted, review=review, held=await hold(opened.page, source.content), flags=flags)
 
 
 def _changes(opened: DraftContext, group: Question, rows: list[dict[str, Any]], posted: FormData) -> dict[str, Any]:
@@ -109,11 +149,11 @@ def _changes(opened: DraftContext, group: Question, rows: list[dict[str, Any]], 
     return changes
 
 
-def _render(opened: DraftContext, group: Question, posted: FormData, fault: str = "") -> Response:
+def _render(opened: DraftContext, group: Question, posted: FormData, fault: str = "", **review: object) -> Response:
     page = opened.page
     return page.render(
         "filing/row_import.html",
-        422 if fault else 200,
+        422 if fault or review else 200,
         item=opened.item,
         draft=opened.draft,
         group=group,
@@ -122,4 +162,5 @@ def _render(opened: DraftContext, group: Question, posted: FormData, fault: str 
         back=opened.list_of(group.name),
         typed=posted,
         fault=fault,
+        **review,
     )

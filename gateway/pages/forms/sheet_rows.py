@@ -3,87 +3,123 @@
 from __future__ import annotations
 
 import re
-import unicodedata
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import Any, Final
 
-from gateway.files.sheets import Sheet
+from chassis.util.spreadsheets.amounts import convert
+from chassis.util.spreadsheets.cells import word
+from chassis.util.spreadsheets.footers import is_footer, is_total
+from chassis.util.spreadsheets.layouts import Column, Layout, Match
+from chassis.util.spreadsheets.review import Choices, Reason, Review
+from chassis.util.spreadsheets.sheet_reader import open_sheet
+from chassis.util.spreadsheets.table_reader import Table
+from gateway.i18n import Catalogue
 from gateway.pages.forms.fields import value_of
 from onehall.contracts.questions import Question, decimals
 
-_HEADING_ROWS: Final = 10
-"""How far down the headings may stand, below a title and notes."""
-
-_MARKS: Final = re.compile(r"[\s*:]|\((?:必填|选填|選填|required|optional)\)")
-_SERIAL: Final = ("", "序号", "序號", "no.", "#")
-_TOTAL: Final = re.compile("[合总總][计計]|total")
+_ASIDES: Final = ("序号", "no.", "#", "备注", "签字", "签名", "remark", "remarks")
+_LABELLED: Final = re.compile(r"[^0-9]{1,12}[:：]")
 _YES_NO: Final = dict.fromkeys(("是", "有", "yes", "true", "1"), "true")
-_YES_NO.update(dict.fromkeys(("否", "无", "無", "no", "false", "0"), "false"))
+_YES_NO.update(dict.fromkeys(("否", "无", "no", "false", "0"), "false"))
 
 
-class SheetRefused(Exception):
-    """The columns cannot be told apart. `heading` is the one that is unknown or repeated, if there are headings."""
+class TooWide(Exception):
+    """The sheet has no headings, and more columns than the group."""
 
-    def __init__(self, heading: str = "") -> None:
-        super().__init__()
-        self.heading = heading
+
+@dataclass(frozen=True, slots=True)
+class ReadRows:
+    """A sheet `is_ordinary` if the list of its rows shows all that its review would say."""
+
+    rows: list[dict[str, Any]]
+    review: Review
+    is_ordinary: bool
+
+
+class _GroupLayout(Layout):
+    """No column is required, because people may fill in the others afterwards."""
+
+    def __init__(self, group: Question, translate: Catalogue, *, is_pasted: bool) -> None:
+        typed = list_typed_columns(group)
+        super().__init__([declare_column(question, translate) for question in typed], may_lack_headings=True)
+        self._is_pasted = is_pasted
+        self._needed = {question.name for question in typed if question.is_required}
+        computed = (question for question in group.columns.values() if question.computed)
+        self._asides = {*_ASIDES, *(word(heading) for question in computed for heading in _list_headings(question))}
+
+    def match(self, headings: Sequence[str]) -> Iterator[Match]:
+        for match in super().match(headings):
+            spelled = word(headings[match.at])
+            if spelled not in self._asides or spelled in map(word, self.columns[match.key].headings):
+                yield match
+
+    def rank(self, matches: Sequence[Match]) -> tuple[int, bool, int]:
+        sure, is_whole, known = super().rank(matches)
+        return sure, is_whole and self._needed <= {match.key for match in matches}, known
+
+    def may_mean_any(self, heading: str) -> bool:
+        return word(heading) not in self._asides
+
+    def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
+        if is_total(cells):
+            return "total"
+        # without a label, the name of an office or a role is an answer like any other
+        if _LABELLED.match(next(cell for cell in cells if cell.strip())) and is_footer(cells):
+            is_answer = len(self.columns) == 1 or len(set(values.values())) == len(self.columns)
+            return None if is_answer else "footer"
+        return None if values else "empty"
+
+    def is_shifted(self, cells: Sequence[str], width: int) -> bool:
+        return not self._is_pasted and super().is_shifted(cells, width)
 
 
 def list_typed_columns(group: Question) -> list[Question]:
     return [column for column in group.columns.values() if not column.computed]
 
 
-def read_rows(group: Question, sheets: list[Sheet]) -> list[dict[str, Any]]:
-    """Read the sheet with the most known headings. Without any, the columns have the order of the form."""
-    known = {spelling: column for column in group.columns.values() for spelling in _list_spellings(column)}
-    candidates = [sheet[index:] for sheet in sheets for index in range(min(len(sheet), _HEADING_ROWS))]
-    lines = max(candidates, key=lambda lines: len(known.keys() & map(_fold, lines[0])))
-    columns = dict(enumerate(list_typed_columns(group)))
-    if known.keys() & map(_fold, lines[0]):
-        columns = _match_headings(group, known, lines[0])
-        lines = lines[1:]
-    elif any("".join(line[len(columns) :]).strip() for line in lines):
-        raise SheetRefused
-    if lines and _TOTAL.fullmatch(next(filter(None, map(_fold, lines[-1])), "")):
-        lines = lines[:-1]
-    rows = (
-        {column.name: read_cell(column, line[index]) for index, column in columns.items() if index < len(line)}
-        for line in lines
+def declare_column(question: Question, translate: Catalogue) -> Column:
+    unit = decimals.unit_of(question.schema)
+    column = Column(question.name, translate.pick(question.title), _list_headings(question), kind="text")
+    if question.kind in ("amount", "decimal") and re.match("[万亿]?元", unit):
+        return replace(column, kind="amount", unit=unit, similar=".*金额")
+    if question.kind in ("amount", "decimal", "number"):
+        return replace(column, kind="number", unit=unit)
+    return replace(column, kind="month") if question.kind == "month" else column
+
+
+def _list_headings(question: Question) -> list[str]:
+    units = [f"({unit})" for unit in decimals.units_of(question.schema).values()]
+    return [title + unit for title in question.title.values() for unit in (*units, "")]
+
+
+def read_rows(
+    group: Question, tables: Iterable[Table], choices: Choices, translate: Catalogue, *, is_pasted: bool
+) -> ReadRows:
+    """Without any known heading, the columns have the order of the form. Raise `TooWide`."""
+    layout = _GroupLayout(group, translate, is_pasted=is_pasted)
+    sheet = open_sheet(tables, layout, choices)
+    rows = []
+    for row in sheet.rows():
+        if not sheet.headings.rows and "".join(row.cells[len(layout.columns) :]).strip():
+            raise TooWide
+        answers = {name: read_cell(group.columns[name], text) for name, text in row.values.items()}
+        if any(answer is not None for answer in answers.values()):
+            rows.append(answers)
+    is_as_seen = not any(
+        column["is_hidden"] or convert(Decimal(1), column["unit"], layout.columns[column["key"]].unit) != 1
+        for column in sheet.review["columns"]
     )
-    return [row for row in rows if any(value is not None for value in row.values())]
-
-
-def _match_headings(group: Question, known: dict[str, Question], headings: list[str]) -> dict[int, Question]:
-    columns: dict[int, Question] = {}
-    unknown = []
-    for index, heading in enumerate(headings):
-        column = known.get(_fold(heading))
-        if column in columns.values():
-            raise SheetRefused(heading)
-        if column is None and _fold(heading) not in _SERIAL:
-            unknown.append(heading)
-        if column and not column.computed:
-            columns[index] = column
-    # it may be one of the absent columns under another name or in another unit
-    if unknown and len(columns) < len(list_typed_columns(group)):
-        raise SheetRefused(unknown[0])
-    return columns
-
-
-def _list_spellings(column: Question) -> list[str]:
-    units = [f"({unit})" for unit in (decimals.units_of(column.schema) or {}).values()]
-    return [_fold(title + unit) for title in column.title.values() for unit in ("", *units)]
+    return ReadRows(rows, sheet.review, is_ordinary=is_as_seen and sheet.review["knows_marks"])
 
 
 def read_cell(column: Question, text: str) -> Any:
     labels = column.schema.get("x-labels", {})
-    codes = {_fold(label): code for code, translations in labels.items() for label in translations.values()}
+    codes = {word(label): code for code, translations in labels.items() for label in translations.values()}
     if column.schema.get("type") == "boolean":
         codes = _YES_NO
     parts = [text]
-    if column.kind == "choices" and _fold(text) not in codes:
+    if column.kind == "choices" and word(text) not in codes:
         parts = re.split("[、,，;；\n]", text)
-    return value_of(column.schema, [codes.get(_fold(part), part) for part in parts])
-
-
-def _fold(text: str) -> str:
-    return _MARKS.sub("", unicodedata.normalize("NFKC", text).casefold())
+    return value_of(column.schema, [codes.get(word(part), part) for part in parts])

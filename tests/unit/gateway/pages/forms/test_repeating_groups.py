@@ -17,6 +17,7 @@ from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.changes import split
 from services.cases.rules import validation
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item, field
+from tests.support.factories.marked_sheets import MarkedSheet, as_xlsx
 from tests.support.gateway import counter, kiosk
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.channels import at, session_of
@@ -305,7 +306,7 @@ def test_pasted_rows_are_added_once_and_an_error_stands_at_its_cell() -> None:
     empty = tab.page
     for _ in range(2):
         tab.page = empty
-        tab.send({"pasted": f"赵敏\t自然人\t{THIRD['number']}\t\t60\r\n\t自然人\t1.1E+17\t\t1,000\r\n"})
+        tab.send({"pasted": f"赵敏\t自然人\t{THIRD['number']}\t\t60\r\n\t自然人\t110\t\t1,000\r\n"})
     _, _, third, fourth = draft.form["holders"]
     assert third == THIRD | {"id": third["id"]}
     assert fourth["capital"] == "1000"
@@ -332,12 +333,44 @@ def test_a_workbook_replaces_the_rows_by_its_headings() -> None:
     assert holder == THIRD | {"id": holder["id"]}
 
 
+def test_nothing_is_taken_from_a_workbook_until_its_doubts_are_decided() -> None:
+    rows = [["股东", "名称", "投入金额（元）"], ["A", "赵敏", 600_000], ["B", "钱进", 100_000]]
+    draft = MergedDraft()
+    tab = open_import(draft)
+    fields = Filled(tab.page.text, "application").fields | {"_replace": "1"}
+    file = ("股东.xlsx", as_xlsx(MarkedSheet(rows, hidden={3})))
+    tab.page = tab.client.post(str(tab.page.url), data=fields, files={"file": file}, headers=EN)
+    others = dict.fromkeys(re.findall(r'name="(choice\.0\.column\.\w+)"', tab.page.text), "none")
+    tab.send(others | {"choice.0.column.capital": "C"})
+    assert draft.form["holders"] == HOLDERS
+    tab.send({"choice.0.hidden": "leave-out"})
+    assert [(holder["name"], holder["capital"]) for holder in draft.form["holders"]] == [("赵敏", "60")]
+
+
+def test_pasted_rows_with_lost_digits_are_named_and_can_be_pasted_again() -> None:
+    draft = MergedDraft()
+    tab = open_import(draft)
+    tab.send({"pasted": "赵敏\t自然人\t1.10101E+17"})
+    assert (tab.page.status_code, draft.form["holders"]) == (422, HOLDERS)
+    assert translate("sheet-review.correct") in tab.page.text
+    tab.send({"pasted": f"赵敏\t自然人\t{THIRD['number']}"})
+    assert draft.form["holders"][2]["number"] == THIRD["number"]
+
+
+def test_amounts_in_another_unit_are_shown_before_they_are_converted() -> None:
+    draft = MergedDraft()
+    tab = open_import(draft)
+    tab.send({"pasted": "名称\t出资额（元）\n赵敏, 女\t600,000"})
+    assert ("出资额（元）" in tab.page.text, draft.form["holders"]) == (True, HOLDERS)
+    tab.send()
+    assert (draft.form["holders"][2]["name"], draft.form["holders"][2]["capital"]) == ("赵敏, 女", "60")
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("pasted", "error"),
     [
         ("", "Either paste"),
-        ("名称\t出资额（元）\n赵敏\t600000", "“出资额（元）” is unknown"),
         ("1\t2\t3\t4\t5\t6", "more columns"),
         pytest.param("赵敏\n" * 300, "302 entries", id="too many"),
     ],
