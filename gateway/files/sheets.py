@@ -13,9 +13,6 @@ from chassis.util.spreadsheets.transfer import dump_table, load_table
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
 
-Sheet = list[list[str]]
-NumberedSheet = list[tuple[int, list[str]]]
-
 MAX_BYTES: Final = 2 * 2**20
 _MAX_SHEETS: Final = 10
 _GROWTH_BY_MARKS: Final = 3
@@ -51,43 +48,3 @@ def _dump(file: IO[bytes], max_rows: int, max_bytes: int, is_pasted: bool) -> by
     result = json.dumps(dumped, ensure_ascii=False).encode()
     # a picture can be decoded as some text, too
     return result if len(result) <= max_bytes * _GROWTH_BY_MARKS and b"\\u0000" not in result else None
-
-
-async def read_sheets(content: bytes, max_rows: int, *, is_pasted: bool) -> list[Sheet]:
-    """Return the first filled rows of each visible sheet, or nothing if the file is unreadable or too large."""
-    sheets = await read_numbered_sheets(content, max_rows, MAX_BYTES, is_pasted=is_pasted)
-    return [[cells for _, cells in sheet] for sheet in sheets]
-
-
-async def read_numbered_sheets(
-    content: bytes, max_rows: int, max_bytes: int, *, is_pasted: bool = False
-) -> list[NumberedSheet]:
-    """Do the same, with the number that each row has in the file."""
-    if len(content) > max_bytes:
-        return []
-    try:
-        result = await sandbox_runner.call(_read, lambda: io.BytesIO(content), max_rows, max_bytes, is_pasted)
-    except FileRefused:
-        return []
-    sheets: list[NumberedSheet] = json.loads(result or b"[]")
-    return sheets
-
-
-def _read(file: IO[bytes], max_rows: int, max_bytes: int, is_pasted: bool) -> bytes | None:
-    sheets = []
-    is_text = False
-    with suppress(BrokenTable):
-        for index, table in enumerate(islice(tables(file.read(), shows_errors=True), _MAX_SHEETS)):
-            is_text = table.is_text
-            # the clipboard separates cells by tabs, so a comma is part of a text
-            if is_pasted and not (is_text and SEPARATORS[index] == "\t"):
-                continue
-            filled = ((line, cells) for line, cells in table.rows if "".join(cells).strip())
-            with suppress(BrokenTable):
-                if rows := list(islice(filled, max_rows)):
-                    sheets.append(rows)
-    if is_text and sheets:
-        sheets = [max(sheets, key=lambda rows: sum(len(cells) for _, cells in rows))]
-    result = json.dumps(sheets, ensure_ascii=False).encode()
-    # a picture can be decoded as some text, too
-    return result if len(result) <= max_bytes and b"\\u0000" not in result else None

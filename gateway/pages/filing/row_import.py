@@ -13,9 +13,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util.spreadsheets.review import Choices, Review, is_settled, list_open_doubts
-from gateway.files.multipart import FileForm
 from gateway.files.sheets import MAX_BYTES, read_tables
-from gateway.pages.documents.attachments import require_same_opener
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.draft_context import IMPORTED, ORIGIN, DraftContext, open_draft, origin_query
 from gateway.pages.forms.sheet_rows import ReadRows, TooWide, list_typed_columns, read_rows
@@ -78,22 +76,6 @@ def _require_group(opened: DraftContext, name: str) -> Question:
         if group.name == name:
             return group
     raise NotFound("questions", name)
-
-
-async def read_form_with_file(page: Page, max_bytes: int) -> tuple[FormData, bytes]:
-    _ = page.signed_in
-    if not page.request.headers.get("content-type", "").startswith("multipart/"):
-        return await page.form(), b""
-    form = FileForm(page.request)
-    content = bytearray()
-    if await form.next_file():
-        # browsers show the response only when they have sent everything
-        async for piece in form.pieces():
-            if len(content) <= max_bytes:
-                content += piece
-    await form.read_rest()
-    require_same_opener(page, form)
-    return form.fields, bytes(content)
 
 
 def _choose_source(page: Page, upload: Upload) -> _Source:
