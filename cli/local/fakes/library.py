@@ -26,7 +26,7 @@ PAGE = """<!doctype html><html lang="zh-Hans"><meta charset="utf-8"><meta name="
 body {{ font: 1.125rem/1.6 system-ui, sans-serif; margin: 0; padding: 12vh 1rem; background: #f4efe4; color: #2b2118 }}
 main {{ max-width: 28rem; margin: auto; padding: 1rem 2rem; background: #fff; border-top: 6px solid #7a3e1d }}
 button {{ font: inherit; padding: .6rem 1.2rem; border: 0; background: #7a3e1d; color: #fff; cursor: pointer }}
-</style><main><h1>市图书馆 <small lang="en">City library</small></h1><p>{text}</p>
+</style><main><h1>市图书馆<br><small lang="en">City library</small></h1><p>{text}</p>
 <form method="post" action="{action}"><button>{button}</button></form>
 <p><a href="{issuer}/">返回政务服务网 Back to OneHall</a></p></main></html>"""
 
