@@ -21,11 +21,10 @@ from services.identity.authentication.otp import store as code_store
 from services.identity.authentication.security_notices import store as notice_store
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.upstreams import store as upstream_store
-from services.identity.core import platform_clients, store
+from services.identity.core import client_store, platform_clients, store
 from services.identity.core.account_creation import register_account, require_own_name
 from services.identity.core.accounts.domain import DemoDataInProduction
 from services.identity.core.assurance import CHECKED, IN_PERSON, REGISTRY
-from services.identity.core.clients import store as client_store
 from services.identity.core.clients.domain import SECRET_OVERLAP, Client, require_valid_client
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.identifiers import invited

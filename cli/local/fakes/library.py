@@ -43,8 +43,7 @@ class Library:
         self.url, self.issuer, self.client_id, self.secret = url, issuer, client_id, secret
         self.readers: dict[str, Reader] = {}
 
-    @Request.application
-    def __call__(self, request: Request) -> Response:
+    def respond(self, request: Request) -> Response:
         routes = {
             ("GET", "/"): self.show_home,
             ("POST", "/sign-in"): self.sign_in,
@@ -141,4 +140,4 @@ def fetch_json(url: str) -> Any:
 if __name__ == "__main__":
     site = os.environ.get("SITE_URL", "http://127.0.0.1:9556")
     library = Library(site, os.environ["ISSUER"], os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"])
-    run_simple("127.0.0.1", urlsplit(site).port or 9556, library, threaded=True)
+    run_simple("127.0.0.1", urlsplit(site).port or 9556, Request.application(library.respond), threaded=True)

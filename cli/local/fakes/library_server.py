@@ -28,7 +28,9 @@ class LibraryServer(ThreadingMixIn, WSGIServer):
     def _respond(self, environment: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         with self._loading:
             if self._library is None:
+                from werkzeug import Request
+
                 from cli.local.fakes.library import Library
 
-                self._library = Library(*self._settings)
+                self._library = Request.application(Library(*self._settings).respond)
         return self._library(environment, start_response)

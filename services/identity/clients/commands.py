@@ -18,8 +18,7 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity import commands
 from services.identity.clients import domain, queries
-from services.identity.core import store
-from services.identity.core.clients import store as client_store
+from services.identity.core import client_store, store
 from services.identity.core.clients.domain import (
     AUTHORIZATION_CODE,
     CLIENT_CREDENTIALS,

@@ -9,27 +9,27 @@ from chassis.db.database import Session
 from chassis.domain.responses.clients import ClientKind, ClientPage, ClientStatus, ClientView
 from onehall.contracts.errors import NotFound
 from services.identity.clients.domain import PLATFORM_IDS, is_event_client, is_platform_client
-from services.identity.core.clients import store
+from services.identity.core import client_store
+from services.identity.core.client_store import ListedClient
 from services.identity.core.clients.domain import AUTHORIZATION_CODE, DEVICE_CODE, PAIRWISE, PERSONAL_GRANTS, Client
-from services.identity.core.clients.store import ListedClient
 from services.identity.core.text_validation import is_text
 
 PAGE_SIZE = 100
 
 
 def list_clients(session: Session, now: datetime, search: str = "", after: str = "") -> ClientPage:
-    found = store.list_page(session, search, after, PAGE_SIZE + 1)
+    found = client_store.list_page(session, search, after, PAGE_SIZE + 1)
     items = [_describe(listed, now) for listed in found[:PAGE_SIZE]]
     return {"items": items, "next": items[-1]["id"] if len(found) > PAGE_SIZE else None}
 
 
 def list_event_clients(session: Session, now: datetime, department: str) -> list[ClientView]:
-    found = store.list_by_department(session, department)
+    found = client_store.list_by_department(session, department)
     return [_describe(listed, now) for listed in found if is_event_client(listed.client, department)]
 
 
 def get_client(session: Session, now: datetime, client_id: str) -> ClientView:
-    listed = store.get_listed(session, client_id) if is_text(client_id) else None
+    listed = client_store.get_listed(session, client_id) if is_text(client_id) else None
     if listed is None:
         raise NotFound("client", "")
     return _describe(listed, now)

@@ -236,6 +236,6 @@ def list_owned_clients(session: Session) -> list[Client]:
 
 def _client_row(client: Client) -> dict[str, Any]:
     row = {name: list(value) if isinstance(value, tuple) else value for name, value in asdict(client).items()}
-    # only `clients.store` writes these
+    # only `client_store` writes these
     del row["previous_secret_hash"], row["previous_secret_ends_at"], row["last_used_at"]
     return row

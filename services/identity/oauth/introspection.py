@@ -13,7 +13,7 @@ from typing import Any
 from authlib.oauth2.rfc6749 import InvalidRequestError
 from authlib.oauth2.rfc7662 import IntrospectionEndpoint as BaseEndpoint
 
-from services.identity.core.clients.store import record_use
+from services.identity.core.client_store import record_use
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth.access_token_validation import find_live_token
 from services.identity.oauth.clients.client_authentication import ClientNotAuthentic

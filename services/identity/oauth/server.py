@@ -14,8 +14,8 @@ from authlib.oauth2.rfc6749 import (
 )
 
 from services.identity.core import store
+from services.identity.core.client_store import record_use
 from services.identity.core.clients.domain import SCOPES, Client
-from services.identity.core.clients.store import record_use
 from services.identity.core.encryption import hash_secret
 from services.identity.core.transaction import Transaction
 from services.identity.oauth import dpop, http, resource_indicators, tokens

@@ -22,8 +22,8 @@ from onehall.contracts.actors import WORK_SCOPE
 from onehall.contracts.events import EvidenceAnswered
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import TWO_FACTORS, level_of
+from services.identity.core.client_store import record_use
 from services.identity.core.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client
-from services.identity.core.clients.store import record_use
 from services.identity.core.encryption import new_secret
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies.store import select_conflicts

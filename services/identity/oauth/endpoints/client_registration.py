@@ -17,8 +17,8 @@ from authlib.oauth2.rfc6750.errors import InvalidTokenError
 
 from onehall.contracts.actors import new_client_id
 from services.identity.core import store
+from services.identity.core.client_store import lock_client
 from services.identity.core.clients.domain import SECRET_AUTH_METHODS, Client
-from services.identity.core.clients.store import lock_client
 from services.identity.core.encryption import hash_secret, is_secret, new_secret
 from services.identity.core.text_validation import is_text
 from services.identity.oauth.clients import registration_store
