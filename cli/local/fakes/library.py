@@ -54,10 +54,10 @@ class Library:
         route = routes.get((request.method, request.path))
         try:
             return route(request) if route else Response("Not found", 404)
-        except (OAuthError, JoseError, ValueError):
-            return self.render("登录未成功。The sign-in has failed.", status=400)
         except requests.RequestException:
             return self.render("暂时连不上政务服务网。OneHall does not respond.", status=502)
+        except (OAuthError, JoseError, ValueError):
+            return self.render("登录未成功。The sign-in has failed.", status=400)
 
     def show_home(self, request: Request) -> Response:
         # browsers send a cookie to all ports of a host, so ours have names of their own
@@ -104,14 +104,24 @@ class Library:
 
     def connect(self) -> OAuth2Session:
         options = {"scope": "openid profile", "redirect_uri": f"{self.url}/callback", "code_challenge_method": "S256"}
-        return OAuth2Session(self.client_id, self.secret, default_timeout=10, **options)
+        client = OAuth2Session(self.client_id, self.secret, default_timeout=10, **options)
+        # a proxy cannot reach a platform on this machine
+        client.trust_env = urlsplit(self.issuer).hostname not in ("127.0.0.1", "localhost")
+        return client
+
+    def fetch_json(self, url: str) -> Any:
+        with self.connect() as client:
+            response = client.request("GET", url, withhold_token=True)
+        response.raise_for_status()
+        return response.json()
 
     def discover(self, name: str) -> str:
-        return str(fetch_json(f"{self.issuer}/.well-known/openid-configuration")[name])
+        return str(self.fetch_json(f"{self.issuer}/.well-known/openid-configuration")[name])
 
     def verify(self, text: str) -> jwt.Token:
         # the keys are rotated without notice. A busy site caches them, and fetches them again for an unknown `kid`
-        token = jwt.decode(text, KeySet.import_key_set(fetch_json(self.discover("jwks_uri"))), ["RS256", "ES256"])
+        keys = KeySet.import_key_set(self.fetch_json(self.discover("jwks_uri")))
+        token = jwt.decode(text, keys, ["RS256", "ES256"])
         jwt.JWTClaimsRegistry(
             leeway=60,
             iss={"essential": True, "value": self.issuer},
@@ -129,12 +139,6 @@ class Library:
     def render(self, text: str, action: str = "/sign-in", button: str = "登录 Sign in", status: int = 200) -> Response:
         page = PAGE.format(text=text, action=action, button=button, issuer=escape(self.issuer))
         return Response(page, status, {"Cache-Control": "no-store"}, mimetype="text/html")
-
-
-def fetch_json(url: str) -> Any:
-    response = requests.get(url, timeout=10)
-    response.raise_for_status()
-    return response.json()
 
 
 if __name__ == "__main__":
