@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -237,7 +237,7 @@ def _find_level(row: SheetRow) -> int:
     return max((level for level, columns in enumerate(_LEVELS, 1) if columns & row.values.keys()), default=0)
 
 
-def _spell_fee(table: Table, row: SheetRow) -> Mapping[str, str]:
+def _spell_fee(table: Table, row: SheetRow) -> dict[str, str]:
     """A guide may quote its fee, so the list's own words stay, unless the reader has converted the number."""
     read = parse_amount(row["fee"]) if row["fee"] else None
     if read is None or read.unit:
