@@ -146,14 +146,14 @@ class SheetReader:
                 self.review["missing"].append(column.title)
         read = {(at, key) for key, indexes in self.indexes.items() for at in indexes[: self._count_read(key)]}
         for at, key in sorted(read):
-            column = ReadColumn(
+            described = ReadColumn(
                 **name_column(self.headings, at),
                 key=key,
                 title=self.layout.columns[key].title,
                 unit=self._amounts[key].unit if key in self._amounts else "",
                 is_hidden=any(Mark.HIDDEN_COLUMN in get_marks(cells[at]) for _, cells in self.first if at < len(cells)),
             )
-            self.review["columns"].append(column)
+            self.review["columns"].append(described)
         used = {at for at, _ in read}
         for at, text in enumerate(self.headings.texts):
             if text.strip() and at not in used and not has_mark(self.headings, at, Mark.FROM_LEFT):

@@ -131,7 +131,7 @@ def _changes(opened: DraftContext, group: Question, rows: list[dict[str, Any]], 
     return changes
 
 
-def _render(opened: DraftContext, group: Question, posted: FormData, fault: str = "", **review: object) -> Response:
+def _render(opened: DraftContext, group: Question, posted: FormData, fault: str = "", **review: Any) -> Response:
     page = opened.page
     return page.render(
         "filing/row_import.html",
