@@ -87,9 +87,11 @@ from gateway.pages.department import (
     staff_guide,
     standard_texts,
     statistics,
-    webhook_actions,
 )
 from gateway.pages.department import home as department
+from gateway.pages.department.subscriptions import actions as subscription_actions
+from gateway.pages.department.subscriptions import creation as new_subscription
+from gateway.pages.department.subscriptions import details as subscription
 from gateway.pages.developers import api_reference, demo_tokens, event_reference
 from gateway.pages.developers import overview as developers
 from gateway.pages.documents import (
@@ -188,7 +190,9 @@ for part in (
     mandates,
     setup,
     department,
-    webhook_actions,
+    new_subscription,
+    subscription,
+    subscription_actions,
     sign_in,
     signed_out,
     external_login,

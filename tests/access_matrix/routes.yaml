@@ -178,6 +178,8 @@ routes:
   GET /api/v1/subscriptions/{name}/attempts: {names: subscription}
   GET /api/v1/subscriptions/{name}/deliveries: {names: subscription}
   POST /api/v1/subscriptions/{name}/deliveries/{delivery}/retry: {names: subscription}
+  POST /api/v1/subscriptions/{name}/deliveries/{delivery}/resend: {names: subscription}
+  POST /api/v1/subscriptions/{name}/pause: {names: subscription}
   POST /api/v1/subscriptions/{name}/secret: {names: subscription}
   POST /api/v1/subscriptions/{name}/resume: {names: subscription}
   POST /api/v1/subscriptions/{name}/test: {names: subscription}
@@ -374,8 +376,7 @@ routes:
   POST /work/evidence/{request}: {names: evidence-request}
 
   GET /department/subscriptions/{name}: {names: subscription}
-  POST /department/subscriptions/{name}/retry: {names: subscription, sends: {delivery: "{delivery}"}}
-  POST /department/subscriptions/{name}/resume: {names: subscription}
+  POST /department/subscriptions/{name}: {names: subscription, sends: {action: resume}}
   GET /department/places/{place}: {names: place}
   GET /department/places/{place}/remove: {names: place}
   POST /department/places/{place}/remove: {names: place, may: officers, once: true}

@@ -17,6 +17,7 @@ from tests.journeys.model import Person
 from tests.journeys.personal_data import Audit
 from tests.journeys.second_site import CLIENT_PAGE, add_library
 from tests.journeys.story import travel
+from tests.journeys.subscribers import TEST_EVENT, Subscribers
 from tests.journeys.traces import UNTRACED, leave_traces
 from tests.support.checks.personal_data import HOW_TO, OWNED
 from tests.support.e2e.library import wait_for_sign_out
@@ -65,12 +66,19 @@ def city(platform, tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
+def subscribers(city):
+    with closing(Subscribers(city)) as subscribers:
+        subscribers.connect()
+        yield subscribers
+
+
+@pytest.fixture(scope="module")
 def finished():
     return {}
 
 
 @pytest.fixture
-def journey(combination, city, finished, request):
+def journey(combination, city, subscribers, finished, request):
     """The finished journey. It travels together with the next ones that this run has selected."""
     if combination not in finished:
         tests = [item for item in request.session.items if getattr(item, "function", None) is request.function]
@@ -78,7 +86,7 @@ def journey(combination, city, finished, request):
         batch = selected[selected.index(combination) :][:BATCH]
         # If the whole batch breaks, its other tests fail without running it again.
         finished.update(dict.fromkeys(batch))
-        finished.update(zip(batch, travel(city, batch), strict=True))
+        finished.update(zip(batch, travel(city, batch, subscribers), strict=True))
     assert finished[combination], "the batch has broken; its first test says why"
     return finished[combination]
 
@@ -118,6 +126,19 @@ def test_a_site_that_the_operator_adds_signs_people_in_and_out(city):
         assert browser.post(f"{library}/sign-in").path == "/oauth/authorize"
     listed = {record["id"]: record for record in map(json.loads, city.run("client", "list").splitlines())}
     assert (listed["library"]["kind"], listed["library"]["status"]) == ("website", "disabled")
+
+
+def test_a_department_sees_its_reader_and_sends_an_event_again(subscribers):
+    counts = translate("subscription.queue-counts", waiting=0, readers=1)
+    wait_until("the reader is counted", lambda: counts in subscribers.open("queue").text)
+
+    subscribers.press("webhook", "test")
+    wait_until("it has arrived", lambda: subscribers.read("webhook").count(TEST_EVENT) == 2)
+    wait_until("it is shown", lambda: translate("subscription.not-yet") not in subscribers.open("webhook").text)
+    deliveries = next(form for form in subscribers.open("webhook").forms if ["resend-delivery"] in form.values.values())
+    newest = subscribers.press("webhook", "resend-delivery", delivery=deliveries.buttons[0][1])
+    assert translate("webhook.replayed") in newest.text
+    wait_until("it has arrived again", lambda: subscribers.read("webhook").count(TEST_EVENT) == 3)
 
 
 def test_personal_data_is_treated_as_declared(city):

@@ -154,7 +154,9 @@ class City:
 
     # People and companies
 
-    def register(self, person: Person, department: str = DEPARTMENT, hall: str = HALL, level: int = CHECKED) -> None:
+    def register(
+        self, person: Person, department: str = DEPARTMENT, hall: str | None = HALL, level: int = CHECKED
+    ) -> None:
         """Open an account with which the person signs in. Its phone number and email address are confirmed."""
 
         def confirm(tx: Transaction, subject: str) -> None:

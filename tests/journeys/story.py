@@ -15,16 +15,22 @@ from tests.journeys.invariants import INVARIANTS, Invariant, check_what_is_left
 from tests.journeys.known_failures import list_unknown
 from tests.journeys.model import Journey
 from tests.journeys.offer_lists import offer
+from tests.journeys.subscribers import Subscribers
 from tests.support.servers.processes import wait_until
 
 PATIENCE_SECONDS = 60
 """How long after a step an eventual invariant may take to hold. The gateway caches a session for 30 seconds."""
 
+_WEBHOOK_ACTIONS = {"act": "pause", "decide": "resume"}
+"""What the department does with its webhook before a step."""
 
-def travel(city: City, combinations: Sequence[Combination]) -> list[Journey]:
+
+def travel(city: City, combinations: Sequence[Combination], subscribers: Subscribers) -> list[Journey]:
     """Take all journeys through each step together, so that they share the wait for queues and messages."""
     journeys = [Journey(city, combination) for combination in combinations]
     for step, take in _STORY.items():
+        if step in _WEBHOOK_ACTIONS:
+            subscribers.press("webhook", _WEBHOOK_ACTIONS[step])
         for journey in _under_way(journeys):
             journey.step = step
             journey.news = ""
@@ -37,6 +43,10 @@ def travel(city: City, combinations: Sequence[Combination]) -> list[Journey]:
                 for invariant in INVARIANTS:
                     if step in invariant.after:
                         _check(journey, invariant, deadline)
+    is_received = Invariant(subscribers.check, (), is_eventual=True)
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    for journey in _under_way(journeys):
+        _check(journey, is_received, deadline)
     check_what_is_left(city, [journey for journey in journeys if hasattr(journey, "filer")])
     return journeys
 

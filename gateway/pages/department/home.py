@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
 from gateway.rpc_methods import cases
-from gateway.web.page import Page, ThisPage
+from gateway.web.page import ThisPage
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.filters import ANY
 
@@ -25,7 +24,9 @@ async def go_to_department() -> Response:
 
 
 @router.get("/")
-async def show_department(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
+async def show_department(
+    page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None, deleted: bool = False
+) -> Response:
     try:
         subscriptions = await page.call(cases.list_subscriptions, cursor, PAGE_SIZE)
     except NotPermitted:
@@ -33,34 +34,11 @@ async def show_department(page: ThisPage, cursor: Annotated[str | None, Query(ma
             raise
         # staff of a hall may not see subscriptions, but need the links to the department's other pages
         return page.render("department/home.html", subscriptions=None, next=None)
-    names = await _item_names(page, subscriptions["items"])
-    shown = [(each, _describe_filter(page, each["filter"], names)) for each in subscriptions["items"]]
-    return page.render("department/home.html", subscriptions=shown, next=subscriptions["next"])
-
-
-@router.get("/subscriptions/{name:code}")
-async def show_subscription(
-    page: ThisPage, name: str, cursor: Annotated[str | None, Query(max_length=200)] = None
-) -> Response:
-    shown = await page.call(cases.get_subscription_overview, name, cursor)
-    filter_labels = _describe_filter(
-        page, shown["subscription"]["filter"], await _item_names(page, [shown["subscription"]])
-    )
-    return page.render("department/subscription.html", heard=filter_labels, **shown)
-
-
-async def _item_names(page: Page, subscriptions: list[dict[str, Any]]) -> dict[str, Any]:
-    return await page.items.names(code for each in subscriptions for code in each["filter"]["items"] if code != ANY)
-
-
-def _describe_filter(page: Page, parts: dict[str, list[str]], item_names: dict[str, Any]) -> dict[str, list[str]]:
-    """Return the parts of a subscription's filter in words, in the order in which the page shows them. A part that
-    matches every event is empty."""
-    word: dict[str, Callable[[str], str]] = {
-        "types": partial(page.word, "event"),
-        "departments": partial(page.translate.word, "department"),
-        "items": lambda code: page.translate.pick(item_names.get(code, code)),
-        "kinds": partial(page.translate.word, "kind"),
-        "regions": str,
-    }
-    return {part: [word[part](value) for value in parts[part] if value != ANY] for part in word}
+    listed = subscriptions["items"]
+    codes = {code for subscription in listed for code in subscription["filter"]["items"]}
+    names = await page.items.names(codes - {ANY})
+    shown = []
+    for subscription in listed:
+        heard = describe_filter(page, subscription["filter"], names)
+        shown.append((subscription, heard, describe_wildcard(page, subscription["filter"], subscription["owner"])))
+    return page.render("department/home.html", subscriptions=shown, next=subscriptions["next"], deleted=deleted)

@@ -241,7 +241,10 @@ def test_a_refused_url_leaves_no_subscription(api, url, detail):
 @pytest.mark.no_retry
 def test_another_departments_webhook_is_404(stranger, endpoint, subscribe):
     name, _ = subscribe(endpoint.url)
-    parts = {"GET": ("webhook", "attempts", "deliveries"), "POST": ("deliveries/1/retry", "secret", "resume", "test")}
+    parts = {
+        "GET": ("webhook", "attempts", "deliveries"),
+        "POST": ("deliveries/1/retry", "secret", "pause", "resume", "test"),
+    }
     statuses = {
         part: stranger.request(method, f"{SUBSCRIPTIONS}/{name}/{part}").status_code
         for method in parts

@@ -14,6 +14,7 @@ from chassis.messaging import subscriptions
 from chassis.relay.replay_store import ReplayStore
 from chassis.util import pagination
 from onehall.contracts.actors import Actor
+from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import (
     AgreementNeeded,
     DeadLettersInHand,
@@ -21,6 +22,7 @@ from onehall.contracts.errors import (
     LocalRunsOnly,
     NotFound,
     NotPermitted,
+    PauseNotAvailable,
     ReplayTooSoon,
     ReplayUnderWay,
     SubscriptionEnded,
@@ -28,11 +30,14 @@ from onehall.contracts.errors import (
     TooManyNewSubscriptions,
     TooManySubscriptions,
     TooManyWaiting,
+    WebhookTestUnderWay,
 )
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.integrations.subscriptions import commands, domain, queries
+from services.cases.integrations.subscriptions import choices, commands, domain, queries
 from services.cases.integrations.subscriptions.webhooks import NewWebhook
+from services.cases.integrations.webhooks import commands as webhook_commands
+from services.cases.integrations.webhooks import queries as webhook_queries
 from services.cases.service import CasesService
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import wait_until
@@ -733,3 +738,91 @@ def test_a_previous_filter_of_a_removed_queue_is_pruned_after_a_day(create, do, 
         session.execute(text("UPDATE former_filters SET until = 0, changed_at = now() - interval '25 hours'"))
         commands.prune_subscriptions(session, datetime.now(UTC))
     assert previous_filters(rows, name) == []
+
+
+@pytest.fixture
+def hooked(cases_database, organisation, agree, name, now):
+    """A webhook of `organisation`."""
+    agree(organisation)
+    url = "https://a.example/"
+    request = commands.prepare(CATALOGUE, organisation, name, {}, delivery="webhook", url=url, start="now", now=now)
+    with cases_database.transaction() as session:
+        return commands.create_subscription(session, request, NewWebhook(url, "whsec_a", b"a"), now)
+
+
+def test_a_pause_can_always_be_ended_and_outlasts_a_new_url(do, organisation, hooked, name):
+    for _ in range(2):
+        do(webhook_commands.pause_webhook, organisation, name)
+        changed = do(commands.change_subscription, organisation, name, {"url": "https://b.example/"})
+        assert (changed["webhook_status"], bool(changed["paused_at"])) == ("disabled", True)
+        do(webhook_commands.resume_webhook, organisation, name)
+        webhook = do(webhook_queries.get_webhook, organisation, name)
+        assert (webhook["status"], webhook["paused_at"]) == ("active", None)
+
+
+def test_a_pause_waits_for_the_end_of_the_upgrade(cases_database, organisation, hooked, name):
+    with pytest.raises(PauseNotAvailable), opened(cases_database, actor=organisation) as tx:  # noqa: PT012
+        tx.session.execute(text("UPDATE finished_releases SET version = '0.6.0'"))
+        assert not webhook_queries.get_details(tx, name, None, False)["can_pause"]
+        webhook_commands.pause_webhook(tx, name)
+
+
+def test_an_event_that_has_arrived_is_sent_again_as_one_replay(do, rows, organisation, hooked, name):
+    sent = do(webhook_commands.send_test, organisation, name)
+    assert do(webhook_commands.resend_delivery, organisation, name, sent["id"])["id"] == sent["id"], "it is on its way"
+    finish = "UPDATE webhook_deliveries SET status = :status, finished_at = now() WHERE id = :id RETURNING id"
+    rows(finish, status="failed", id=sent["id"])
+    assert do(webhook_commands.resend_delivery, organisation, name, sent["id"])["replay"] is None
+
+    rows(finish, status="delivered", id=sent["id"])
+    copy, pressed_twice = (do(webhook_commands.resend_delivery, organisation, name, sent["id"]) for _ in range(2))
+    assert (copy["event_id"], bool(copy["replay"]), pressed_twice) == (sent["event_id"], True, copy)
+    latest = do(webhook_queries.get_details, organisation, name, None, False)["deliveries"]["items"]
+    assert [(shown["status"], shown["is_replay"]) for shown in latest] == [("pending", True), ("delivered", False)]
+
+
+def test_a_test_event_goes_to_one_queue_and_the_library_reads_it(create, do, rows, name):
+    queue = create(DEPARTMENT, name)["queue"]
+    sent = do(webhook_commands.send_test, DEPARTMENT, name)
+    with pytest.raises(WebhookTestUnderWay):
+        do(webhook_commands.send_test, DEPARTMENT, name)
+    [(receiver, body)] = rows("SELECT queue, body FROM queue_requests WHERE strpos(body, :id) > 0", id=sent["event_id"])
+    event = Envelope.from_json(body)
+    assert (receiver, event.type, event.to_dict()["data"]) == (queue, "onehall.test", {})
+    activity = do(webhook_queries.get_details, DEPARTMENT, name, None, False)["activity"]
+    assert [(shown["type"], shown["is_queued"]) for shown in activity["events"]] == [("onehall.test", False)]
+    assert (activity["waiting"], activity["readers"]) == (None, None), "nobody has counted"
+
+
+def test_the_latest_events_of_a_queue_are_those_of_its_filter(cases_database, create, name):
+    create(DEPARTMENT, name, {"types": ["case.closed"]})
+    publish = text(
+        "INSERT INTO outbox (event_id, subject, sequence, routing_key, body, created_at, position) VALUES"
+        " (gen_random_uuid(), :key, 1, :key || '.511602.a.b', :body, now() - :age * interval '1 s', 8000000 + :age)"
+    )
+    keys = ("case.closed.civil-affairs", "case.closed.education", "case.accepted.civil-affairs")
+    with opened(cases_database, actor=DEPARTMENT) as tx, tx.session.begin_nested() as undone:
+        for age, key in enumerate(keys):
+            body = f'{{"type": "t", "data": {{"number": "{key}"}}}}'
+            tx.session.execute(publish, {"key": key, "body": body, "age": -age})
+        events = webhook_queries.get_details(tx, name, None, False)["activity"]["events"]
+        assert [event["case"] for event in events] == [keys[0]]
+
+        commands.resend_event(tx, name, events[0]["position"])
+        asked = text("SELECT position, until FROM replays WHERE is_repeat AND queue LIKE :queue")
+        assert tx.session.execute(asked, {"queue": f"%.{name}"}).all() == [(7999999, 8000000)]
+        undone.rollback()
+
+
+def test_the_choices_are_what_the_owner_is_entitled_to(do, organisation, agree):
+    own = do(choices.get_choices, DEPARTMENT, None)
+    assert {"question.asked", "evidence.requested"} <= set(own["types"])
+    ours = sorted(item.code for item in CATALOGUE.all() if "civil-affairs" in item.departments)
+    assert [item["code"] for item in own["items"]] == ours
+
+    agree(organisation, {"items": ["residence-permit"]})
+    agreed = do(choices.get_choices, organisation, "R 1")
+    assert [item["code"] for item in agreed["items"]] == ["residence-permit"]
+    assert {name.partition(".")[0] for name in agreed["types"]} == {"case"}
+    with pytest.raises(NotFound):
+        do(choices.get_choices, DEPARTMENT, "R 1")

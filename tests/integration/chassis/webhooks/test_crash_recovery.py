@@ -166,6 +166,40 @@ def test_pending_deliveries_and_paused_endpoints_are_in_the_metrics(webhook_sett
         wait_until("all of it is told", lambda: expected <= set(scrape(port)))
 
 
+def test_a_paused_webhook_keeps_its_events_in_order_and_is_never_late(webhook_settings, hooks, servers, endpoint):
+    hook = hooks.add(endpoint.url)
+    hooks.execute("UPDATE webhooks SET paused_at = now() WHERE subscription = %s", hook.subscription)
+    waiting = events(new_case(), 3)
+    hook.publish(waiting)
+    port = servers.ports["webhooks-cases"]
+
+    def find_backlog():
+        backlogs = httpx2.get(f"http://127.0.0.1:{port}/statusz").json().get("webhooks", ())
+        return next((found for found in backlogs if (found["queue"], found["waiting"]) == (hook.queue.name, 3)), None)
+
+    with running(DISPATCHER, webhook_settings, ONEHALL_HTTP_PORT=str(port)):
+        wait_until("they have left the queue", lambda: hook.statuses() == ["pending"] * 3)
+        backlog = wait_until("they are counted", find_backlog)
+        assert (backlog["is_paused"], backlog["since"], endpoint.received) == (True, None, [])
+        assert [line for line in scrape(port) if hook.queue.name in line] == []
+
+        # the endpoint rests, so that the events still wait when they are measured
+        of_hook = hook.subscription
+        hooks.execute("UPDATE webhook_deliveries SET created_at = '2026-01-01' WHERE subscription = %s", of_hook)
+        hooks.execute(
+            "UPDATE webhooks SET paused_at = NULL, pause_ended_at = now(), rests_until = now() + interval '1 hour'"
+            " WHERE subscription = %s",
+            of_hook,
+        )
+        oldest = f'onehall_webhook_oldest_seconds{{queue="{hook.queue.name}"}}'
+        (age,) = wait_until("it is measured", lambda: [line for line in scrape(port) if line.startswith(oldest)])
+        assert float(age.split()[1]) < 3600
+
+        hook.hurry()
+        wait_until("all are delivered", lambda: hook.statuses() == ["delivered"] * 3)
+    assert endpoint.ids == [event.id for event in waiting]
+
+
 def scrape(port: int) -> list[str]:
     try:
         return httpx2.get(f"http://127.0.0.1:{port}/metrics").text.splitlines()

@@ -74,6 +74,7 @@ def test_allowlisted_private_network_is_accepted() -> None:
         ("GET", "deliveries?status=failed&cursor=abc", "list_deliveries", ("failed", "abc", 20), 200),
         ("POST", "deliveries/7/retry", "retry_delivery", (7,), 202),
         ("POST", "secret", "rotate_secret", (), 201),
+        ("POST", "pause", "pause_webhook", (), 204),
         ("POST", "resume", "resume_webhook", (), 204),
         ("POST", "test", "send_test", (), 202),
     ],

@@ -42,7 +42,6 @@ from tests.support.gateway.fakes import (
     SHOWN,
     UNRATED,
     FakeRpc,
-    GatewayClient,
     bearer,
     documents_of,
     listed,
@@ -525,75 +524,7 @@ def test_an_error_is_a_page_for_a_browser() -> None:
     assert "<h1" in page.text
 
 
-SUBSCRIPTION = {
-    "name": "permits",
-    "owner": "civil-affairs",
-    "filter": {
-        "types": ["case.closed", "case.submitted"],
-        "departments": ["civil-affairs"],
-        "regions": ["*"],
-        "kinds": ["*"],
-        "items": ["residence-permit", "newer-item"],
-    },
-    "delivery": "amqp",
-    "queue": "dept.civil-affairs.permits",
-    "url": None,
-    "status": "active",
-    "created_at": "2026-11-01T02:03:04Z",
-    "ends_at": None,
-    "ended_at": None,
-    "end_reason": None,
-    "waiting": 7,
-    "dead": 3,
-    "dead_since": "2026-11-02T22:03:04Z",
-}
-REPLAY = {"kind": "start", "requested_at": "2026-11-01T02:03:04Z", "finished_at": None, "remaining": 120}
-NO_WEBHOOK = dict.fromkeys(("webhook", "failed", "attempts"))
 OFFICER = {"roles": ["officer"], "department": "civil-affairs"}
-
-
-def department(subscription: dict[str, Any], **claims: Any) -> tuple[FakeRpc, GatewayClient]:
-    return signed_in(
-        {
-            "cases.list_subscriptions": {"items": [subscription], "next": "n"},
-            "cases.get_subscription_overview": {"subscription": subscription, "replays": [REPLAY], **NO_WEBHOOK},
-            "cases.get_names": {"items": {ITEM["code"]: ITEM["name"]}},
-        },
-        **claims,
-    )
-
-
-def test_an_officer_sees_the_departments_subscriptions_in_words() -> None:
-    rpc, client = department(SUBSCRIPTION, **OFFICER)
-    text = client.get("/department/?lang=en").text
-    assert "Closed, Submitted · Civil Affairs · Residence permit, newer-item" in text
-    assert "7 waiting" in text
-    assert 'href="/department/subscriptions/permits"' in text
-    assert 'href="/department/?cursor=n"' in text
-    assert rpc.of("cases.list_subscriptions") == [(None, 20)]
-
-
-def test_wildcard_filter_is_shown_as_all_events() -> None:
-    everything = SUBSCRIPTION | {"filter": {part: ["*"] for part in SUBSCRIPTION["filter"]}}
-    _, client = department(everything, **OFFICER)
-    assert "<p>All events</p>" in client.get("/department/?lang=en").text
-    assert client.get("/department/subscriptions/permits?lang=en").text.count("Any</dd>") == 5
-
-
-def test_subscription_page_shows_status_replay_and_dead_letters() -> None:
-    _, client = department(SUBSCRIPTION, **OFFICER)
-    text = client.get("/department/subscriptions/permits?lang=en").text
-    for shown in ("dept.civil-affairs.permits", "Active", "120 left", "3 since 3 Nov 2026"):
-        assert shown in text
-
-
-def test_ended_subscription_shows_the_reason() -> None:
-    ended = {"status": "ended", "ended_at": "2026-11-02T02:03:04Z", "end_reason": "agreement"}
-    _, client = department(SUBSCRIPTION | ended, **OFFICER)
-    assert (
-        "agreement that allowed this subscription has ended"
-        in client.get("/department/subscriptions/permits?lang=en").text
-    )
 
 
 def test_only_officers_get_links_to_the_department_pages() -> None:

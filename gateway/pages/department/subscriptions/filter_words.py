@@ -1,0 +1,39 @@
+"""A subscription's filter in words."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from gateway.event_words import list_event_groups
+from gateway.web.page import Page
+from onehall.contracts.event_catalogue import EVENT_TYPES, Audience
+from onehall.contracts.filters import ANY
+
+
+def describe_filter(
+    page: Page, parts: Mapping[str, Sequence[str]], item_names: Mapping[str, Any]
+) -> dict[str, list[str]]:
+    """Return the parts of a filter in words, in the order in which pages show them. A part that is `*` is empty."""
+    word: dict[str, Callable[[str], str]] = {
+        "types": partial(page.word, "event"),
+        "departments": partial(page.translate.word, "department"),
+        "items": lambda code: page.translate.pick(item_names.get(code, code)),
+        "kinds": partial(page.translate.word, "kind"),
+        "regions": partial(page.translate.word, "region"),
+    }
+    return {part: [word[part](value) for value in parts[part] if value != ANY] for part in word}
+
+
+def describe_wildcard(page: Page, parts: Mapping[str, Sequence[str]], owner: str) -> str:
+    """Say which events the type `*` stands for in this filter, by naming those that it leaves out."""
+    translate = page.translate
+    has_own_requests = owner in parts["departments"] or ANY in parts["departments"]
+    left_out = []
+    for group in list_event_groups(translate):
+        for event_type in group.types:
+            is_request = EVENT_TYPES[event_type.name].audience is Audience.SOURCE
+            if not event_type.is_in_wildcard or (is_request and not has_own_requests):
+                left_out.append(event_type.title)
+    return translate("subscription.all-except", types=translate("list.separator").join(left_out))
