@@ -93,8 +93,8 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         pattern=r"^$|^amqps://[\w.-]+(:[0-9]{1,4}|:[1-5][0-9]{4})?/?$",
         description=(
             "where departments' clients reach the broker, `amqps://host:5671`, if `AMQP_URI` is another URL. "
-            "`CertificateEnds` and `onehall doctor` then warn before its certificate expires. "
-            "`deploy/compose/departments.yml` sets it"
+            "The pages of subscriptions show it, and `CertificateEnds` and `onehall doctor` warn before its "
+            "certificate expires. `deploy/compose/departments.yml` sets it"
         ),
     )
     trusted_proxies: str = Field(

@@ -314,6 +314,7 @@ PAGES = {
     "archive": ("supervisor", "/department/archive?ended_from=2020-01-01"),
     "officer's case": ("officer", "/cases/{open}"),
     "department": ("officer", "/department/"),
+    "new subscription": ("officer", "/department/new-subscription"),
     "subscription": ("officer", "/department/subscriptions/{subscription}"),
     "webhook": ("officer", "/department/subscriptions/{webhook}"),
     "bulletins": ("nobody", "/bulletins/"),
