@@ -39,7 +39,8 @@ class Subscribers:
         """Go from the empty page to the first event in each program."""
         browser = self._city.browser(self._supervisor)
         home = browser.open("/login/start?next=/department/")
-        form = browser.open(next(link for link in home.links if link.endswith("/new-subscription"))).forms[-1]
+        link = next(link for link in home.links if link.endswith("/new-subscription"))
+        form = browser.open(link).form("/new-subscription")
         url = f"http://127.0.0.1:{free_port()}/onehall"
         self._run("webhook", browser.submit(form, {"name": "webhook", "url": url, "events": "every"}))
         browser.submit(form, {"name": "queue", "way": "amqp", "events": "every"}).require_ok()
