@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import quote
@@ -19,6 +18,7 @@ _TIMEOUT_SECONDS = 5.0
 _RUNNING = "running"
 # without the plugin's own statistics, which cost the most and arrive even later
 _TOTALS = {"disable_stats": "true", "enable_queue_totals": "true"}
+_CONSUMERS = {"columns": "name,consumers"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +56,7 @@ class Management:
         self._vhost = quote(pika.URLParameters(amqp_uri).virtual_host, safe="")
         self._client = management_api.client(url, _TIMEOUT_SECONDS)
         self._stuck = StuckQueueDetector()
+        self._readers: dict[tuple[str, int], int | None] = {}
 
     def poll(self) -> BrokerState:
         queues = self._get("queues", _TOTALS)
@@ -74,17 +75,32 @@ class Management:
         """Return only the numbers of messages, which costs less than `poll`. A queue that is down may be missing."""
         return {queue["name"]: _depth(queue) for queue in self._get("queues", _TOTALS)}
 
-    def readers(self) -> Counter[str]:
-        """Count the connections that read each queue. Consumers would be too many, because a reader starts another one
-        when it renews its token."""
-        consumers = self._get("consumers", {"columns": "queue.name,channel_details.connection_name"})
+    def readers(self, queues: Collection[str]) -> dict[str, int | None]:
+        """Count the connections that read each queue, or return None for one if the plugin does not say.
+
+        One reader may have several consumers, because it starts another when it renews its token. The list of all
+        consumers would show the relay only its own, so a queue with several is asked, whenever their number changes.
+        """
+        consumers = {queue["name"]: queue.get("consumers") for queue in self._get("queues", _CONSUMERS)}
+        known = self._readers
+        self._readers = {}
+        readers = {}
+        for queue in queues:
+            count = consumers.get(queue)
+            if count is None or count <= 1:
+                readers[queue] = count
+                continue
+            readers[queue] = known.get((queue, count)) or self._count_connections(queue, count)
+            self._readers[queue, count] = readers[queue]
+        return readers
+
+    def _count_connections(self, queue: str, consumers: int) -> int | None:
+        url = f"/api/queues/{self._vhost}/{quote(queue, safe='')}"
+        response = self._client.get(url, params={"columns": "consumer_details"}).raise_for_status()
         # if a consumer's channel has just closed, the plugin returns an empty list instead of its details
-        reading = {
-            (consumer["queue"]["name"], consumer["channel_details"]["connection_name"])
-            for consumer in consumers
-            if consumer.get("channel_details")
-        }
-        return Counter(queue for queue, _connection in reading)
+        channels = [consumer.get("channel_details") for consumer in response.json().get("consumer_details", ())]
+        connections = [channel.get("connection_name") for channel in channels if channel]
+        return len(set(connections)) if len(connections) == consumers and all(connections) else None
 
     def alarms(self) -> list[str]:
         """Return the resources of which the broker has too little: `memory` or `disk`."""

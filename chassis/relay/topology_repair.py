@@ -132,12 +132,11 @@ class QueueMonitor:
         if not queues:
             return
         try:
-            readers = self._management.readers()
+            readers = self._management.readers(queues)
         except httpx2.HTTPError:
             # only a page shows the number, so this must not fail the check
-            self._store.save_readers(dict.fromkeys(queues))
-        else:
-            self._store.save_readers({queue: readers[queue] for queue in queues})
+            readers = dict.fromkeys(queues)
+        self._store.save_readers(readers)
 
     def _save_marks(self, counted: Iterable[tuple[topology.Queue, QueueCounts]], position: int) -> None:
         """Save how far queues have been handled, and which events are the dead letters of those that have any."""

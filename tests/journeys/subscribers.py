@@ -12,6 +12,7 @@ from contextlib import ExitStack
 from itertools import groupby
 
 from tests.journeys.browser import Page, translate
+from tests.journeys.catalogue import SERVICES
 from tests.journeys.city import DEPARTMENT, City
 from tests.journeys.model import Journey, Person
 from tests.support.servers.debian_servers import free_port
@@ -37,6 +38,8 @@ class Subscribers:
 
     def connect(self) -> None:
         """Go from the empty page to the first event in each program."""
+        # a department without services cannot subscribe
+        self._city.items[SERVICES[0]] = SERVICES[0].publish(self._city)
         browser = self._city.browser(self._supervisor)
         home = browser.open("/login/start?next=/department/")
         link = next(link for link in home.links if link.endswith("/new-subscription"))

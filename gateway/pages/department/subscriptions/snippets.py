@@ -104,7 +104,7 @@ def write_reader(settings: GatewaySettings, queue: str, client_id: str = "...", 
         "ONEHALL_CLIENT_ID": client_id,
         "ONEHALL_CLIENT_SECRET": secret,
     }
-    return _with_commands("read.py", program, "pika requests", variables)
+    return _with_commands("read.py", program, "'pika<2' requests", variables)
 
 
 def find_broker_url(settings: GatewaySettings) -> str | None:
