@@ -131,6 +131,7 @@ def test_a_site_that_the_operator_adds_signs_people_in_and_out(city):
 def test_a_department_sees_its_reader_and_sends_an_event_again(subscribers):
     counts = translate("subscription.queue-counts", waiting=0, readers=1)
     wait_until("the reader is counted", lambda: counts in subscribers.open("queue").text)
+    assert translate("event-client.unused") not in subscribers.open("queue").text
 
     subscribers.press("webhook", "test")
     wait_until("it has arrived", lambda: subscribers.read("webhook").count(TEST_EVENT) == 2)

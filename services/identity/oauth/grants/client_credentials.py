@@ -5,6 +5,7 @@ from __future__ import annotations
 from authlib.oauth2.rfc6749 import InvalidScopeError
 from authlib.oauth2.rfc6749.grants import ClientCredentialsGrant as BaseGrant
 
+from services.identity.core.clients.store import record_use
 from services.identity.oauth.resource_indicators import InvalidTarget, is_for_broker
 from services.identity.oauth.scopes import require_within, split_scopes
 from services.identity.oauth.tokens import issue_broker_token
@@ -33,5 +34,6 @@ class ClientCredentialsGrant(BaseGrant):
 
     def generate_token(self, **kwargs: object) -> dict[str, object]:
         if is_for_broker(self.request.payload):
+            record_use(self.server.session, self.client.registration, self.server.now)
             return issue_broker_token(self.server.issuer, self.client.registration, self.server.now)
         return dict(super().generate_token(**kwargs | {"scope": self.request.scope}))
