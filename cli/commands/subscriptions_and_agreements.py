@@ -41,9 +41,7 @@ def end_of(context: click.Context, option: click.Parameter, text: str) -> dateti
 def _describe_filter(record: Record) -> str:
     """Name only the parts that leave something out."""
     parts = [f"{part}: {', '.join(values)}" for part, values in record["filter"].items() if values != [ANY]]
-    if record["filter"]["types"] == [ANY]:
-        parts.insert(0, "types: * (no question.*, step.*, collection.*)")
-    return "; ".join(parts)
+    return "; ".join(parts) or "* (no question.*, step.*, collection.*)"
 
 
 def _describe_status(subscription: Record) -> str:
