@@ -5,7 +5,7 @@ from __future__ import annotations
 from authlib.oauth2.rfc6749 import InvalidScopeError
 from authlib.oauth2.rfc6749.grants import ClientCredentialsGrant as BaseGrant
 
-from services.identity.core.clients.store import record_use
+from services.identity.core.client_store import record_use
 from services.identity.oauth.resource_indicators import InvalidTarget, is_for_broker
 from services.identity.oauth.scopes import require_within, split_scopes
 from services.identity.oauth.tokens import issue_broker_token
