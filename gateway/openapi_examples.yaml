@@ -89,8 +89,8 @@ requests:
 # A string of each format.
 formats: {date-time: *time, date: &day "2026-12-04", uuid: *id, uri: https://example.org/onehall}
 
-# The values of which responses are made, and those of required parameters. `Schema.field` and `operation.parameter` come before
-# `field`. A field that is optional or may be null is only filled by `Schema.field`.
+# The values of which responses are made, and those of required parameters. A name after that of its schema or operation comes
+# before the bare name, and only it fills a field that is optional or may be null.
 values:
   Upload-Length: "48213"
   Upload-Metadata: filename cGhvdG8uanBn

@@ -5,6 +5,7 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import Response
 
+from chassis.config import demo_mode
 from gateway.pages.developers.examples import make_examples
 from gateway.pages.developers.markup import highlight, mark_code
 from gateway.web.page import ThisPage
@@ -20,6 +21,7 @@ async def show_developers(page: ThisPage) -> Response:
         base_url=settings.base_url,
         broker_url=settings.departments_broker_url,
         is_demo=settings.is_demo,
+        library_url=demo_mode.get_library_url(),
         examples=make_examples(settings),
         highlight=highlight,
         mark_code=mark_code,

@@ -1,6 +1,7 @@
 """A developer who has only the platform's address tries the API in the browser, and pastes the page's examples."""
 
 import json
+import os
 import re
 import subprocess
 import sys
@@ -10,9 +11,11 @@ import httpx2
 import pytest
 from playwright.sync_api import expect
 
+from cli.demo.oidc_client import authorize
 from cli.local.health_check import accepts
 from gateway.pages.auth.demo_accounts import ACCOUNTS
 from gateway.pages.developers.demo_tokens import PROGRAMS
+from services.identity.demo import CLIENT_SECRET, PASSWORD
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, visiting
 from tests.support.factories.demo_users import department
@@ -32,6 +35,11 @@ document.addEventListener("securitypolicyviolation", (event) => {
 def press_role(page, name, username):
     page.get_by_role("button", name=name, exact=True).click()
     expect(page.locator("#roles [role=status]")).to_have_text(f"Signed in: {username}", timeout=SLOW * 1000)
+
+
+def read_snippets(base):
+    html = httpx2.get(f"{base}/developers", trust_env=False).text
+    return [unescape(re.sub("<[^>]+>", "", found)) for found in re.findall("<pre.*?</pre>", html, re.DOTALL)]
 
 
 def send(page):
@@ -98,9 +106,9 @@ def test_whoever_pastes_the_examples_receives_an_event(platform, base, tmp_path)
         return subprocess.run(["sh", "-ec", commands], capture_output=True, text=True, timeout=SLOW, check=True).stdout
 
     port = free_port()
-    html = httpx2.get(f"{base}/developers", trust_env=False).text.replace("9999", str(port))
-    snippets = [unescape(re.sub("<[^>]+>", "", found)) for found in re.findall("<pre.*?</pre>", html, re.DOTALL)]
-    first, token, subscribe, receiver, test_event, *_ = snippets
+    first, token, subscribe, receiver, test_event, *_ = (
+        text.replace("9999", str(port)) for text in read_snippets(base)
+    )
     assert json.loads(run(first))["items"]
     secret = re.search('whsec_[^"]+', run(token + subscribe))[0]
     (tmp_path / "receive.py").write_text(receiver)
@@ -114,3 +122,19 @@ def test_whoever_pastes_the_examples_receives_an_event(platform, base, tmp_path)
         kill(process)
         with department(platform, "civil-affairs") as client:
             client.delete("/api/v1/subscriptions/my-system").raise_for_status()
+
+
+@pytest.mark.long
+def test_the_example_of_a_site_signs_a_person_in(base, tmp_path):
+    site = "http://127.0.0.1:9555"  # where the demo's client `rp-test` is registered
+    (tmp_path / "clinic.py").write_text(next(text for text in read_snippets(base) if "Flask" in text))
+    environment = os.environ | {"CLIENT_ID": "rp-test", "CLIENT_SECRET": CLIENT_SECRET, "no_proxy": "127.0.0.1"}
+    command = [sys.executable, "-m", "flask", "--app", "clinic", "run", "--port", "9555"]
+    process = subprocess.Popen(command, cwd=tmp_path, env=environment)
+    try:
+        wait_until("it listens", lambda: accepts(9555))
+        with httpx2.Client(trust_env=False, timeout=SLOW) as person:
+            callback = authorize(person, site, f"{site}/callback", "citizen", PASSWORD)
+            assert person.get(callback).json()["name"] == "陈晓明"
+    finally:
+        kill(process)
