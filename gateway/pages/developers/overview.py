@@ -22,6 +22,7 @@ async def show_developers(page: ThisPage) -> Response:
         broker_url=settings.departments_broker_url,
         is_demo=settings.is_demo,
         library_url=demo_mode.get_library_url(),
+        has_assistants=settings.assistants,
         examples=make_examples(settings),
         highlight=highlight,
         mark_code=mark_code,
