@@ -14,7 +14,7 @@ from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
 
 MAX_BYTES: Final = 2 * 2**20
-_MAX_SHEETS: Final = 10
+_MAX_SHEETS: Final = 50
 _GROWTH_BY_MARKS: Final = 3
 
 

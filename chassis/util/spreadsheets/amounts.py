@@ -22,6 +22,7 @@ _AMOUNT: Final = re.compile(
 _STATED: Final = re.compile(
     rf"(?<![0-9.十百千万亿一二两三四五六七八九])({MULTIPLE}?(?:{_FOREIGN})|{MULTIPLE}元)"
     rf"|(?:[(\[【/:,]|单位为?|人民币)(元|{MULTIPLE})(?![\u4e00-\u9fff])"
+    rf"|以({MULTIPLE})(?:为单位|计)"
 )
 
 
@@ -56,11 +57,16 @@ def find_amounts(text: str) -> list[Amount]:
 
 def find_units(text: str) -> list[str]:
     """Return the units that a heading, a title or a remark states."""
-    return [_complete(named or bracketed) for named, bracketed in _STATED.findall(_normalize(text))]
+    return [_complete("".join(groups)) for groups in _STATED.findall(_normalize(text))]
 
 
 def is_unit(text: str) -> bool:
     return re.fullmatch(rf"\((?:{_UNIT})\)|{MULTIPLE}?元", _normalize(text)) is not None
+
+
+def is_only_unit(text: str) -> bool:
+    """Return whether a cell of a row says nothing but a unit, such as 万元 or 单位：万元."""
+    return "元" in text and re.fullmatch(rf"\(?(?:(?:金额)?单位:?)?(?:{_UNIT})\)?", _normalize(text)) is not None
 
 
 def convert(number: Decimal, unit: str, target: str) -> Decimal | None:

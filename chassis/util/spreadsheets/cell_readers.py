@@ -106,6 +106,10 @@ class AmountReader(CellReader):
             self._units |= noted
             self._is_noted |= bool(noted)
 
+    def note_units_beside(self, texts: Sequence[str]) -> None:
+        if self._is_money and not self._is_stated:
+            self._units |= dict.fromkeys(unit for text in texts for unit in amounts.find_units(f"({text})"))
+
     def parse(self, cell: str) -> Decimal | None:
         amount = self._parse(cell)
         return amounts.convert(amount.number, amount.unit or self.unit, self.column.unit) if amount else None

@@ -10,6 +10,7 @@ from typing import Final
 from chassis.util.spreadsheets.amounts import is_unit
 from chassis.util.spreadsheets.cells import folded, word
 from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, Layout, Match
+from chassis.util.spreadsheets.marks import get_merged_from
 from chassis.util.spreadsheets.table_reader import Row
 
 HEADING_ROWS: Final = 30
@@ -51,6 +52,9 @@ def _list_candidates(rows: Sequence[Row], layout: Layout) -> Iterator[Headings]:
             matches = [match for match in matches if match.rank < SIMILAR]
         elif below and below[0] == row[0] + 1 and (joined := _join(layout, row, below, matches)):
             yield joined
+            if any(get_merged_from(cell) == row[0] for cell in row[1]):
+                # the upper row alone is no heading, because it is merged with the lower
+                continue
         yield Headings(layout, [row], row[1], matches)
 
 

@@ -141,6 +141,10 @@ class Layout:
             return "footer"
         return None if values else "empty"
 
+    def may_end_table(self, cells: Sequence[str]) -> bool:
+        """Return whether the person is asked about the rows below this skipped line, which may say 以下人员停发."""
+        return False
+
     def is_shifted(self, cells: Sequence[str], width: int) -> bool:
         """Return whether a line of a text file has its cells in the wrong columns, as an unquoted 1,200 makes it."""
         return any(map(str.strip, cells[width:]))

@@ -17,8 +17,9 @@ Reason = Literal[
 ]  # fmt: skip
 FaultKind = Literal["lost-digits", "shifted"]
 DoubtKind = Literal[
-    "sheet", "column", "hidden", "struck", "corrected", "unit", "merged", "rounded", "month", "zeros", "total"
-]
+    "sheet", "column", "hidden", "struck", "corrected", "unit", "merged", "rounded", "month", "zeros", "total",
+    "remark",
+]  # fmt: skip
 
 
 class SheetColumn(TypedDict):

@@ -56,6 +56,7 @@ _QUESTIONS: Final[dict[DoubtKind, str]] = {
     "month": "“{title}” ends in .1 in {lines}. Spreadsheets also shorten .10 to that. Which month is meant?",
     "zeros": "“{title}” has only zeros after the 15th digit in {lines}. Spreadsheets do that to long numbers. If they"
     " are wrong, format the column as text, and enter them again.",
+    "remark": "A remark stands between the rows in {lines}. If the rows below it do not count, delete them.",
     "total": "The total of “{title}” in {lines} is not the sum of the rows that are read. Correct the sheet, or go on"
     " with the rows.",
 }
@@ -73,6 +74,7 @@ _OPTIONS: Final = {
     "october": "October",
     "right": "I have checked them, and they are right",
     "rows": "The rows are right",
+    "all": "The rows below count, too",
 }
 _UNITS: Final = {"元": "yuan", "千元": "1,000 yuan", "万元": "10,000 yuan", "亿元": "100 million yuan"}
 

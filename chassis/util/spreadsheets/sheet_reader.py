@@ -86,6 +86,8 @@ class SheetReader:
         self.marked_rows: list[SheetRow] = []
         self._repeated = [at for key, indexes in self.indexes.items() for at in indexes[1 : self._count_read(key)]]
         self._last_merged: dict[str, int] = {}
+        self._remarks: list[int] = []
+        self._read_at = {at for indexes in self.indexes.values() for at in indexes}
         self._describe_columns()
 
     @property
@@ -103,6 +105,7 @@ class SheetReader:
         width = len(self.headings.texts) or len(self.indexes)
         titles = []
         self._note_units([self.table.name])
+        self._note_units_beside(self.headings.texts)
         for count, (line, cells) in enumerate(chain(self.first, self._rest), 1):
             if max_rows is not None and count - self.review["rows"] > max_rows + HEADING_ROWS:
                 raise TooManyRows(line)
@@ -116,6 +119,10 @@ class SheetReader:
             elif row := self._read_row(line, cells):
                 if self.table.is_text and self.layout.is_shifted(cells, width):
                     self._doubts.note_fault("shifted", "", line)
+                while self._remarks:
+                    self._doubts.ask("remark", offer("all"), line=self._remarks.pop(0))
+                if self._amounts:
+                    self._note_units_beside([cell if amounts.is_only_unit(cell) else "" for cell in cells])
                 self.review["rows"] += 1
                 if max_rows is not None and self.review["rows"] > max_rows:
                     raise TooManyRows(line)
@@ -165,7 +172,12 @@ class SheetReader:
     def _read_row(self, line: int, cells: list[str]) -> SheetRow | None:
         cells = self._ditto.resolve(cells)
         values = {key: cells[at[0]] for key, at in self.indexes.items() if at[0] < len(cells) and cells[at[0]].strip()}
+        if self._continues_headings(values):
+            self._skip(line, "headings", cells)
+            return None
         if reason := self.layout.reason_to_skip(values, cells):
+            if reason != "total" and self.layout.may_end_table(cells):
+                self._remarks.append(line)
             self._skip(line, reason, cells)
             return None
         self._ditto.remember(cells, is_continuation=self.layout.is_continuation(values))
@@ -183,6 +195,10 @@ class SheetReader:
             if amount and not amount.unit:
                 column_sum.add(amount.number)
         return SheetRow(line, values, cells)
+
+    def _continues_headings(self, values: dict[str, str]) -> bool:
+        """Headings are merged into the next row if only a column that we do not read has two."""
+        return bool(values) and all(0 < get_merged_from(cell) <= self.headings.line for cell in values.values())
 
     def _has_only_zeros(self, values: dict[str, str]) -> bool:
         payable = [reader for reader in self._amounts.values() if reader.column.skips_zero]
@@ -223,8 +239,10 @@ class SheetReader:
 
     def _skip(self, line: int, reason: Reason, cells: list[str]) -> None:
         """Leave out a line that is no row. It may state a total or a unit."""
-        if self._sums and is_total(cells):
+        if self._sums and (reason == "total" or is_total(cells)):
             self._note_totals(line, cells)
+            # the unit of a stated sum is only its own
+            self._note_units([cell for cell in cells if not amounts.find_amounts(cell)])
         else:
             self._note_units(cells)
         self.leave_out(line, reason)
@@ -232,6 +250,12 @@ class SheetReader:
     def _note_units(self, texts: list[str]) -> None:
         for reader in self._amounts.values():
             reader.note_units(texts)
+
+    def _note_units_beside(self, cells: list[str]) -> None:
+        """A unit in a column that is not read may also be that of an amount whose heading has none."""
+        texts = [cell for at, cell in enumerate(cells) if cell and at not in self._read_at]
+        for reader in self._amounts.values():
+            reader.note_units_beside(texts)
 
     def _note_totals(self, line: int, cells: list[str]) -> None:
         money = [key for key in self._sums if self.layout.columns[key].kind == "amount"]

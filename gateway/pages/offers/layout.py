@@ -11,8 +11,9 @@ from typing import Final
 
 from chassis.util.spreadsheets import amounts
 from chassis.util.spreadsheets.cells import folded, plain_code, word
-from chassis.util.spreadsheets.footers import is_footer, is_total
-from chassis.util.spreadsheets.layouts import SIMILAR, Column, Layout, Match
+from chassis.util.spreadsheets.footers import is_footer, is_labelled, is_total
+from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, Column, Layout, Match
+from chassis.util.spreadsheets.marks import Mark, get_marks
 from chassis.util.spreadsheets.review import Reason
 from gateway.i18n import CATALOGUES, DEFAULT, Catalogue
 from gateway.pages.offers.payee_columns import COMPANY, PERSON, Payee, narrow_names, narrow_numbers
@@ -21,8 +22,12 @@ from onehall.contracts.questions import Question, decimals
 
 _USUAL_AMOUNT: Final = "(?:补贴|补助|津贴|救助|资助|奖励|奖补|发放|实发)?金额"
 _SIMILAR_AMOUNT: Final = (
-    "(?!是否).*(?:金额|总额|[合总小]计|补贴|补助|津贴|奖补|资金|[补助贴]款|[实应](?:际|予)?(?:发放?|[付补领])[数额]?)"
+    "(?!.*是否).*(?:金额|总额|[合总小]计|补贴|补助|津贴|奖补|资金|[补助贴]款|[实应](?:际|予)?(?:发放?|[付补领拨])[数额]?"
+    "|(?:发放|[核审]定|核发|[拨支兑]付)[数额]?)"
 )
+_SUM_LABEL: Final = re.compile("汇总|[合小总]计")
+_PLACE: Final = re.compile(r"[^,，:]{1,20}(?:[区县镇乡村组]|街道|办事处|[村居]委会)(?:\(?共?[0-9]+[人户家]\)?)?")
+_PAGE: Final = re.compile("[第共][0-9]+页")
 _MONEY: Final = re.compile(f"{amounts.MULTIPLE}?元(?:/.*)?")
 _LIKE_NUMBER: Final = re.compile("[0-9]{6}[0-9A-Z*]{8}|E\\+", re.IGNORECASE)
 _SPLIT_AMOUNT: Final = re.compile(r"[0-9]{1,3},[0-9]{3}(?:\.[0-9]+)?")
@@ -48,6 +53,9 @@ class ListLayout(Layout):
         found, is_whole, count = super().rank(
             [match._replace(rank=0) if match.key in own else match for match in matches]
         )
+        # a sheet of people may be the list that is meant, even if the heading of its amount is unknown
+        keys = {match.key for match in matches}
+        is_whole = is_whole or keys.issuperset(own)
         # a company's list may name its representative, too
         return found + self._is_alternative, is_whole, count
 
@@ -66,17 +74,36 @@ class ListLayout(Layout):
             number = read_number(values.get(payee.number, ""))
             if _LIKE_NUMBER.search(number) or _is_valid(payee, number):
                 return None
-        if is_total(cells):
+        texts = _list_texts(cells)
+        has_payee = any(payee.name in values or payee.number in values for payee in self._payees)
+        is_bare_sum = bool(values) and len(texts) == 1 and amounts.parse_amount(texts[0]) is not None
+        if is_total(cells) or (not has_payee and (is_bare_sum or any(map(_SUM_LABEL.search, texts)))):
             return "total"
+        if len(texts) == 1 and any(Mark.FROM_LEFT in get_marks(cell) for cell in values.values()):
+            return "footer" if is_footer(cells) else "subheading"
         if is_footer(cells):
             return "footer"
         return None if values else "empty"
+
+    def may_end_table(self, cells: Sequence[str]) -> bool:
+        """Places, signatures and the numbers of pages say nothing about who is paid."""
+        texts = _list_texts(cells)
+        if any("以下" in text and "空白" not in text for text in texts):
+            return True
+        if len(texts) != 1 or texts[0].isascii():
+            return False
+        return not (_PLACE.fullmatch(texts[0]) or _PAGE.match(texts[0]) or is_labelled(cells))
 
     def is_shifted(self, cells: Sequence[str], width: int) -> bool:
         """An unquoted 1,200 would grant 1, also if its 200 stands under 备注. A remark may lack a heading."""
         if any(cell.strip()[:1].isdigit() for cell in cells[width:]):
             return True
         return len(cells) > width and any(_SPLIT_AMOUNT.fullmatch(",".join(pair)) for pair in pairwise(cells))
+
+
+def _list_texts(cells: Sequence[str]) -> list[str]:
+    """A merged range has its text in each of its cells."""
+    return [word(cell[:MAX_HEADING]) for cell in cells if cell.strip() and Mark.FROM_LEFT not in get_marks(cell)]
 
 
 def read_number(cell: str) -> str:

@@ -1,0 +1,106 @@
+"""Whole workbooks with groups, remarks and units in odd places, from their bytes to the rows of a list."""
+
+import io
+import json
+
+import pytest
+
+from chassis.util.spreadsheets.table_reader import tables
+from chassis.util.spreadsheets.transfer import load_table
+from gateway.files import sheets
+from tests.support.factories.marked_sheets import MarkedSheet, as_ods, as_xlsx
+from tests.unit.gateway.pages.offers.test_sheet import NUMBER, OTHER, list_doubts, list_paid, make_reader
+
+HEADINGS = ["序号", "姓名", "身份证号", "金额"]
+FIRST = [1, "张三", NUMBER, 5]
+SECOND = [2, "李四", OTHER, 7]
+BOTH = [("张三", NUMBER, "5"), ("李四", OTHER, "7")]
+
+
+@pytest.fixture(params=[as_xlsx, as_ods])
+def read(request):
+    def read(*rows, choices=None, **marks):
+        return make_reader().read(list(tables(request.param(MarkedSheet(list(rows), **marks)))), choices or {})
+
+    return read
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [HEADINGS, FIRST, ["合计（万元）", "", "", 5]],
+        [["共1人，单位：万元"], HEADINGS, FIRST],
+        [["注：金额以万为单位"], HEADINGS, FIRST],
+        [[*HEADINGS, "单位：万元"], FIRST],
+        [[*HEADINGS, "单位"], [*FIRST, "万元"]],
+        [[*HEADINGS, "备注"], [*FIRST, "单位：万元"]],
+        [[*HEADINGS, "总投资（万元）"], [*FIRST, 50]],
+    ],
+)
+def test_a_unit_is_noticed_wherever_it_stands(read, rows):
+    assert list_doubts(read(*rows)) == {"0.unit.amount": ["元", "万元"]}
+    assert list_paid(read(*rows, choices={"0.unit.amount": "万元"})) == [("张三", NUMBER, "50000")]
+
+
+def test_another_columns_unit_raises_no_doubt_about_a_heading_that_has_its_own(read):
+    found = read([*HEADINGS[:3], "金额（元）", "年收入（万元）"], [*FIRST, 3], [*SECOND, 4])
+    assert list_paid(found) == BOTH
+
+
+@pytest.mark.parametrize("other", ["本次发放（元）", "实拨", "核定数", "实际支付"])
+def test_what_is_really_paid_is_a_rival_of_the_amount(read, other):
+    assert list_doubts(read([*HEADINGS, other], [*FIRST, 4])) == {"0.column.amount": ["D", "E"]}
+
+
+@pytest.mark.parametrize("merged", [[], [(3, 3, 0, 3)]])
+@pytest.mark.parametrize("remark", ["以下人员停发", "不予发放人员：", "注：以下人员已死亡。", "二、审核未通过"])
+def test_rows_below_a_remark_are_not_granted_unasked(read, remark, merged):
+    rows = [HEADINGS, FIRST, [remark], SECOND]
+    assert list_doubts(read(*rows, merged=merged)) == {"0.remark": ["all"]}
+    assert list_paid(read(*rows, merged=merged, choices={"0.remark": "all"})) == BOTH
+    assert list_paid(read(HEADINGS, FIRST, [remark], merged=merged)) == BOTH[:1]
+
+
+def test_places_and_signatures_between_the_rows_need_no_press(read):
+    rows = [HEADINGS, ["一、东山镇（1人）"], FIRST, ["制表人：王五"], ["第1页"], ["河西街道"], SECOND]
+    assert list_paid(read(*rows, merged=[(2, 2, 0, 3), (6, 6, 0, 3)])) == BOTH
+
+
+def test_a_lone_name_is_no_subheading(read):
+    assert [line for line, _ in read(HEADINGS, FIRST, ["", "王镇"], SECOND).errors] == [3]
+
+
+@pytest.mark.parametrize("label", ["东山镇 汇总", "3组小计", ""])
+def test_subtotals_as_excel_inserts_them_and_bare_sums_are_compared(read, label):
+    assert list_paid(read(HEADINGS, FIRST, [label, "", "", 5], SECOND, ["总计", "", "", 12])) == BOTH
+    assert list(list_doubts(read(HEADINGS, FIRST, SECOND, [label, "", "", 13]))) == ["0.total.amount"]
+
+
+def test_a_second_row_of_headings_may_have_only_further_columns(read):
+    rows = [[*HEADINGS, "开户信息", ""], ["", "", "", "", "开户行", "账号"], FIRST, SECOND]
+    assert list_paid(read(*rows, merged=[(1, 1, 4, 5), *((1, 2, at, at) for at in range(4))])) == BOTH
+
+
+def test_the_first_part_of_a_divided_amount_is_not_taken_for_the_whole(read):
+    rows = [[*HEADINGS, ""], ["", "", "", "中央", "省级"], [*FIRST, 3]]
+    found = read(*rows, merged=[(1, 1, 3, 4), *((1, 2, at, at) for at in range(3))])
+    assert found.errors or list_doubts(found)
+
+
+def test_each_month_of_a_year_can_be_chosen():
+    content = as_xlsx(*(MarkedSheet([HEADINGS, FIRST], name=f"{month}月") for month in range(1, 13)))
+    dumped = json.loads(sheets._dump(io.BytesIO(content), 100, 2**20, False))
+    assert len(list_doubts(make_reader().read([load_table(table) for table in dumped], {}))["sheet"]) == 12
+
+
+def test_the_uploader_chooses_between_the_parts_below_an_amounts_heading(read):
+    rows = [[*HEADINGS[:3], "补贴金额（万元）", ""], ["", "", "", "应发", "实发"], [*FIRST, 4]]
+    merged = [(1, 1, 3, 4), *((1, 2, at, at) for at in range(3))]
+    assert list_doubts(read(*rows, merged=merged)) == {"0.column.amount": ["D", "E"]}
+    assert list_paid(read(*rows, merged=merged, choices={"0.column.amount": "E"})) == [("张三", NUMBER, "40000")]
+
+
+def test_a_sheet_is_not_passed_over_for_the_heading_of_its_amount():
+    paid = MarkedSheet([[*HEADINGS[:3], "发放标准"], FIRST], name="发放")
+    content = as_xlsx(paid, MarkedSheet([HEADINGS, SECOND], name="停发"))
+    assert list_doubts(make_reader().read(list(tables(content)), {})) == {"sheet": ["0", "1"]}
