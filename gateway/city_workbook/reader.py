@@ -69,6 +69,14 @@ class _SheetLayout(layouts.Layout):
     def fits(self, sheet_name: str) -> bool:
         return _layout_named(sheet_name) in (None, self.declared)
 
+    def match(self, headings: Sequence[str]) -> Iterator[layouts.Match]:
+        """A command takes 手机号（11位） before 联系电话, whatever the remark says. A page asks."""
+        matches = list(super().match(headings))
+        remarked = {match.key for match in matches if match.rank >= layouts.WITH_REMARK}
+        for match in matches:
+            is_outranking = match.key in remarked and match.rank < layouts.WITH_REMARK
+            yield match._replace(rank=match.rank + layouts.WITH_REMARK) if is_outranking else match
+
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
         if not values:
             return "empty"

@@ -196,3 +196,21 @@ def test_a_command_reads_all_rows_and_names_those_that_the_owner_does_not_see(ru
         assert names == NAMES, seed
         for reason, lines in (("hidden", written.sheet.hidden), ("struck", written.sheet.struck)):
             assert not lines or ReviewText("en").marked({"reason": reason, "lines": sorted(lines)}) in printed, seed
+
+
+@pytest.mark.parametrize(
+    ("text", "entries"),
+    [
+        ("名称,代码,编码\n甲,1,A", [{"zh-Hans": "甲", "code": "A"}]),
+        ("学校名称,名称（英文）,代码（上级）\n甲,A,1", [{"zh-Hans": "甲"}]),
+        ("名称\n本人\n同上", [{"zh-Hans": "本人"}, {"zh-Hans": "同上"}]),
+    ],
+)
+def test_a_list_has_the_entries_that_released_commands_read(text, entries, tmp_path):
+    (tmp_path / "table").write_text(text)
+    assert list(import_lists._read(tmp_path / "table", skips_marked=False).values()) == entries
+
+
+def test_a_column_that_is_added_to_a_sheet_of_decisions_counts(tmp_path):
+    (tmp_path / "table").write_text("材料名称,确认,确认\n户口簿,,是")
+    assert run_decision_command(tmp_path / "table")[0] == ["户口簿"]

@@ -71,11 +71,19 @@ class Match(NamedTuple):
     at: int
 
 
+def prefer_last(match: Match) -> Match:
+    """Rank declared headings from the right, for the commands that have always read the last of several."""
+    return match._replace(rank=-match.at) if match.rank < WITH_REMARK else match
+
+
 class Layout:
     """One kind of table. An importer that knows more about its headings or rows overrides the methods.
 
     With `may_lack_headings`, a sheet without any known heading has the columns in their declared order.
     """
+
+    reads_ditto = True
+    """Whether 同上 means the cell above."""
 
     def __init__(self, columns: Sequence[Column], *, may_lack_headings: bool = False) -> None:
         self.columns = {column.key: column for column in columns}

@@ -1,4 +1,4 @@
-"""The review of a sheet: how it was read, and what a person must decide. `review_text` has the words for it.
+"""The review of a sheet: how it was read, and what a person must decide. `review_text` words it for commands.
 
 It is JSON, so it can be stored and sent. It has headings, line numbers and sums, but no cell of any row.
 """

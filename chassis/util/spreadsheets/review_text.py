@@ -1,4 +1,4 @@
-"""Says in words what a review has found. Pages and commands use the same sentences."""
+"""Says in plain text what a review has found, for commands. Pages have their own words, in `tables/review.html`."""
 
 from __future__ import annotations
 

@@ -170,7 +170,7 @@ class SheetReader:
         return len(self.indexes[key]) if self.layout.columns[key].repeats else 1
 
     def _read_row(self, line: int, cells: list[str]) -> SheetRow | None:
-        cells = self._ditto.resolve(cells)
+        cells = self._ditto.resolve(cells) if self.layout.reads_ditto else cells
         values = {key: cells[at[0]] for key, at in self.indexes.items() if at[0] < len(cells) and cells[at[0]].strip()}
         if self._continues_headings(values):
             self._skip(line, "headings", cells)

@@ -11,7 +11,7 @@ import click
 
 from chassis.domain import shared_option_lists
 from chassis.util.spreadsheets import csv_writer, layouts, table_reader
-from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code
+from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code, word
 from chassis.util.spreadsheets.footers import is_labelled, is_total
 from chassis.util.spreadsheets.review import Reason
 from chassis.util.spreadsheets.sheet_reader import TooManyRows, open_sheet
@@ -124,11 +124,18 @@ def import_shared_list(code: str, file: Path, is_dry: bool, skips_marked: bool) 
 
 
 class _ListLayout(layouts.Layout):
+    # no two entries are alike, and one may be called 同上
+    reads_ditto = False
+
     def match(self, headings: Sequence[str]) -> Iterator[layouts.Match]:
+        found = list(super().match(headings))
+        # 名称（英文） and 代码（上级） are other columns, unless nothing else names the entries
+        matches = [match for match in found if word(headings[match.at])[-1] not in ")]】"]
+        if all(match.key != "zh-Hans" for match in matches):
+            matches += [match for match in found if match.key == "zh-Hans"]
         # offices write 学校名称. Alone in its row, that may be the sheet's title, and beside 乡镇名称 it is ambiguous
-        matches = list(super().match(headings))
         is_clear = sum(match.rank == layouts.USUAL for match in matches) == 1 and len(set(filter(None, headings))) > 1
-        return (match for match in matches if is_clear or match.rank < layouts.USUAL)
+        return (layouts.prefer_last(match) for match in matches if is_clear or match.rank < layouts.USUAL)
 
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
         name = values.get("zh-Hans", "")

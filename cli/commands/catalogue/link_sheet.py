@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from chassis.util.spreadsheets import cells, csv_writer, table_reader
-from chassis.util.spreadsheets.layouts import Column, Layout
+from chassis.util.spreadsheets.layouts import Column, Layout, Match, prefer_last
 from chassis.util.spreadsheets.review import Reason
 from chassis.util.spreadsheets.sheet_reader import open_sheet
 from chassis.util.spreadsheets.table_reader import BrokenTable
@@ -104,6 +104,9 @@ class SheetReader:
 
 
 class _DecisionLayout(Layout):
+    def match(self, headings: Sequence[str]) -> Iterator[Match]:
+        return map(prefer_last, super().match(headings))
+
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
         # most cells may be empty, and a material may be named like a remark
         return None if len(set(values.values())) > 1 else super().reason_to_skip(values, cells)

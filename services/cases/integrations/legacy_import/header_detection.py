@@ -17,6 +17,7 @@ from services.cases.integrations.legacy_import.export_layouts import (
     ANSWER,
     ASSIGNEE,
     CASES,
+    END,
     NEEDED,
     NUMBER,
     REMARK,
@@ -33,6 +34,9 @@ _CODE: Final = re.compile(r"(?=.*[0-9]{4})[-+*()/.,'=\"\s\w]+", re.ASCII)
 class ExportLayout(Layout):
     """One of the `TABLES`. A column whose value is always the same is not required."""
 
+    # applicants write 同上 for their own answer before, and the row above is somebody else's case
+    reads_ditto = False
+
     def __init__(self, table: str, explained: Columns) -> None:
         self.table = table
         self._explained = explained
@@ -46,7 +50,7 @@ class ExportLayout(Layout):
         meant = [self._explained.meant(heading) for heading in headings]
         for match in super().match(["" if name else heading for heading, name in zip(headings, meant, strict=True)]):
             # 办结时间（预计） must not end a case
-            if match.rank < WITH_REMARK or match.key in self.needed:
+            if match.rank < WITH_REMARK or (match.key in self.needed and match.key != END):
                 yield match
         for at, name in enumerate(meant):
             if name and name.startswith(ANSWER) and self.table == CASES:

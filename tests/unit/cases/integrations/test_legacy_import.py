@@ -751,6 +751,16 @@ def test_an_expected_end_ends_no_case_and_a_rounded_answer_is_refused():
     assert errors == ["form.current_address: a spreadsheet has rounded this number; export it as text"]
 
 
+def test_a_table_of_expected_ends_is_no_table_of_results():
+    export = read([("plan.csv", "办件编号,办结时间（预计）\nJZ0001,2026-12-22".encode())], Columns())
+    assert (export.rows, len(export.errors)) == ({}, 1)
+
+
+def test_an_applicants_ditto_is_not_the_answer_of_the_applicant_above():
+    (rows,) = read(listed({"通讯地址": "幸福路1号"}, {"通讯地址": "同上"}).items(), Columns()).rows.values()
+    assert [row.values["address"] for row in rows] == ["幸福路1号", "同上"]
+
+
 def test_too_many_rows_are_refused_before_any_is_interpreted(monkeypatch):
     monkeypatch.setattr(export_reader, "MAX_ROWS", 2)
     assert found(listed({}, {})).rows == 2

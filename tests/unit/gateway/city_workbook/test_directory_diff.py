@@ -188,6 +188,12 @@ def test_the_page_asks_only_about_columns_that_are_ambiguous(first):
     assert (person["name"], person["roles"]) == ("赵六", ["clerk"])
 
 
+def test_a_remark_does_not_make_a_heading_lose_to_a_worse_one():
+    content = workbook(人员=[["名字", "角色", "姓名（全名）"], ["小王", "窗口", "王五"]])
+    assert [person["name"] for person in plan_of(content)["staff"]] == ["王五"]
+    assert found(plan_of(content, choices={})) == {("!", "undecided")}
+
+
 def test_unreadable_hours_stay_as_a_text_until_they_are_corrected(city):
     def with_hours(hours, directory):
         return plan_of(
