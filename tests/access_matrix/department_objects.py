@@ -81,6 +81,16 @@ class OfficeObjects:
         settling = client.post(f"{path}/dead-letters", json={"action": "retry"}).raise_for_status().json()
         return {"name": name, "delivery": str(sent["id"]), "request": settling["id"]}
 
+    def queue(self) -> Parameters:
+        """Make a queue, and a client that reads it."""
+        name = f"queue-{uuid.uuid4().hex[:12]}"
+        payload = {"name": name, "filter": {"items": [ITEM]}}
+        self._callers["program"].api.post("/api/v1/subscriptions", json=payload).raise_for_status()
+        form = {"action": "add-client", "client_name": name}
+        page = self._browser("supervisor").post(f"/department/subscriptions/{name}", data=form).raise_for_status()
+        [client_id] = re.findall(r"ONEHALL_CLIENT_ID=([\w-]+)", page.text)
+        return {"name": name, "client_id": client_id}
+
     def letters(self) -> Parameters:
         """Make a batch of letters for a citizen who has chosen to get letters."""
         citizen = self._callers["citizen"].api

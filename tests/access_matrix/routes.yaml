@@ -9,6 +9,7 @@
 #   tells   who is refused and still learns that the object exists, of `told`
 #   once    it cannot be done twice: the first of those who may does it, to an object of its own
 #   spared  why nobody who may does it here
+# A route whose form chooses among several actions has a list of rows.
 # Pages at other places (`/app`, `/kiosk`, `/hall/visit`) have the row of their address without the place.
 # What names no object that is anybody's has its line in one of the three lists at the end.
 
@@ -59,6 +60,7 @@ objects:
   membership: stranger agent
   mandate-request: citizen stranger agent
   subscription: officers program system
+  queue: officers program system
   place: signed-in
   item-review: officers
   listed-item: supervisor
@@ -376,7 +378,15 @@ routes:
   POST /work/evidence/{request}: {names: evidence-request}
 
   GET /department/subscriptions/{name}: {names: subscription}
-  POST /department/subscriptions/{name}: {names: subscription, sends: {action: resume}}
+  POST /department/subscriptions/{name}:
+    - {names: subscription, sends: {action: pause}}
+    - {names: subscription, sends: {action: resume}}
+    - {names: subscription, sends: {action: resend-delivery, delivery: "{delivery}"}}
+    - {names: subscription, sends: {action: resend-delivery, failed: "{delivery}"}}
+    - {names: queue, sends: {action: resend-event, event: "1"}}
+    - {names: queue, may: supervisor, sends: {action: add-client, client_name: ""}}
+    - {names: queue, may: supervisor, sends: {action: rotate-client, id: "{client_id}", which: previous}}
+    - {names: queue, may: supervisor, once: true, sends: {action: disable-client, id: "{client_id}", sure: "yes"}}
   GET /department/places/{place}: {names: place}
   GET /department/places/{place}/remove: {names: place}
   POST /department/places/{place}/remove: {names: place, may: officers, once: true}

@@ -58,7 +58,7 @@ def routes_of(name: str) -> list[str]:
 
 
 def rows() -> Iterator[Row]:
-    for route, entry in _table()["routes"].items():
+    for route, entry in _entries():
         for names in entry["names"].split():
             seen_by = _callers(_table()["objects"][names])
             yield Row(
@@ -71,6 +71,12 @@ def rows() -> Iterator[Row]:
                 is_once=entry.get("once", False),
                 is_spared="spared" in entry,
             )
+
+
+def _entries() -> Iterator[tuple[str, dict[str, Any]]]:
+    for route, written in _table()["routes"].items():
+        for entry in written if isinstance(written, list) else [written]:
+            yield route, entry
 
 
 def _callers(words: str | None) -> frozenset[str]:
