@@ -34,8 +34,14 @@ ON CONFLICT DO NOTHING RETURNING subscription::text, subject
 """
 _TAKE_REQUESTED = (
     "UPDATE webhook_deliveries SET status = 'pending', attempts = 0 WHERE status = 'requested'"
-    " RETURNING subscription::text, subject"
+    " RETURNING subscription::text, subject, id"
 )
+_TAKE_TURN_BACK = """
+UPDATE webhook_deliveries AS later SET next_attempt_at = NULL
+FROM unnest(%s::uuid[], %s::text[], %s::bigint[]) AS requested (subscription, subject, id)
+WHERE later.subscription = requested.subscription AND later.subject = requested.subject AND later.id > requested.id
+AND later.next_attempt_at IS NOT NULL AND later.id <> ALL (%s::bigint[])
+"""
 _RECORD = "INSERT INTO webhook_attempts (subscription, delivery, at, status_code, error, milliseconds) VALUES %s"
 _FINISH = """
 UPDATE webhook_deliveries SET status = new.status, attempts = new.attempts, next_attempt_at = new.next_attempt_at,
@@ -171,8 +177,7 @@ class WebhookStore:
             endpoints = _active_endpoints(cursor, now)
             freed, outcomes = _finish(cursor, finished, endpoints, now)
             freed |= _add(cursor, arrived, now)
-            cursor.execute(_TAKE_REQUESTED)
-            freed.update(cursor.fetchall())
+            freed |= _take_requested(cursor, in_flight)
             _give_turn(cursor, freed, now)
             due = _due(cursor, endpoints, in_flight, limit, limit_per_webhook, now)
             return Cycle(endpoints, due, outcomes)
@@ -263,6 +268,17 @@ def _update_breakers(
         if endpoint.breaker != before[subscription].breaker:
             state = (endpoint.breaker.failures, endpoint.breaker.rests_until, subscription)
             cursor.execute(_SET_BREAKER, state)
+
+
+def _take_requested(cursor: Any, in_flight: Collection[Delivery]) -> set[Subject]:
+    """Queue the events that owners have asked for, and return their cases. A failed event goes before the later ones of
+    its case again, except one that is being sent."""
+    cursor.execute(_TAKE_REQUESTED)
+    requested = cursor.fetchall()
+    if requested:
+        columns = [list(column) for column in zip(*requested, strict=True)]
+        cursor.execute(_TAKE_TURN_BACK, (*columns, [delivery.id for delivery in in_flight]))
+    return {(subscription, subject) for subscription, subject, _ in requested}
 
 
 def _give_turn(cursor: Any, subjects: Collection[Subject], now: datetime) -> None:

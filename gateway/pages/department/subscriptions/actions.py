@@ -118,7 +118,12 @@ async def _resume(press: Press) -> Response:
 
 
 async def _resend_delivery(press: Press) -> Response:
-    await press.page.call(cases.resend_delivery, press.name, press.number("delivery"))
+    if press.text("failed"):
+        # after a second press the event may have arrived, and a replay would have its effect again
+        with suppress(errors.DeliveryNotFailed):
+            await press.page.call(cases.retry_delivery, press.name, press.number("failed"))
+    else:
+        await press.page.call(cases.resend_delivery, press.name, press.number("delivery"))
     return press.go_back("resend")
 
 

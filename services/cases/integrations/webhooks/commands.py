@@ -85,6 +85,8 @@ def resend_delivery(tx: Transaction, name: str, delivery: int) -> dict[str, Any]
     """
     subscription = _require_active(tx, name)
     original = _require_delivery(tx, subscription, delivery)
+    if unfinished := store.find_unfinished(tx.session, subscription.id, original.event_id):
+        return queries.delivery_view(unfinished)
     if original.status == queries.FAILED:
         return _retry(tx, original)
     return queries.delivery_view(store.request_copy(tx.session, subscription.id, original, tx.now))

@@ -205,14 +205,15 @@ def add_requested(
     return int(session.execute(_ADD_DELIVERY, values | {"now": now}).scalar_one())
 
 
+def find_unfinished(session: Session, subscription: str, event_id: str) -> Delivery | None:
+    row = session.execute(_UNFINISHED_COPY, {"subscription": subscription, "event_id": event_id}).one_or_none()
+    return None if row is None else Delivery(*row)
+
+
 def request_copy(session: Session, subscription: str, original: Delivery, now: datetime) -> Delivery:
-    """Ask the dispatcher to send a delivery's event again as a replay, unless the event is on its way already."""
-    of_event = {"subscription": subscription, "event_id": original.event_id}
-    row = session.execute(_UNFINISHED_COPY, of_event).one_or_none()
-    if row is None:
-        copy = session.execute(_ADD_COPY, {"id": original.id, "now": now}).scalar_one()
-        row = session.execute(_GET_DELIVERY, {"subscription": subscription, "id": copy}).one()
-    return Delivery(*row)
+    """Ask the dispatcher to send a delivery's event again as a replay."""
+    copy = session.execute(_ADD_COPY, {"id": original.id, "now": now}).scalar_one()
+    return Delivery(*session.execute(_GET_DELIVERY, {"subscription": subscription, "id": copy}).one())
 
 
 def mark_failed(session: Session, subscription: str, subject: str, now: datetime) -> None:

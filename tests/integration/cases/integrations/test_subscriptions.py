@@ -780,6 +780,9 @@ def test_an_event_that_has_arrived_is_sent_again_as_one_replay(do, rows, organis
     latest = do(webhook_queries.get_details, organisation, name, None, False)["deliveries"]["items"]
     assert [(shown["status"], shown["is_replay"]) for shown in latest] == [("pending", True), ("delivered", False)]
 
+    rows(finish, status="failed", id=sent["id"])
+    assert do(webhook_commands.resend_delivery, organisation, name, sent["id"]) == copy, "its replay is on its way"
+
 
 def test_a_test_event_goes_to_one_queue_and_the_library_reads_it(create, do, rows, name):
     queue = create(DEPARTMENT, name)["queue"]

@@ -1,5 +1,6 @@
 """The pages of a department's subscriptions. The journeys run their snippets against a real platform."""
 
+import re
 from types import SimpleNamespace
 
 import pytest
@@ -7,7 +8,7 @@ from pydantic import SecretStr
 
 from gateway.pages.department.subscriptions.snippets import find_broker_url
 from gateway.rpc.calls import UnknownMethod
-from onehall.contracts.errors import ReplayTooSoon, SubscriptionNameTaken
+from onehall.contracts.errors import DeliveryNotFailed, ReplayTooSoon, SubscriptionNameTaken
 from tests.support.gateway.fakes import ITEM
 from tests.support.gateway.sessions import signed_in
 
@@ -148,6 +149,20 @@ def test_a_secret_is_shown_once_and_a_reload_does_not_rotate_again():
 
     rpc, client = department(get_webhook=WEBHOOK | {"former_secret_until": rotated["former_until"]})
     assert (client.post(HERE, data=confirmed).status_code, rpc.of("cases.rotate_secret")) == (303, [])
+
+
+def test_a_second_press_for_a_failed_event_does_not_replay_it():
+    failed = {"id": 7, "type": "case.closed", "subject": "s", "case": "1", "at": "2026-11-01T02:03:04Z"}
+    failed |= {"status": "failed", "is_replay": False, "attempts": 11, "status_code": 500}
+    webhook = WEBHOOK | {"status": "active", "pending": 0, "failed": 1, "disabled_at": None, "rests_until": None}
+    subscription = SUBSCRIPTION | {"delivery": "webhook", "queue": None, "url": webhook["url"]}
+    details = {"subscription": subscription, "item_names": {}, "replays": [], "activity": None, "can_pause": True}
+    details |= {"webhook": webhook, "deliveries": {"items": [failed], "next": None}}
+    arrived = DeliveryNotFailed("7", "delivered")
+    rpc, client = department(get_subscription_details=details, retry_delivery=arrived, resend_delivery={})
+    (button,) = re.findall(r'name="(\w+)" value="7"', client.get(HERE).text)
+    assert client.post(HERE, data={"action": "resend-delivery", button: "7"}).status_code == 303
+    assert (rpc.of("cases.retry_delivery"), rpc.of("cases.resend_delivery")) == ([("permits", 7)], [])
 
 
 def test_deleting_asks_first():
