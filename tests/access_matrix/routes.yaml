@@ -572,6 +572,7 @@ open:
   - POST /operator/clients/new/{template}
   - GET /operator/imports/{upload}
   - POST /operator/imports/{upload}
+  - POST /operator/imports/{upload}/choices
   - GET /operator/imports/{upload}/changes.xlsx
   - GET /operator/texts/{event}
   - POST /operator/texts/{event}
