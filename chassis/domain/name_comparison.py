@@ -25,6 +25,8 @@ _ACCENTS: Final = re.compile("(?<=[a-z])[\u0300-\u0307\u0309-\u036f]+")
 # letters with a stroke, which Unicode does not decompose: Đặng, Łukasz
 _STROKES: Final = str.maketrans("đðłøħŧı", "ddlohti")
 _FIRST_CHINESE: Final = "\u3400"
+# OpenCC simplifies these, but names keep them in both scripts: 王乾 is not 王干
+_IN_BOTH_SCRIPTS: Final = "乾於"
 # lists pad short names with them
 _BLANKS_IN_CHINESE: Final = re.compile(r"(?<=[\u3400-\u9fff])\s+")
 
@@ -90,6 +92,8 @@ def _is_same_letter(one: str, other: str) -> bool:
 def _to_plain(letter: str) -> str:
     if letter < _FIRST_CHINESE:
         return without_accents(letter)
+    if letter in _IN_BOTH_SCRIPTS:
+        return letter
     # imported here, so that a gateway loads OpenCC's tables only when it needs them
     from chassis.util.chinese_scripts import to_simplified
 

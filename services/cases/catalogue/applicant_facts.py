@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.countries import MAINLAND
 from onehall.contracts.identity_documents import birth_date, recognized
 
@@ -130,8 +131,11 @@ def is_about(known: Known, account: Collection[Known]) -> bool:
     """
     for fact in (ID_NUMBER, NAME):
         own = {_compared(fact, each.facts[fact]) for each in account if fact in each.facts}
-        if own and fact in known.facts:
-            return _compared(fact, known.facts[fact]) in own
+        if not own or fact not in known.facts:
+            continue
+        if fact == NAME:
+            return any(is_same_name(str(known.facts[NAME]), str(name)) for name in own)
+        return _compared(fact, known.facts[fact]) in own
     # a form that asks for neither number nor name is about its applicant
     return True
 

@@ -45,14 +45,18 @@ def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
     return found
 
 
-def list_licence_numbers(description: Mapping[str, Any]) -> list[str]:
+def list_licence_numbers(description: Mapping[str, Any], stated: Fields) -> list[str]:
     """Return the granted fields that are the result's own number. The editor invents the names of its fields, so the
-    title tells."""
-    return [
-        name
-        for name, field in granted_in(description).items()
-        if name == LICENCE_NUMBER or _TITLE_OF_NUMBER.search(field["x-title"].get("zh-Hans", ""))
-    ]
+    title tells. A successor has `stated` fields of another service, which may use the same name for something else."""
+    result_name = description.get("result", {}).get("name", {}).get("zh-Hans", "")
+    names = []
+    for name, field in granted_in(description).items():
+        title = stated.get(name, field)["x-title"].get("zh-Hans", "")
+        ending = _TITLE_OF_NUMBER.search(title)
+        # 负责人资格证书编号 is the number of another document, and a person's
+        if name == LICENCE_NUMBER or (ending and title[: ending.start()] in result_name):
+            names.append(name)
+    return names
 
 
 def is_free_entry(field: Mapping[str, Any]) -> bool:

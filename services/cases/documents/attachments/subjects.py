@@ -40,9 +40,10 @@ class Subject:
             return False
         if document.holder == "applicant":
             return True
-        if self._other_numbers and other._other_numbers:
-            return not _differ(self._other_numbers, other._other_numbers)
-        return not _differ(self._other_names, other._other_names)
+        # a newborn has no number yet, and the numbers of its parents are those in its sibling's form
+        return not (
+            _differ(self._other_numbers, other._other_numbers) or _differ(self._other_names, other._other_names)
+        )
 
     def _has_same_applicant(self, other: Subject) -> bool:
         own = facts.of_answers(facts.CASE, self.item.description["form"], self.answers)

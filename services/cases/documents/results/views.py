@@ -262,7 +262,7 @@ def _with_public_number(result: Result, content: Content, item: ServiceItem) -> 
     is_licence = result.form == domain.CERTIFICATE and item.result is not None and item.result.effect is not None
     names = [LICENCE_NUMBER] if is_licence else []
     if _is_new(content):
-        names += list_licence_numbers(item.description)
+        names += list_licence_numbers(item.description, content.schemas)
     schemas = dict(content.schemas)
     for name in content.fields.keys() & names:
         number = schemas.get(name) or known_in(item.description)[name] | {"x-title": label_of(item.description, name)}

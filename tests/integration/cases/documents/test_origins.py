@@ -34,6 +34,10 @@ STALL = {
 LICENCE = {"code": "stall-licence", "name": "摊点证", "form": "certificate", "electronic": True, "valid_months": 12}
 LICENCE |= {"fields": ["full_name", "place", "partner"], "annex": ["carts.plate"]}
 LEASE = {"lease": "摊位租赁合同"}
+BIRTH = {
+    "child": {"title": "子女姓名", "known": "somebody-else"},
+    "spouse": {"title": "配偶身份证号码", "kind": "id-number", "known": "somebody-else"},
+}
 
 
 def service(code, **keys):
@@ -49,6 +53,7 @@ CATALOGUE = Catalogue(
         service(
             "stall-child", documents=LEASE, asks={"子女": {"child": {"title": "子女姓名", "known": "somebody-else"}}}
         ),
+        service("stall-birth", documents=LEASE, asks={"子女": BIRTH}),
         service("stall", asks={"摊点": STALL}, result=LICENCE | {"effect": "issues"}),
         service(
             "stall-change",
@@ -244,3 +249,9 @@ def test_a_file_is_offered_only_for_the_person_whom_it_is_about(holder):
     holder.hand_in("stall-child", "elder.pdf", child="李大")
     assert holder.offered("stall-child", child="李大") == ["elder.pdf"]
     assert holder.offered("stall-child", child="李二") == ["own.pdf"]
+
+
+def test_a_second_child_of_the_same_parents_gets_no_file_of_the_first(holder):
+    holder.hand_in("stall-birth", "elder.pdf", child="李大", spouse=MOTHER["id_number"])
+    assert holder.offered("stall-birth", child="李大", spouse=MOTHER["id_number"]) == ["elder.pdf"]
+    assert holder.offered("stall-birth", child="李二", spouse=MOTHER["id_number"]) == []

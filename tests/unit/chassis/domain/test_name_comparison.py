@@ -5,6 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.domain.name_comparison import is_same_name, name_key
+from services.cases.catalogue.applicant_facts import ACCOUNT, CASE, NAME, Known, is_about
 
 NAMES = st.text(alphabet=st.sampled_from("王發髮发 aB·1２-'é*"), max_size=4)
 
@@ -48,6 +49,8 @@ def test_spellings_of_a_name_are_the_same(one: str, other: str) -> None:
     [
         ("王小明", "王小朋"),
         ("陳發", "陳髮"),
+        ("王乾", "王干"),
+        ("於明", "于明"),
         ("Lü Wei", "Lu Wei"),
         ("Müller", "Muller"),
         ("José", "Josè"),
@@ -68,3 +71,7 @@ def test_other_names_differ(one: str, other: str) -> None:
 def test_the_order_does_not_count_and_the_key_finds_every_match(one: str, other: str) -> None:
     assert is_same_name(one, other) == is_same_name(other, one)
     assert not is_same_name(one, other) or name_key(one) == name_key(other)
+
+
+def test_a_form_in_the_other_script_is_about_the_same_person() -> None:
+    assert is_about(Known(CASE, {NAME: "陳小梅"}), [Known(ACCOUNT, {NAME: "陈小梅"})])

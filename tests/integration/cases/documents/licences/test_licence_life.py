@@ -454,7 +454,7 @@ def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_da
 
 @pytest.mark.parametrize("is_company", [False, True])
 def test_a_result_on_paper_is_named_and_only_a_companys_number_is_public(cases_database, is_company):
-    result = {"name": "养殖证", "asks": {"q9": "许可证编号", "q8": "核定面积"}}
+    result = {"name": "养殖证", "asks": {"q9": "许可证编号", "q8": "负责人资格证书编号"}}
     office = Ponds(
         cases_database, [service("pond-paper", result, audience="any", applicant=["company_name", "credit_code"])]
     )
@@ -466,7 +466,7 @@ def test_a_result_on_paper_is_named_and_only_a_companys_number_is_public(cases_d
         office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
         answers = {"company_name": company["name"], "credit_code": company["credit_code"]}
     number = office.accepted("pond-paper", **answers)
-    office.act(number, "approve", granted={"q9": "养7", "q8": "三亩"})
+    office.act(number, "approve", granted={"q9": "养7", "q8": "资3"})
 
     ((printed, verified),) = office.documents(number)
     document = template_data(printed, CATALOGUES["zh-Hans"], "https://hall.example")
