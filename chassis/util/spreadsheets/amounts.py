@@ -21,7 +21,7 @@ _AMOUNT: Final = re.compile(
 # 500万元以上 in a title is an amount, and 单元 or 万达 is a word
 _STATED: Final = re.compile(
     rf"(?<![0-9.十百千万亿一二两三四五六七八九])({MULTIPLE}?(?:{_FOREIGN})|{MULTIPLE}元)"
-    rf"|(?:[(\[【/:,]|单位为?|人民币)(元|{MULTIPLE})(?![\u4e00-\u9fff])"
+    rf"|(?:[(\[【/:,、]|单位为?|人民币)(元|{MULTIPLE})(?:人民币)?(?![\u4e00-\u9fff])"
     rf"|以({MULTIPLE})(?:为单位|计)"
 )
 

@@ -149,6 +149,10 @@ class Layout:
             return "footer"
         return None if values else "empty"
 
+    def is_excluded(self, cells: Sequence[str]) -> bool:
+        """Return whether the person is asked about a row, because it says of itself that it does not count."""
+        return False
+
     def may_end_table(self, cells: Sequence[str]) -> bool:
         """Return whether the person is asked about the rows below this skipped line, which may say 以下人员停发."""
         return False

@@ -142,7 +142,7 @@ def _read_amount_format(tokens: list[str]) -> Format:
     """Offices show 50000 as 5.0万 by `0!.0,"万"`: a comma at the end divides by 1,000, and a written point by more."""
     last = max(at for at, token in enumerate(tokens) if token in _DIGITS or token.lower() in _GENERAL)
     behind = tokens[last + 1 :]
-    unit = "".join(_literal(token) for token in behind if token not in (",", ".")).strip(" )")
+    unit = "".join(_literal(token) for token in behind if token not in (",", ".")).strip(" ()（）")
     if tokens[last] not in _DIGITS:
         return partial(_amount, places=range(_MAX_PLACES + 1), scale=0, unit=unit)
     points = [at for at, token in enumerate(tokens[:last]) if token == "." or token in _WRITTEN_POINTS]  # noqa: S105
@@ -173,6 +173,8 @@ def _with_places(number: Decimal, places: int) -> str:
 
 
 def _literal(token: str) -> str:
+    if token.startswith("[$") and _MULTIPLE.match(token, 2):
+        return token[2:-1].partition("-")[0]
     if token[0] in "[_*":
         # colours, conditions and padding
         return ""

@@ -13,12 +13,12 @@ Choices = Mapping[str, str]
 
 Reason = Literal[
     "title", "headings", "subheading", "example", "empty", "placeholder", "total", "footer",
-    "hidden", "struck", "merged", "zero",
+    "hidden", "struck", "excluded", "merged", "zero",
 ]  # fmt: skip
 FaultKind = Literal["lost-digits", "shifted"]
 DoubtKind = Literal[
     "sheet", "column", "hidden", "struck", "corrected", "unit", "merged", "rounded", "month", "zeros", "total",
-    "remark",
+    "remark", "excluded",
 ]  # fmt: skip
 
 

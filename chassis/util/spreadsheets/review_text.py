@@ -35,6 +35,7 @@ _REASONS: Final[dict[Reason, str]] = {
     "footer": "a total, a signature or a remark",
     "hidden": "hidden or filtered out",
     "struck": "struck through",
+    "excluded": "noted as not counting",
     "merged": "shares a merged amount with the row above",
     "zero": "the amount is 0",
 }
@@ -49,6 +50,7 @@ _QUESTIONS: Final[dict[DoubtKind, str]] = {
     "column": "Which column has “{title}”?",
     "hidden": "Hidden or filtered out: {lines}. Do these rows count?",
     "struck": "Struck through: {lines}. Do these rows count?",
+    "excluded": "A note such as 不通过 or 停发 stands in {lines}. Do these rows count?",
     "corrected": "Part of a cell is struck through in {lines}. What counts?",
     "unit": "In which unit are the numbers of “{title}”?",
     "merged": "“{title}” is merged with the row above in {lines}. For whom is the number?",

@@ -19,10 +19,12 @@ Rows are streamed, so the review is complete only after the last one. The gatewa
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from itertools import chain
-from typing import Literal
+from typing import Final, Literal
 
 from chassis.util.spreadsheets import amounts
 from chassis.util.spreadsheets.cell_readers import AmountReader, make_cell_reader
@@ -36,6 +38,8 @@ from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_fr
 from chassis.util.spreadsheets.review import Choices, Doubt, Lines, Option, ReadColumn, Reason, Review
 from chassis.util.spreadsheets.table_reader import Table, read_ahead
 from chassis.util.spreadsheets.totals import ColumnSum
+
+_LABELLED_SUM: Final = re.compile("[^0-9人户戶]{1,20}[:：]([0-9,. ]{1,30})")
 
 
 class TooManyRows(ValueError):
@@ -189,6 +193,9 @@ class SheetReader:
         if self._has_only_zeros(values):
             self.leave_out(line, "zero")
             return None
+        if self.layout.is_excluded(cells) and not self._keeps(line, "excluded"):
+            self.leave_out(line, "excluded")
+            return None
         values = {key: self._readers[key].read(cell, line) for key, cell in values.items()}
         for key, column_sum in self._sums.items():
             amount = amounts.parse_amount(values.get(key, ""))
@@ -229,7 +236,7 @@ class SheetReader:
                     is_paid_above = True
         return "merged" if is_paid_above and self._has_only_zeros(values) else None
 
-    def _keeps(self, line: int, reason: Literal["hidden", "struck"]) -> bool:
+    def _keeps(self, line: int, reason: Literal["hidden", "struck", "excluded"]) -> bool:
         if self._skips_marked:
             return False
         is_kept = not self._doubts.can_ask or self._doubts.ask(reason, offer("leave-out", "read"), line=line) == "read"
@@ -265,7 +272,7 @@ class SheetReader:
             number = reader.parse(cells[at]) if at < len(cells) else None
             if number is None and money == [key]:
                 written = [amount for cell in dict.fromkeys(cells) for amount in amounts.find_amounts(cell)]
-                number = amounts.convert(*written[-1], reader.column.unit) if written else None
+                number = amounts.convert(*written[-1], reader.column.unit) if written else _parse_label(reader, cells)
             if number is not None:
                 self._sums[key].state(line, number, is_partial=is_subtotal(cells))
 
@@ -277,6 +284,12 @@ class SheetReader:
                 self.review["totals"].append(total)
                 if not total["agrees"]:
                     self._doubts.ask("total", offer("rows"), self.layout.columns[key], total["line"])
+
+
+def _parse_label(reader: AmountReader, cells: list[str]) -> Decimal | None:
+    """Return the bare number that follows the label of a total in its cell, as in 合计：1800."""
+    found = next(filter(None, map(_LABELLED_SUM.fullmatch, cells)), None)
+    return reader.parse(found[1]) if found else None
 
 
 def open_sheets(tables: Iterable[Table], layouts: Sequence[Layout], choices: Choices | None) -> list[SheetReader]:

@@ -16,17 +16,20 @@ from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, Column, Layo
 from chassis.util.spreadsheets.marks import Mark, get_marks
 from chassis.util.spreadsheets.review import Reason
 from gateway.i18n import CATALOGUES, DEFAULT, Catalogue
-from gateway.pages.offers.payee_columns import COMPANY, PERSON, Payee, narrow_names, narrow_numbers
+from gateway.pages.offers.payee_columns import COMPANY, PERSON, Payee, find_other_names, narrow_names, narrow_numbers
 from onehall.contracts.listed_numbers import normalize_listed
 from onehall.contracts.questions import Question, decimals
 
 _USUAL_AMOUNT: Final = "(?:补贴|补助|津贴|救助|资助|奖励|奖补|发放|实发)?金额"
 _SIMILAR_AMOUNT: Final = (
-    "(?!.*是否).*(?:金额|总额|[合总小]计|补贴|补助|津贴|奖补|资金|[补助贴]款|[实应](?:际|予)?(?:发放?|[付补领拨])[数额]?"
-    "|(?:发放|[核审]定|核发|[拨支兑]付)[数额]?)"
+    "(?!.*是否).*(?:金额|总额|[合总小]计|补贴|补助|津贴|奖补|资金|[补助贴]款"
+    "|[实应](?:际|予)?(?:发放?|领取|到账|享受|[付补领拨得])[数额款]?|(?:发放|[核审]定|核发|[拨支兑]付)[数额]?)"
 )
 _SUM_LABEL: Final = re.compile("汇总|[合小总]计")
 _PLACE: Final = re.compile(r"[^,，:]{1,20}(?:[区县镇乡村组]|街道|办事处|[村居]委会)(?:\(?共?[0-9]+[人户家]\)?)?")
+_EXCLUDED: Final = re.compile(
+    "[不未]通[过過]|不予|不符合|不合格|停[发發]|[暂暫][停缓緩]|取消|死亡|已故|去世|[注註][销銷]|[驳駁]回"
+)
 _PAGE: Final = re.compile("[第共][0-9]+页")
 _MONEY: Final = re.compile(f"{amounts.MULTIPLE}?元(?:/.*)?")
 _LIKE_NUMBER: Final = re.compile("[0-9]{6}[0-9A-Z*]{8}|E\\+", re.IGNORECASE)
@@ -66,6 +69,8 @@ class ListLayout(Layout):
         if column.belongs_to:
             names = [match for match in matches if match.key == column.belongs_to]
             return narrow_numbers(own, names, headings, chosen[column.belongs_to][0])
+        if column.key == PERSON.name:
+            own += find_other_names(matches, headings)
         return narrow_names(own, headings) if column.key in (PERSON.name, COMPANY.name) else own
 
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
@@ -85,10 +90,14 @@ class ListLayout(Layout):
             return "footer"
         return None if values else "empty"
 
+    def is_excluded(self, cells: Sequence[str]) -> bool:
+        """A list that is filtered to 通过 has all its rows again once it is saved as CSV or `.xls`."""
+        return _EXCLUDED.search(" ".join(cells)) is not None
+
     def may_end_table(self, cells: Sequence[str]) -> bool:
         """Places, signatures and the numbers of pages say nothing about who is paid."""
         texts = _list_texts(cells)
-        if any("以下" in text and "空白" not in text for text in texts):
+        if self.is_excluded(cells) or any(re.search("以下(?!空白)|下列", text) for text in texts):
             return True
         if len(texts) != 1 or texts[0].isascii():
             return False

@@ -12,7 +12,7 @@ from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, USUAL, Match
 
 _HEAD_OF_HOUSEHOLD: Final = "户主"
 _BENEFICIARY: Final = "申请人|对象|[人成]员|享受人|受[助益]人|老年?人|残疾人|儿童|学生|职工"
-_BYSTANDER: Final = "监护人|联系人|代[领办理]人|经办人|负责人|审核人|工作人员|填[表报]人|配偶|家[属长]|[父母]亲"
+_BYSTANDER: Final = "(?<!被)监护人|联系人|代[领办理]人|经办人|负责人|审核人|工作人员|填[表报]人|配偶|家[属长]|[父母]亲"
 _PERSONS: Final = f"{_BENEFICIARY}|{_HEAD_OF_HOUSEHOLD}"
 _GROUP: Final = "(?:个人|基本)*(?:信息|情况)"
 _OWNER: Final = f"(?:.*(?:{_PERSONS}))?(?:{_GROUP})?"
@@ -55,6 +55,13 @@ COMPANY: Final = Payee(
     usual_number=f"(?:{_COMPANY})?(?:{_CREDIT_CODE})",
     similar_number=f".*(?:{_CREDIT_CODE})",
 )
+
+
+def find_other_names(matches: Sequence[Match], headings: Sequence[str]) -> list[Match]:
+    """An unknown heading names a person if another column has that person's number, as 患者身份证号 has."""
+    roles = {_find_role(headings[match.at]) for match in matches if match.key == PERSON.number} - {""}
+    unknown = set(range(len(headings))) - {match.at for match in matches}
+    return [Match(SIMILAR, PERSON.name, at) for at in unknown if word(headings[at][:MAX_HEADING]) in roles]
 
 
 def narrow_names(matches: Sequence[Match], headings: Sequence[str]) -> list[Match]:

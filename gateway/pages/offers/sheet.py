@@ -66,7 +66,18 @@ class ListReader:
         if not sheet.headings.rows:
             raise ListRefused(self._translate("list-offer.no-rows"))
         self._check_numbers(found)
+        self._check_titles(sheet, found)
         return found
+
+    def _check_titles(self, sheet: sheet_reader.SheetReader, found: ReadList) -> None:
+        """If a sheet has two tables and the lower has the clearer headings, the upper must not pass for a title."""
+        for line, cells in sheet.first:
+            if line >= sheet.headings.line:
+                return
+            for payee in (PERSON, COMPANY):
+                numbers = ("".join(cells[at : at + 1]) for at in sheet.indexes.get(payee.number, ()))
+                if any(normalize_listed(read_number(number), is_company=payee is COMPANY) for number in numbers):
+                    found.errors.append((line, self._translate("list-offer.above-headings")))
 
     def _read_row(self, row: sheet_reader.SheetRow, keys: Collection[str]) -> SheetRow:
         """A row that names a company is the company's, even if it also names its representative."""

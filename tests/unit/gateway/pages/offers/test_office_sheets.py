@@ -8,7 +8,7 @@ import pytest
 from chassis.util.spreadsheets.table_reader import tables
 from chassis.util.spreadsheets.transfer import load_table
 from gateway.files import sheets
-from tests.support.factories.marked_sheets import MarkedSheet, as_ods, as_xlsx
+from tests.support.factories.marked_sheets import MarkedSheet, Number, as_ods, as_xlsx
 from tests.unit.gateway.pages.offers.test_sheet import NUMBER, OTHER, list_doubts, list_paid, make_reader
 
 HEADINGS = ["序号", "姓名", "身份证号", "金额"]
@@ -31,6 +31,8 @@ def read(request):
         [HEADINGS, FIRST, ["合计（万元）", "", "", 5]],
         [["共1人，单位：万元"], HEADINGS, FIRST],
         [["注：金额以万为单位"], HEADINGS, FIRST],
+        [["金额单位：万人民币"], HEADINGS, FIRST],
+        [["单位：人、万"], HEADINGS, FIRST],
         [[*HEADINGS, "单位：万元"], FIRST],
         [[*HEADINGS, "单位"], [*FIRST, "万元"]],
         [[*HEADINGS, "备注"], [*FIRST, "单位：万元"]],
@@ -47,7 +49,9 @@ def test_another_columns_unit_raises_no_doubt_about_a_heading_that_has_its_own(r
     assert list_paid(found) == BOTH
 
 
-@pytest.mark.parametrize("other", ["本次发放（元）", "实拨", "核定数", "实际支付"])
+@pytest.mark.parametrize(
+    "other", ["本次发放（元）", "实拨", "核定数", "实际支付", "实际领取", "实际到账", "实发款", "实得"]
+)
 def test_what_is_really_paid_is_a_rival_of_the_amount(read, other):
     assert list_doubts(read([*HEADINGS, other], [*FIRST, 4])) == {"0.column.amount": ["D", "E"]}
 
@@ -104,3 +108,42 @@ def test_a_sheet_is_not_passed_over_for_the_heading_of_its_amount():
     paid = MarkedSheet([[*HEADINGS[:3], "发放标准"], FIRST], name="发放")
     content = as_xlsx(paid, MarkedSheet([HEADINGS, SECOND], name="停发"))
     assert list_doubts(make_reader().read(list(tables(content)), {})) == {"sheet": ["0", "1"]}
+
+
+@pytest.mark.parametrize("status", ["不通过", "已死亡，停发", "審核未通過", "不符合条件"])
+def test_a_row_that_says_that_it_does_not_count_is_asked_about(read, status):
+    rows = [[*HEADINGS, "审核结果"], [*FIRST, "通过"], [*SECOND, status]]
+    assert list_doubts(read(*rows)) == {"0.excluded": ["leave-out", "read"]}
+    assert list_paid(read(*rows, choices={"0.excluded": "leave-out"})) == BOTH[:1]
+    assert list_paid(read(*rows, choices={"0.excluded": "read"})) == BOTH
+    assert list_paid(read(*rows, hidden={3}, choices={"0.hidden": "leave-out"})) == BOTH[:1]
+
+
+@pytest.mark.parametrize("remark", [["注：下列人员已死亡"], ["备注：", "停发人员"], ["说明：暂缓发放"]])
+def test_a_labelled_remark_is_not_taken_for_a_signature(read, remark):
+    assert list_doubts(read(HEADINGS, FIRST, remark, SECOND)) == {"0.remark": ["all"]}
+
+
+@pytest.mark.parametrize("name", ["患者", "孤儿", "受灾人", "被监护人姓名"])
+def test_whoever_has_a_number_is_a_rival_of_the_head_of_the_household(read, name):
+    headings = [name, name.removesuffix("姓名") + "身份证号", "户主姓名", "户主身份证号", "金额"]
+    rows = [headings, ["张三", NUMBER, "李四", OTHER, 5]]
+    assert list_doubts(read(*rows)) == {"0.column.person-name": ["A", "C"]}
+    assert list_paid(read(*rows, choices={"0.column.person-name": "A"})) == BOTH[:1]
+
+
+def test_people_above_the_headings_are_no_title(read):
+    found = read([*HEADINGS[:3], "标准"], FIRST, HEADINGS, SECOND)
+    assert [line for line, _ in found.errors] == [2]
+
+
+@pytest.mark.parametrize("code", ['0.00"（万元）"', '0"(万元)"', "0.00[$万元]"])
+def test_a_formats_unit_counts_however_it_is_written(code):
+    content = as_xlsx(MarkedSheet([HEADINGS, [*FIRST[:3], Number(5, code, "")]]))
+    assert list_paid(make_reader().read(list(tables(content)), {})) == [("张三", NUMBER, "50000")]
+
+
+@pytest.mark.parametrize("label", ["合计：{}", "合计金额（元）：{}"])
+def test_a_total_in_the_cell_of_its_label_is_compared(read, label):
+    assert list_paid(read(HEADINGS, FIRST, SECOND, [label.format(12)])) == BOTH
+    assert list(list_doubts(read(HEADINGS, FIRST, SECOND, [label.format(13)]))) == ["0.total.amount"]
