@@ -61,7 +61,7 @@ async def show_new_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     await Owner(page, f"{CLIENTS}/new/{template}").call(identity.get_operator)
     entered = _read_new(FormData([("scopes", scope) for scope in TEMPLATES[template].usual_scopes]), template)
-    return _new_page(page, entered, await _load_workplaces(page, template), {})
+    return _new_page(page, entered, await choices(page), {})
 
 
 @router.post(CLIENTS + "/new/{template}")
@@ -69,7 +69,7 @@ async def show_new_client(page: ThisPage, template: str) -> Response:
 async def add_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     operator, entered = Owner(page, f"{CLIENTS}/new/{template}"), _read_new(await page.form(), template)
-    workplaces = await _load_workplaces(page, template)
+    workplaces = await choices(page)
     if wrong := unknown(workplaces, entered):
         await operator.call(identity.get_operator)
         return _new_page(page, entered, workplaces, dict.fromkeys(wrong, page.translate("operator.not-listed")), 422)
@@ -85,10 +85,6 @@ async def add_client(page: ThisPage, template: str) -> Response:
 def _require_template(template: str) -> None:
     if template not in TEMPLATES:
         raise NotFound("page", "")
-
-
-async def _load_workplaces(page: Page, template: str) -> Choices:
-    return await choices(page) if template == "system" else {}
 
 
 def _new_page(

@@ -47,8 +47,9 @@ def add_client(tx: Transaction, new: NewClient) -> ClientWithSecret:
     # a machine client's id is the subject of its tokens, so it must not look like anybody else
     if client.id in _RESERVED_IDS or _ACCOUNT_ID.fullmatch(client.id) or client.has_registered_itself:
         errors.append(Fault(pointer="/id", rule="unique", value=client.id))
+    client = replace(client, department=new["department"])
     if CLIENT_CREDENTIALS in client.grants:
-        client = replace(client, department=new["department"], hall=new["hall"])
+        client = replace(client, hall=new["hall"])
         if client.department is None:
             errors.append(Fault(pointer="/department", rule="required", value=None))
     return _register(tx, _apply_details(client, new), errors)

@@ -86,6 +86,13 @@ def test_each_template_gives_a_client_that_works(signed_in, operator):
     assert ask_for_token(signed_in, made["system"]).json["scope"] == "events"
 
 
+def test_a_client_that_signs_people_in_has_an_owner_but_not_its_rights(signed_in, operator):
+    made = [add(operator, template, department="civil-affairs") for template in ("website", "app", "kiosk")]
+    assert [operator("get_client", client)["department"] for client in made] == ["civil-affairs"] * 3
+    assert claims_of(signed_in.tokens(made[0], scope="openid")["access_token"])["department"] is None
+    assert ask_for_token(signed_in, made[0]).json["error"] == "unauthorized_client"
+
+
 @pytest.mark.parametrize(
     ("changes", "pointer"),
     [

@@ -49,8 +49,9 @@ def test_a_client_without_a_recorded_use_is_not_called_unused():
 
 
 @pytest.mark.parametrize("template", ["website", "app", "kiosk", "system"])
-def test_no_template_offers_the_scopes_of_the_platform(template):
+def test_each_template_asks_for_an_owner_and_offers_no_scope_of_the_platform(template):
     page = at("operator")[1].get(f"/operator/clients/new/{template}", headers=PAGE).text
+    assert 'name="department"' in page
     assert 'value="cases"' in page
     assert 'value="codes"' not in page
     assert 'value="contacts"' not in page
