@@ -45,7 +45,7 @@ def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
     return found
 
 
-def list_licence_numbers(description: Mapping[str, Any], stated: Fields) -> list[str]:
+def list_licence_numbers(description: Mapping[str, Any], stated: Mapping[str, dict[str, Any]]) -> list[str]:
     """Return the granted fields that are the result's own number. The editor invents the names of its fields, so the
     title tells. A successor has `stated` fields of another service, which may use the same name for something else."""
     result_name = description.get("result", {}).get("name", {}).get("zh-Hans", "")
