@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
-from chassis.domain.name_comparison import name_key
+from chassis.domain.name_comparison import is_same_name, name_key
 from onehall.contracts.responses.staff_import import StaffError
 from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post
 from services.identity.core.identifiers.domain import EMAIL, PHONE
@@ -105,6 +105,8 @@ class Matching:
         for person in self.newcomers:
             keys = itertools.product(self._spellings(person, one), self._spellings(person, two))
             alike = (known for key in keys for known in candidates.get(key, ()) if not _has_other_number(person, known))
+            if one == "key":
+                alike = (known for known in alike if is_same_name(person.name, known.name))
             if fitting := list(
                 itertools.islice((each for each in alike if not rule or rule(person, each)), _MAX_NAMED)
             ):

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from chassis.domain.name_comparison import name_key
+from chassis.domain.name_comparison import is_same_name, name_key
 from onehall.contracts import typed
 from onehall.contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from services.identity.core.accounts.domain import MAX_USERNAME, normalize_username
@@ -96,6 +96,7 @@ def post_errors(row: int, post: Post) -> list[StaffError]:
 def _duplicates(people: Iterable[Person]) -> Iterator[StaffError]:
     """Rows with the same name are told apart by the first identifier that both have, or else by their workplace."""
     usernames: dict[str, int] = {}
+    names: dict[str, list[str]] = {}
     namesakes: dict[str, dict[tuple[str, ...], dict[tuple[str, str | None], int]]] = {}
     for person in people:
         if person.username:
@@ -104,8 +105,12 @@ def _duplicates(people: Iterable[Person]) -> Iterator[StaffError]:
         elif person.key:
             own = {kind: index_key(kind, value) for kind in _IDENTIFIERS if (value := getattr(person, kind))}
             facts: list[tuple[str, str | None]] = [*own.items(), ("workplace", workplace(person.post))]
+            alike = names.setdefault(person.key, [])
+            name = next((earlier for earlier in alike if is_same_name(earlier, person.name)), person.name)
+            if name not in alike:
+                alike.append(name)
             # grouped by the identifiers that they have, so that no two rows need to be compared
-            groups = namesakes.setdefault(person.key, {})
+            groups = namesakes.setdefault(name, {})
             for kinds, rows in groups.items():
                 deciding = next((fact for fact in facts if fact[0] in kinds), facts[-1])
                 if deciding in rows:

@@ -133,6 +133,14 @@ def test_a_namesake_in_another_departments_own_list_is_somebody_else(office):
     assert moved == [("liuyang", "changed", "department")]
 
 
+def test_names_that_are_only_simplified_alike_are_two_people(office):
+    office.save({"name": "陳發"})
+    assert office.save({"name": "陈发"}) == []
+    assert office.save({"name": "陳髮"}) == [("chenfa2", "added")]
+    assert office.save({"name": "陳發"}, {"name": "陳髮"}) == []
+    assert (4, "name", "duplicate") in office.errors({"name": "陳發"}, {"name": "陳髮"}, {"name": "陳發"})
+
+
 def test_all_errors_are_named_at_once_and_nothing_is_saved(office, driver):
     office.save(*SHEET[:2])
     citizen, operator = driver.register(), driver.register(roles=("operator",))
