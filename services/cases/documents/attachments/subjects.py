@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.questions import Document
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -40,9 +41,9 @@ class Subject:
             return False
         if document.holder == "applicant":
             return True
-        # a newborn has no number yet, and the numbers of its parents are those in its sibling's form
-        return not (
-            _differ(self._other_numbers, other._other_numbers) or _differ(self._other_names, other._other_names)
+        # the file may be about anybody whom its form names, and two children have the same mother
+        return self._other_numbers <= other._other_numbers and all(
+            any(is_same_name(name, theirs) for theirs in other._other_names) for name in self._other_names
         )
 
     def _has_same_applicant(self, other: Subject) -> bool:
@@ -75,7 +76,6 @@ class Subject:
 
 
 def _differ(first: set[str], second: set[str]) -> bool:
-    """Two children have the same mother, so it is not enough that the forms share a person."""
     return bool(first - second and second - first)
 
 

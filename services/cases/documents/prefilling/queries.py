@@ -14,7 +14,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import store
-from services.cases.documents.prefilling.form_fill import Answers, fill
+from services.cases.documents.prefilling.form_fill import Answers, fill, fitting
 from services.cases.documents.results import store as results
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles
@@ -66,6 +66,15 @@ def known_answers(
     if found:
         access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found
+
+
+def is_still_stated(tx: Transaction, applicant: str, item: ServiceItem, answers: Mapping[str, Any]) -> bool:
+    """Return whether one certificate or case has all of these reused answers, and staff have not rejected them."""
+    marks = {name: item.form.questions[name].schema[applicant_facts.MARK] for name in answers}
+    return any(
+        all(fitting(item, name, known.facts.get(marks[name])) == {name: value} for name, value in answers.items())
+        for known in _list_stated(tx, applicant, ())
+    )
 
 
 def identify_person(actor: Actor, account: Mapping[str, Any] | None) -> tuple[Known, ...]:

@@ -192,7 +192,7 @@ def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
     if draft is None:
         return None
     _require_mine(tx.actor, draft)
-    return member_answers.switch_to_actor(tx, draft)
+    return prefills.drop_rejected(tx, member_answers.switch_to_actor(tx, draft))
 
 
 def require_draft(tx: Transaction, draft_id: str) -> Draft:

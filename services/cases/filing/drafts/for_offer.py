@@ -12,7 +12,7 @@ from services.cases.casework.offer_views import describe_offer
 from services.cases.core.offers import domain, matching
 from services.cases.core.transaction import Transaction
 from services.cases.filing.automatic.confirmation import make_fingerprint
-from services.cases.filing.drafts import commands, store
+from services.cases.filing.drafts import commands, prefills, store
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
 
@@ -46,5 +46,5 @@ def begin_for_offer(tx: Transaction, item: str, account: Mapping[str, Any] | Non
     if draft is None:
         raise NotFound("offer", item)
     validator = tx.item(item, draft.item_version).validator
-    faults = validation.errors_in(validation.only_asked(draft.form, validator), validator)
+    faults = validation.errors_in(validation.only_asked(prefills.drop_rejected(tx, draft).form, validator), validator)
     return {"draft": draft_id, "is_complete": not faults}

@@ -4,18 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Any, Final
 
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import origins
 from services.cases.core.origins import Origin, State
 from services.cases.core.transaction import Transaction
-from services.cases.documents.prefilling.queries import known_answers
+from services.cases.documents.prefilling.queries import is_still_stated, known_answers
 from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import domain, store
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.rules.workflow.case import Case
+
+_EARLIER: Final = (facts.CASE, facts.CERTIFICATE)
 
 
 def record(before: Draft, draft: Draft, filled: Mapping[str, str]) -> Draft:
@@ -28,6 +30,28 @@ def record(before: Draft, draft: Draft, filled: Mapping[str, str]) -> Draft:
     return draft if prefills == draft.prefills else replace(draft, prefills=prefills)
 
 
+def drop_rejected(tx: Transaction, draft: Draft) -> Draft:
+    """Return the draft as pages get it: without a reused bank account that has been refused or corrected since. The
+    person may type it again. What a chosen licence states stays, and so does what an API client has read."""
+    licensed = {name for name, prefill in draft.prefills.items() if prefill.licence}
+    reused = {name for name, source in draft.sources.items() if source in _EARLIER and "-" not in name} - licensed
+    if not reused or not choices.is_page(tx.actor):
+        return draft
+    item = tx.item(draft.item, draft.item_version)
+    payment = {
+        name: draft.entries[name].value
+        for name, question in item.form.questions.items()
+        if name in reused and question.schema.get(facts.MARK) in facts.OF_PAYMENT
+    }
+    if not payment or is_still_stated(tx, draft.applicant, item, payment):
+        return draft
+    return replace(
+        draft,
+        entries={name: entry for name, entry in draft.entries.items() if name not in payment},
+        prefills={name: prefill for name, prefill in draft.prefills.items() if name not in payment},
+    )
+
+
 def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft, typed: Collection[str]) -> Draft:
     """Empty reused values that no longer go with the other answers: a bank whose account number was replaced, or the
     applicant's address in a form that now names their mother. What the save has sent stays, and so does all that an API
@@ -35,7 +59,7 @@ def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Dra
     reused = {
         name: item.form.questions[name].schema.get(facts.MARK)
         for name, source in draft.sources.items()
-        if source in (facts.CASE, facts.CERTIFICATE) and "-" not in name and name not in typed
+        if source in (facts.ACCOUNT, *_EARLIER) and "-" not in name and name not in typed
     }
     if not reused or not choices.is_page(tx.actor):
         return draft
@@ -43,7 +67,7 @@ def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Dra
     if _has_other_account(item, before, draft, typed):
         unfitting |= {name for name, fact in reused.items() if fact in facts.OF_PAYMENT}
     if names_somebody_else(item, draft) and not names_somebody_else(item, before):
-        personal = {name for name, fact in reused.items() if fact not in (None, *facts.OF_FILER)}
+        personal = {name for name, fact in reused.items() if fact not in (None, facts.DOCUMENT, *facts.OF_FILER)}
         unfitting |= {name for name in personal if name in draft.prefills and draft.prefills[name].licence is None}
     if not unfitting:
         return draft

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import NotFound
+from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.documents.results import store as results
@@ -48,6 +48,7 @@ def service(code, **keys):
 CATALOGUE = Catalogue(
     [
         service("stall-refund", applicant=["bank", "bank_account", "address"]),
+        service("stall-pension", applicant=["birth_date", "address"]),
         service("stall-fare", applicant=["bank_account"]),
         service("stall-rent", documents=LEASE),
         service(
@@ -153,6 +154,25 @@ def test_an_older_case_does_not_bring_back_a_rejected_account(holder, is_refused
     assert holder.known() == {}
 
 
+@pytest.mark.parametrize("how", ["refused", "corrected"])
+def test_a_draft_loses_an_account_that_was_rejected_since(holder, client, how):
+    number = holder.apply("stall-refund", **FIRST)
+    draft = holder.prefill("stall-refund")
+    assert holder.call("get_draft", draft["id"])["draft"]["form"]["bank"] == FIRST["bank"]
+    if how == "refused":
+        holder.decide(number, "refuse")
+    else:
+        holder.correct(number, bank_account=SECOND)
+    assert holder.call("get_draft", draft["id"])["draft"]["form"].keys().isdisjoint(FIRST)
+    assert client.call("get_draft", draft["id"])["draft"]["form"]["bank"] == FIRST["bank"]
+    with pytest.raises(InvalidInput):
+        holder.call("submit_draft", draft["id"])
+    # the refusal may have had another reason
+    holder.change(draft, **FIRST)
+    filed = holder.read_case(holder.call("submit_draft", draft["id"])["number"])
+    assert filed["case"]["form"]["bank_account"] == FIRST["bank_account"]
+
+
 def test_a_page_drops_the_bank_of_a_replaced_number_and_the_api_keeps_what_it_omits(holder, client):
     holder.apply("stall-refund", **FIRST)
     assert "bank" not in holder.change(holder.prefill("stall-refund"), bank_account=SECOND)["form"]
@@ -164,6 +184,15 @@ def test_a_form_about_a_relative_has_none_of_the_applicants_reused_values(holder
     for draft in (holder.prefill("stall-refund", **MOTHER), holder.change(holder.prefill("stall-refund"), **MOTHER)):
         assert draft["form"].keys().isdisjoint({"bank", "bank_account", "address"})
         assert draft["form"]["telephone"]
+
+
+def test_a_form_about_a_relative_loses_birth_date_and_address_of_the_account(holder):
+    account = ACCOUNT | {"postal_address": {"country": "CN", "region": "广安市", "street": "北街5号"}}
+    draft = holder.call("begin_draft", str(uuid.uuid4()), "stall-pension", account, {})
+    assert {"birth_date", "address"} <= draft["form"].keys()
+    form = holder.change(draft, **MOTHER)["form"]
+    assert form.keys().isdisjoint({"birth_date", "address"})
+    assert form["telephone"]
 
 
 def test_origins_last_through_filing_and_corrections(holder):
@@ -249,9 +278,17 @@ def test_a_file_is_offered_only_for_the_person_whom_it_is_about(holder):
     holder.hand_in("stall-child", "elder.pdf", child="李大")
     assert holder.offered("stall-child", child="李大") == ["elder.pdf"]
     assert holder.offered("stall-child", child="李二") == ["own.pdf"]
+    assert holder.offered() == holder.offered("stall-child") == ["own.pdf"]
+
+
+def test_a_childs_name_may_be_spelt_otherwise(holder):
+    holder.hand_in("stall-child", "child.pdf", child="陳發")
+    assert holder.offered("stall-child", child="陈发") == ["child.pdf"]
+    assert holder.offered("stall-child", child="陳髮") == []
 
 
 def test_a_second_child_of_the_same_parents_gets_no_file_of_the_first(holder):
     holder.hand_in("stall-birth", "elder.pdf", child="李大", spouse=MOTHER["id_number"])
     assert holder.offered("stall-birth", child="李大", spouse=MOTHER["id_number"]) == ["elder.pdf"]
     assert holder.offered("stall-birth", child="李二", spouse=MOTHER["id_number"]) == []
+    assert holder.offered("stall-birth", spouse=MOTHER["id_number"]) == []
