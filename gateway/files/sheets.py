@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 from contextlib import suppress
 from itertools import islice
 from typing import IO, Final
@@ -16,6 +17,7 @@ from gateway.files.errors import FileRefused
 MAX_BYTES: Final = 2 * 2**20
 _MAX_SHEETS: Final = 50
 _GROWTH_BY_MARKS: Final = 3
+_PASTED_CELL: Final = re.compile(rb'("(?:[^"\t]|"")*+"(?![^\t\r\n]))|[^\t\r\n]+')
 
 
 async def read_tables(content: bytes, max_rows: int, max_bytes: int, *, is_pasted: bool = False) -> list[Table]:
@@ -29,10 +31,16 @@ async def read_tables(content: bytes, max_rows: int, max_bytes: int, *, is_paste
     return [load_table(table) for table in json.loads(result or b"[]")]
 
 
+def _quote(cell: re.Match[bytes]) -> bytes:
+    """Excel's clipboard quotes only cells with a line break, so any other quotation mark is part of a text."""
+    return cell[1] or b'"' + cell[0].replace(b'"', b'""') + b'"'
+
+
 def _dump(file: IO[bytes], max_rows: int, max_bytes: int, is_pasted: bool) -> bytes | None:
+    content = _PASTED_CELL.sub(_quote, file.read()) if is_pasted else file.read()
     dumped = []
     with suppress(BrokenTable):
-        for index, table in enumerate(islice(tables(file.read(), shows_errors=True), _MAX_SHEETS)):
+        for index, table in enumerate(islice(tables(content, shows_errors=True), _MAX_SHEETS)):
             # the clipboard separates cells by tabs, so a comma is part of a text
             if is_pasted and not (table.is_text and SEPARATORS[index] == "\t"):
                 continue

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import io
+import json
 import random
 from decimal import Decimal
 from functools import partial
@@ -13,10 +14,12 @@ import pytest
 from chassis.util.spreadsheets.review import is_settled, list_open_doubts
 from chassis.util.spreadsheets.review_text import ReviewText, describe_review
 from chassis.util.spreadsheets.table_reader import tables
+from chassis.util.spreadsheets.transfer import load_table
 from cli.commands.catalogue import import_lists
 from cli.commands.catalogue.link_sheet import read_answered_rows
 from gateway.city_workbook import reader as city_reader
 from gateway.city_workbook.import_plan import empty_plan
+from gateway.files import sheets
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.sheet_rows import read_rows
 from gateway.pages.offers.sheet import ListReader
@@ -28,7 +31,7 @@ from services.cases.integrations.legacy_import import export_reader
 from services.cases.integrations.legacy_import.column_mapping import Columns
 from tests.support.cases.company_item import field
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.factories.marked_sheets import MarkedSheet, Number, as_ods, as_xlsx
+from tests.support.factories.marked_sheets import Corrected, MarkedSheet, Number, as_ods, as_xlsx
 
 SEEDS = range(30)
 NAMES = ["周春兰", "钱有福", "孙桂枝", "吴大有", "郑小花"]
@@ -214,3 +217,39 @@ def test_a_list_has_the_entries_that_released_commands_read(text, entries, tmp_p
 def test_a_column_that_is_added_to_a_sheet_of_decisions_counts(tmp_path):
     (tmp_path / "table").write_text("材料名称,确认,确认\n户口簿,,是")
     assert run_decision_command(tmp_path / "table")[0] == ["户口簿"]
+
+
+def test_an_entry_may_be_named_like_a_sum(tmp_path):
+    (tmp_path / "table").write_text("名称\n汇总\n累计\n本年合计\n合计")
+    assert run_list_command(tmp_path / "table")[0] == ["汇总", "累计", "本年合计"]
+
+
+def test_a_command_says_what_it_has_taken_where_a_page_would_ask(tmp_path, monkeypatch):
+    monkeypatch.setenv("LC_ALL", "C")
+    (tmp_path / "table").write_bytes(as_xlsx(MarkedSheet([["名称"], [Corrected("甲", "乙")]])))
+    assert "What counts? Taken: The whole text" in run_list_command(tmp_path / "table")[1]
+
+
+def paste(text):
+    dumped = json.loads(sheets._dump(io.BytesIO(text.encode()), 100, 2**20, True))
+    return read_rows(GROUP["staff"], map(load_table, dumped), {}, CATALOGUES["en"], is_pasted=True)
+
+
+@pytest.mark.parametrize(
+    ("text", "is_ordinary", "doubts"),
+    [
+        ("名单\n姓名\t补贴金额\n周\t1\n合计\t1", True, []),
+        ("吴\t2\n姓名\t补贴金额\n周\t1", False, []),
+        ("姓名\t补贴金额\n负责人：吴\n周\t1", False, []),
+        ("姓名\t补贴金额\n以下股东已退出\n周\t1", False, ["remark"]),
+    ],
+)
+def test_a_form_says_which_lines_it_drops(text, is_ordinary, doubts):
+    found = paste(text)
+    assert [row["who"] for row in found.rows] == ["周"]
+    assert (found.is_ordinary, [doubt["kind"] for doubt in found.review["doubts"]]) == (is_ordinary, doubts)
+
+
+def test_a_pasted_cell_may_begin_with_a_quotation_mark():
+    found = paste('"老字号"商行\t1\r\n"甲\t2\r\n乙"\t3\r\n"丙\n""丁"""\t4')
+    assert ["".join(row["who"].split()) for row in found.rows] == ['"老字号"商行', '"甲', '乙"', '丙"丁"']

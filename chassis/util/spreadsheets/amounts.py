@@ -18,9 +18,14 @@ _AMOUNT: Final = re.compile(
     r"(?:人民币|RMB|CNY)?(?P<sign>¥?)(?P<number>-?(?:[0-9]{1,3}(?:,[0-9]{3}){1,9}|[0-9]{1,30})(?:\.[0-9]{1,30})?)"
     rf"(?P<unit>{_UNIT})?整?"
 )
+_CAPITAL_DIGITS: Final = "零壹贰叁肆伍陆柒捌玖"
+_CAPITAL_PLACES: Final = {"分": -2, "角": -1, "元": 0, "圆": 0, "拾": 1, "佰": 2, "仟": 3}
+_IN_CAPITALS: Final = re.compile(
+    f"[{_CAPITAL_DIGITS}拾][{_CAPITAL_DIGITS}拾佰仟万亿]{{0,30}}[元圆](?:零?[{_CAPITAL_DIGITS}][角分]){{0,2}}"
+)
 # 500万元以上 in a title is an amount, and 单元 or 万达 is a word
 _STATED: Final = re.compile(
-    rf"(?<![0-9.十百千万亿一二两三四五六七八九])({MULTIPLE}?(?:{_FOREIGN})|{MULTIPLE}元)"
+    rf"(?<![0-9.十百千万亿一二两三四五六七八九壹贰叁肆伍陆柒捌玖拾佰仟])({MULTIPLE}?(?:{_FOREIGN})|{MULTIPLE}元)"
     rf"|(?:[(\[【/:,、]|单位为?|人民币)(元|{MULTIPLE})(?:人民币)?(?![\u4e00-\u9fff])"
     rf"|以({MULTIPLE})(?:为单位|计)"
 )
@@ -53,6 +58,27 @@ def find_amounts(text: str) -> list[Amount]:
     """Return the amounts with a unit in a sentence, such as 合计3人，1800元."""
     found = (parse_amount(match[0]) for match in _AMOUNT.finditer(_normalize(text.replace("，", "；"))))
     return [amount for amount in found if amount and amount.unit]
+
+
+def find_capitals(text: str) -> Amount | None:
+    """Return the amount that a text spells in capital numerals, as in 壹仟捌佰元整."""
+    found = _IN_CAPITALS.search(_normalize(text))
+    if not found:
+        return None
+    number = Decimal(0)
+    digit = 0
+    for char in found[0]:
+        if char in _CAPITAL_DIGITS:
+            digit = _CAPITAL_DIGITS.index(char)
+            continue
+        if char in _CAPITAL_PLACES:
+            number += Decimal(digit or int(char == "拾")).scaleb(_CAPITAL_PLACES[char])
+        else:
+            # 万 multiplies only what follows 亿
+            higher = number - number % 10**8
+            number = higher + (number - higher + digit).scaleb(_POWERS[char])
+        digit = 0
+    return Amount(number, "元")
 
 
 def find_units(text: str) -> list[str]:

@@ -42,6 +42,8 @@ _TOTAL_LABEL: Final = re.compile(
     re.IGNORECASE,
 )
 _NOTE: Final = re.compile(rf"(?:{_LABELS}|金额单位|填表说明)(?:\(.{{2}}\))?:")
+_SUM_IN_TEXT: Final = re.compile("(?:[合总]计|总金?额|共(?=[计有发0-9]|补[贴助])).*")
+_RATE: Final = re.compile("(?:每[人户家月]|[人户]均|标准)[^,;。)]*")
 _MAX_LENGTH: Final = 500
 
 
@@ -69,6 +71,12 @@ def is_total(cells: Sequence[str]) -> bool:
     """Return whether a row states a total or a subtotal. Its label may follow a serial number or a place."""
     first = islice((cell for cell in cells if cell.strip()), 2)
     return any(_TOTAL_LABEL.match(_normalized(cell).replace(" ", "")) for cell in first if _MAY_BE_TOTAL.search(cell))
+
+
+def find_summary(cell: str) -> str:
+    """Return the part of a title or a remark that states totals, such as 共3人，合计1800元, without rates."""
+    found = _SUM_IN_TEXT.search(_normalized(cell).replace(" ", "")) if _MAY_BE_TOTAL.search(cell) else None
+    return _RATE.sub("", found[0]) if found else ""
 
 
 def is_note(cells: Sequence[str]) -> bool:

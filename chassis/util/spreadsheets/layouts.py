@@ -84,6 +84,8 @@ class Layout:
 
     reads_ditto = True
     """Whether 同上 means the cell above."""
+    counted = ""
+    """The key of the column that names a row, if a stated number of people or companies is that of the rows."""
 
     def __init__(self, columns: Sequence[Column], *, may_lack_headings: bool = False) -> None:
         self.columns = {column.key: column for column in columns}

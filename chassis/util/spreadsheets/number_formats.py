@@ -13,6 +13,7 @@ from collections.abc import Callable
 from datetime import date, datetime, time, timedelta
 from decimal import ROUND_HALF_UP, Context, Decimal
 from functools import partial
+from itertools import takewhile
 from typing import Final
 
 from chassis.util.spreadsheets.marks import mark
@@ -45,6 +46,7 @@ _COMPARISONS: Final = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">
 _GENERAL: Final = ("general", "g/通用格式", "@")
 _WRITTEN_POINTS: Final = ("!.", "\\.", '"."')
 _MULTIPLE: Final = re.compile("[十百千万萬亿億]")
+_MONEY_UNIT: Final = re.compile("[十百千]?[百千万萬亿億]元")
 _SHOWN_NUMBER: Final = re.compile(r"[^0-9]*([0-9][0-9,]*(?:\.([0-9]+))?) *([^0-9()]*)\)? *")
 _WIDE: Final = Context(prec=400, rounding=ROUND_HALF_UP)
 _MAX_PLACES: Final = 30
@@ -76,8 +78,20 @@ def with_zeros(number: float, shown: str) -> str:
     plain = text_of_number(number)
     digits = re.sub("[^0-9]", "", shown)
     is_whole = plain.isdigit() and digits.lstrip("0") == plain.lstrip("0") and bool(digits)
-    is_amount = _CURRENCY.search(shown) or re.search("[0-9][.,][0-9]", shown) or re.fullmatch(rf"{plain}\D*", shown)
+    has_currency = _CURRENCY.search(shown) or _find_unit(shown)
+    is_amount = has_currency or re.search("[0-9][.,][0-9]", shown) or re.fullmatch(rf"{plain}\D*", shown)
     return shown if is_whole and not is_amount else plain
+
+
+def _find_unit(text: str) -> str:
+    found = _MONEY_UNIT.search(text)
+    return found[0] if found else ""
+
+
+def read_text_unit(code: str) -> str:
+    """Return the unit that a format such as `@"万元"` shows beside a text. Only the last section can be for texts."""
+    section = list(takewhile(lambda token: token != ";", reversed(_TOKEN.findall(code))))  # noqa: S105
+    return _find_unit("".join(map(_literal, reversed(section)))) if "@" in section else ""
 
 
 def text_of_shown(number: float, shown: str) -> str:
@@ -89,7 +103,8 @@ def text_of_shown(number: float, shown: str) -> str:
     places = min(len(found[2] or ""), _MAX_PLACES)
     seen = float(found[1].replace(",", ""))
     scale = next((power for power in (0, 3, 4, 6, 8) if abs(abs(number) / 10**power - seen) <= 0.51 / 10**places), None)
-    return code if scale is None else _amount(number, places=range(places, places + 1), scale=scale, unit=found[3])
+    unit = found[3] or _find_unit(shown)
+    return code if scale is None else _amount(number, places=range(places, places + 1), scale=scale, unit=unit)
 
 
 def with_month(day: str) -> str:
@@ -143,6 +158,7 @@ def _read_amount_format(tokens: list[str]) -> Format:
     last = max(at for at, token in enumerate(tokens) if token in _DIGITS or token.lower() in _GENERAL)
     behind = tokens[last + 1 :]
     unit = "".join(_literal(token) for token in behind if token not in (",", ".")).strip(" ()（）")
+    unit = unit or _find_unit("".join(map(_literal, tokens[:last])))
     if tokens[last] not in _DIGITS:
         return partial(_amount, places=range(_MAX_PLACES + 1), scale=0, unit=unit)
     points = [at for at, token in enumerate(tokens[:last]) if token == "." or token in _WRITTEN_POINTS]  # noqa: S105

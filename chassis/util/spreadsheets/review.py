@@ -12,7 +12,7 @@ Choices = Mapping[str, str]
 """The value of the chosen option, by the id of the doubt. Unknown ids and values are ignored."""
 
 Reason = Literal[
-    "title", "headings", "subheading", "example", "empty", "placeholder", "total", "footer",
+    "title", "headings", "subheading", "example", "empty", "placeholder", "total", "unchecked-total", "footer",
     "hidden", "struck", "excluded", "merged", "zero",
 ]  # fmt: skip
 FaultKind = Literal["lost-digits", "shifted"]

@@ -32,6 +32,7 @@ _REASONS: Final[dict[Reason, str]] = {
     "empty": "no text in a column that is read",
     "placeholder": "only a placeholder",
     "total": "a total",
+    "unchecked-total": "a total that could not be compared",
     "footer": "a total, a signature or a remark",
     "hidden": "hidden or filtered out",
     "struck": "struck through",
@@ -78,6 +79,10 @@ _OPTIONS: Final = {
     "rows": "The rows are right",
     "all": "The rows below count, too",
 }
+_TAKEN: Final[dict[DoubtKind, str]] = {
+    "corrected": "with-struck", "merged": "once", "rounded": "stored", "month": "january", "remark": "all",
+}  # fmt: skip
+"""What the reader does while a doubt is open."""
 _UNITS: Final = {"元": "yuan", "千元": "1,000 yuan", "万元": "10,000 yuan", "亿元": "100 million yuan"}
 
 
@@ -177,8 +182,23 @@ class ReviewText:
         for doubt in review["doubts"]:
             if doubt["chosen"] is None and doubt["kind"] != "total":
                 options = " / ".join(self.option(doubt, option) for option in doubt["options"] if option["text"])
-                texts.append(f"{self.question(doubt)} {options}".strip())
+                parts = (self.question(doubt), options, self._describe_taken(review, doubt))
+                texts.append(" ".join(filter(None, parts)))
         return texts if review["knows_marks"] else [*texts, self.unknown_marks()]
+
+    def _describe_taken(self, review: Review, doubt: Doubt) -> str:
+        column = next((column for column in review["columns"] if column["title"] == doubt["title"]), None)
+        if doubt["kind"] in _TAKEN:
+            taken = self._say(_OPTIONS[_TAKEN[doubt["kind"]]])
+        elif doubt["kind"] == "sheet":
+            taken = review["sheet"]
+        elif doubt["kind"] == "column":
+            taken = self.source(column) if column else self._say(_OPTIONS["none"])
+        elif doubt["kind"] == "unit" and column:
+            taken = self.unit(column["unit"])
+        else:
+            return ""
+        return self._say("Taken: {answer}", answer=taken)
 
 
 def describe_review(review: Review, language: str) -> list[str]:

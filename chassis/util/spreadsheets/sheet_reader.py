@@ -21,7 +21,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import chain
 from typing import Final, Literal
@@ -31,15 +31,16 @@ from chassis.util.spreadsheets.cell_readers import AmountReader, make_cell_reade
 from chassis.util.spreadsheets.column_choice import ColumnChoice, has_mark, name_column
 from chassis.util.spreadsheets.ditto import Ditto
 from chassis.util.spreadsheets.doubts import Doubts, offer
-from chassis.util.spreadsheets.footers import is_subtotal, is_total
+from chassis.util.spreadsheets.footers import find_summary, is_subtotal, is_total
 from chassis.util.spreadsheets.headings import HEADING_ROWS, find_headings
-from chassis.util.spreadsheets.layouts import Layout
+from chassis.util.spreadsheets.layouts import MAX_HEADING, Layout
 from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_from, get_shown, mark
 from chassis.util.spreadsheets.review import Choices, Doubt, Lines, Option, ReadColumn, Reason, Review
 from chassis.util.spreadsheets.table_reader import Table, read_ahead
 from chassis.util.spreadsheets.totals import ColumnSum
 
 _LABELLED_SUM: Final = re.compile("[^0-9人户戶]{1,20}[:：]([0-9,. ]{1,30})")
+_HEAD_COUNT: Final = re.compile(r"(?<![0-9.])([0-9]{1,6}) ?(?:人(?![民均])|家(?!庭))|人[数數][:：]? ?([0-9]{1,6})")
 
 
 class TooManyRows(ValueError):
@@ -85,6 +86,8 @@ class SheetReader:
         self._sums = {
             key: ColumnSum(reader.column) for key, reader in self._amounts.items() if not reader.column.is_price
         }
+        counted = self.layout.columns.get(self.layout.counted)
+        self._count = ColumnSum(replace(counted, unit="行")) if counted else None
         self._ditto = Ditto()
         self._skips_marked = False
         self.marked_rows: list[SheetRow] = []
@@ -128,6 +131,8 @@ class SheetReader:
                 if self._amounts:
                     self._note_units_beside([cell if amounts.is_only_unit(cell) else "" for cell in cells])
                 self.review["rows"] += 1
+                if self._count:
+                    self._count.add(Decimal(1))
                 if max_rows is not None and self.review["rows"] > max_rows:
                     raise TooManyRows(line)
                 yield row
@@ -246,11 +251,15 @@ class SheetReader:
 
     def _skip(self, line: int, reason: Reason, cells: list[str]) -> None:
         """Leave out a line that is no row. It may state a total or a unit."""
-        if self._sums and (reason == "total" or is_total(cells)):
-            self._note_totals(line, cells)
+        has_sums = bool(self._sums or self._count)
+        if has_sums and (reason == "total" or is_total(cells)):
+            is_compared = self._note_totals(line, cells, is_partial=is_subtotal(cells))
+            reason = "unchecked-total" if reason == "total" and not is_compared else reason
             # the unit of a stated sum is only its own
             self._note_units([cell for cell in cells if not amounts.find_amounts(cell)])
         else:
+            if has_sums and (summaries := [text for text in map(find_summary, cells) if text]):
+                self._note_totals(line, summaries, is_partial=reason != "title")
             self._note_units(cells)
         self.leave_out(line, reason)
 
@@ -264,22 +273,52 @@ class SheetReader:
         for reader in self._amounts.values():
             reader.note_units_beside(texts)
 
-    def _note_totals(self, line: int, cells: list[str]) -> None:
+    def _note_totals(self, line: int, cells: list[str], *, is_partial: bool) -> bool:
+        """Return whether the line has a total that is compared. Where there are amounts, a head count is not enough."""
         money = [key for key in self._sums if self.layout.columns[key].kind == "amount"]
-        for key in self._sums:
-            reader = self._amounts[key]
-            at = self.indexes[key][0]
-            number = reader.parse(cells[at]) if at < len(cells) else None
-            if number is None and money == [key]:
-                written = [amount for cell in dict.fromkeys(cells) for amount in amounts.find_amounts(cell)]
-                number = amounts.convert(*written[-1], reader.column.unit) if written else _parse_label(reader, cells)
-            if number is not None:
-                self._sums[key].state(line, number, is_partial=is_subtotal(cells))
+        stated = {key: self._find_totals(key, cells, is_only=money == [key]) for key in self._sums}
+        for key, numbers in stated.items():
+            for number in numbers:
+                self._sums[key].state(line, number, is_partial=is_partial)
+        count = self._find_head_count(cells)
+        if self._count and count is not None:
+            self._count.state(line, count, is_partial=is_partial)
+        return any(stated.values()) if stated else count is not None
+
+    def _find_totals(self, key: str, cells: list[str], *, is_only: bool) -> set[Decimal]:
+        """The total of the only amount may stand in any cell, and in capital numerals beside the figure."""
+        reader = self._amounts[key]
+        at = self.indexes[key][0]
+        number = reader.parse(cells[at]) if at < len(cells) else None
+        if not is_only:
+            return set() if number is None else {number}
+        if number is None:
+            written = [amount for cell in dict.fromkeys(cells) for amount in amounts.find_amounts(cell)]
+            number = amounts.convert(*written[-1], reader.column.unit) if written else _parse_label(reader, cells)
+        capitals = filter(None, map(amounts.find_capitals, cells))
+        numbers = [number, *(amounts.convert(*amount, reader.column.unit) for amount in capitals)]
+        if numbers == [None]:
+            # the first cell is the label, or a serial number before it
+            taken = {
+                0,
+                *(self.indexes[other][0] for other in (*self._amounts, self.layout.counted) if other in self.indexes),
+            }
+            bare = (reader.parse(cell) for index, cell in enumerate(cells) if index not in taken)
+            numbers = [max(filter(None, bare), default=None)]
+        return {number for number in numbers if number is not None}
+
+    def _find_head_count(self, cells: list[str]) -> Decimal | None:
+        """It is written as 3人, or bare below the names."""
+        if found := _HEAD_COUNT.search(" ".join(cell[:MAX_HEADING] for cell in cells)):
+            return Decimal(found[1] or found[2])
+        below = "".join(cell for at in self.indexes.get(self.layout.counted, [])[:1] for cell in cells[at : at + 1])
+        return Decimal(below) if re.fullmatch("[0-9]{1,9}", below) else None
 
     def _finish(self) -> None:
         for reader in self._readers.values():
             reader.finish()
-        for key, column_sum in self._sums.items():
+        sums = self._sums | {self.layout.counted: self._count} if self._count else self._sums
+        for key, column_sum in sums.items():
             for total in column_sum.compare():
                 self.review["totals"].append(total)
                 if not total["agrees"]:

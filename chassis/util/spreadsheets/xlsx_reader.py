@@ -21,6 +21,7 @@ from chassis.util.spreadsheets.number_formats import (
     BUILT_IN,
     Format,
     read_format,
+    read_text_unit,
     text_of_moment,
     text_of_number,
 )
@@ -62,6 +63,7 @@ class _Styles(NamedTuple):
     formats: dict[str, Format]
     struck: set[str]
     struck_if: set[str]
+    text_units: dict[str, str]
 
 
 class _Shared(NamedTuple):
@@ -126,7 +128,7 @@ def sheets(packed: zipfile.ZipFile, *, shows_errors: bool = False) -> Iterator[S
     ]
     styles = next((part for kind, part in parts.values() if kind == "styles"), "")
     has_styles = any(map(_names(styles), packed.namelist()))
-    shared = _Shared(texts, _read_styles(packed, styles) if has_styles else _Styles({}, set(), set()), shows_errors)
+    shared = _Shared(texts, _read_styles(packed, styles) if has_styles else _Styles({}, set(), set(), {}), shows_errors)
     for sheet in list(_elements(packed, _MAIN_PART, "sheets", "sheet")):
         kind, part = parts[next((value for name, value in sheet.items() if name.endswith("}id")), "")]
         if kind != "worksheet":
@@ -147,11 +149,14 @@ def _read_styles(packed: zipfile.ZipFile, part: str) -> _Styles:
     own = _elements(packed, part, "numFmts", "numFmt")
     codes = BUILT_IN | {int(each.attrib["numFmtId"]): each.get("formatCode", "") for each in own}
     formats = {key: read_format(code, is_1904=is_1904) for key, code in codes.items()}
+    text_units = {key: read_text_unit(code) for key, code in codes.items()}
     fonts = {at for at, font in enumerate(_elements(packed, part, "fonts", "font")) if _is_struck(font)}
     conditional = enumerate(_elements(packed, part, "dxfs", "dxf"))
-    styles = _Styles({}, set(), {str(at) for at, style in conditional if _is_struck(style)})
+    styles = _Styles({}, set(), {str(at) for at, style in conditional if _is_struck(style)}, {})
     for at, style in enumerate(_elements(packed, part, "cellXfs", "xf")):
         styles.formats[str(at)] = formats.get(int(style.get("numFmtId", 0)), text_of_number)
+        if unit := text_units.get(int(style.get("numFmtId", 0))):
+            styles.text_units[str(at)] = unit
         if int(style.get("fontId", 0)) in fonts:
             styles.struck.add(str(at))
     return styles
@@ -207,6 +212,8 @@ def _text_of_cell(cell: Element, shared: _Shared) -> str:
     text = _read_value(cell, shared)
     is_struck = cell.get("s", "0") in shared.styles.struck
     if isinstance(text, str):
+        if (unit := shared.styles.text_units.get(cell.get("s", "0"))) and text.strip()[-1:].isdigit():
+            text = text.strip() + unit
         return mark(text, Mark.STRUCK) if is_struck else text
     return join_runs([(part, is_struck if own is None else own) for part, own in text])
 

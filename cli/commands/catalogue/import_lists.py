@@ -141,8 +141,8 @@ class _ListLayout(layouts.Layout):
         name = values.get("zh-Hans", "")
         if not name:
             return super().reason_to_skip(values, cells)
-        # an entry may be called 负责人, or Total in English
-        if is_total([name]) or is_total(cells[:1]):
+        # an entry may be called 负责人, 汇总, 本年合计 or Total
+        if any(is_total([text]) and re.match("[合总小]计|共", word(text)) for text in (name, cells[0])):
             return "total"
         return "footer" if re.search("[:：]", name) and is_labelled([name]) else None
 

@@ -12,8 +12,9 @@ from chassis.util.spreadsheets.amounts import convert
 from chassis.util.spreadsheets.cells import word
 from chassis.util.spreadsheets.footers import is_footer, is_total
 from chassis.util.spreadsheets.layouts import Column, Layout, Match
+from chassis.util.spreadsheets.marks import Mark, get_marks
 from chassis.util.spreadsheets.review import Choices, Reason, Review
-from chassis.util.spreadsheets.sheet_reader import open_sheet
+from chassis.util.spreadsheets.sheet_reader import SheetReader, open_sheet
 from chassis.util.spreadsheets.table_reader import Table
 from gateway.i18n import Catalogue
 from gateway.pages.forms.fields import value_of
@@ -21,6 +22,7 @@ from onehall.contracts.questions import Question, decimals
 
 _ASIDES: Final = ("序号", "no.", "#", "备注", "签字", "签名", "remark", "remarks")
 _LABELLED: Final = re.compile(r"[^0-9]{1,12}[:：]")
+_ABOUT_ROWS_BELOW: Final = re.compile(r"(?:^|:)\W*(?:以下|下列)")
 _YES_NO: Final = dict.fromkeys(("是", "有", "yes", "true", "1"), "true")
 _YES_NO.update(dict.fromkeys(("否", "无", "no", "false", "0"), "false"))
 
@@ -65,11 +67,21 @@ class _GroupLayout(Layout):
     def reason_to_skip(self, values: Mapping[str, str], cells: Sequence[str]) -> Reason | None:
         if is_total(cells):
             return "total"
+        if self.may_end_table(cells):
+            return "footer"
         # without a label, the name of an office or a role is an answer like any other
         if _LABELLED.match(next(cell for cell in cells if cell.strip())) and is_footer(cells):
             is_answer = len(self.columns) == 1 or len(set(values.values())) == len(self.columns)
             return None if is_answer else "footer"
         return None if values else "empty"
+
+    def may_end_table(self, cells: Sequence[str]) -> bool:
+        """A line such as 以下股东已退出 is about the rows below it, and so is one that is merged over the table."""
+        texts = {cell for cell in cells if cell.strip()}
+        if len(texts) != 1:
+            return False
+        merged = sum(Mark.FROM_LEFT in get_marks(cell) for cell in cells)
+        return 0 < len(self.columns) - 1 <= merged or bool(_ABOUT_ROWS_BELOW.search(word(texts.pop())))
 
     def is_shifted(self, cells: Sequence[str], width: int) -> bool:
         return not self._is_pasted and super().is_shifted(cells, width)
@@ -111,7 +123,15 @@ def read_rows(
         column["is_hidden"] or convert(Decimal(1), column["unit"], layout.columns[column["key"]].unit) != 1
         for column in sheet.review["columns"]
     )
-    return ReadRows(rows, sheet.review, is_ordinary=is_as_seen and sheet.review["knows_marks"])
+    is_ordinary = is_as_seen and sheet.review["knows_marks"] and not _may_have_dropped_rows(sheet)
+    return ReadRows(rows, sheet.review, is_ordinary)
+
+
+def _may_have_dropped_rows(sheet: SheetReader) -> bool:
+    """Only a lone text in the first line is surely a title. What reads like a signature may be an answer."""
+    titles = [line for line, cells in sheet.first[:1] if len(set(filter(None, cells))) == 1]
+    groups = sheet.review["left_out"]
+    return any(group["reason"] in ("title", "footer") and group["lines"] != titles for group in groups)
 
 
 def read_cell(column: Question, text: str) -> Any:

@@ -46,6 +46,8 @@ class ListLayout(Layout):
         super().__init__([*columns, *_declare_granted(questions, translate)])
         self._payees = payees
         self._is_alternative = is_alternative
+        self.counted = payees[0].name
+        self.rivals: list[Match] = []
 
     def rank(self, matches: Sequence[Match]) -> tuple[int, bool, int]:
         sure = {match.key for match in matches if match.rank < SIMILAR}
@@ -65,6 +67,9 @@ class ListLayout(Layout):
     def narrow(
         self, column: Column, matches: Sequence[Match], headings: Sequence[str], chosen: Mapping[str, Sequence[int]]
     ) -> list[Match]:
+        # where no heading is known, all unknown ones are offered anyway
+        known = {match.key for match in matches}
+        matches = [*matches, *(rival for rival in self.rivals if rival.key in known)]
         own = super().narrow(column, matches, headings, chosen)
         if column.belongs_to:
             names = [match for match in matches if match.key == column.belongs_to]
@@ -86,7 +91,9 @@ class ListLayout(Layout):
             return "total"
         if len(texts) == 1 and any(Mark.FROM_LEFT in get_marks(cell) for cell in values.values()):
             return "footer" if is_footer(cells) else "subheading"
-        if is_footer(cells):
+        # a sentence behind a name is a remark about that person
+        names = [cells.index(values[payee.name]) for payee in self._payees if payee.name in values]
+        if is_labelled(cells) or (is_footer(cells) and (not names or is_footer(cells[: min(names) + 1]))):
             return "footer"
         return None if values else "empty"
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from chassis.util.spreadsheets import sheet_reader
@@ -14,6 +14,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.forms.sheet_rows import read_cell
 from gateway.pages.offers.layout import ListLayout, name_granted, read_number
 from gateway.pages.offers.payee_columns import COMPANY, PERSON
+from gateway.pages.offers.rival_columns import find_rivals
 from onehall.contracts.listed_numbers import normalize_listed
 from onehall.contracts.questions.question import questions_of
 from onehall.contracts.responses.offers import MAX_ROWS, ListedItem, SheetRow
@@ -58,7 +59,17 @@ class ListReader:
             ListLayout(payees, self._granted, self._translate, is_alternative=index > 0)
             for index, payees in enumerate(self._payees)
         )
-        sheet = sheet_reader.open_sheet(tables, layout, choices, *alternatives)
+        lines = [list(table.rows) for table in tables]
+
+        def open_sheet() -> sheet_reader.SheetReader:
+            copies = [replace(table, rows=iter(rows)) for table, rows in zip(tables, lines, strict=True)]
+            return sheet_reader.open_sheet(copies, layout, choices, *alternatives)
+
+        surveyed = open_sheet()
+        for candidate in (layout, *alternatives):
+            if candidate is surveyed.layout:
+                candidate.rivals = list(find_rivals(surveyed))
+        sheet = open_sheet()
         found = ReadList(sheet.review, [self._read_row(row, sheet.layout.columns.keys()) for row in sheet.rows()])
         skipped = len(sheet.headings.rows) + sum(len(group["lines"]) for group in sheet.review["left_out"])
         if len(found.rows) > MAX_ROWS or len(found.rows) + skipped >= MAX_LINES:

@@ -147,3 +147,62 @@ def test_a_formats_unit_counts_however_it_is_written(code):
 def test_a_total_in_the_cell_of_its_label_is_compared(read, label):
     assert list_paid(read(HEADINGS, FIRST, SECOND, [label.format(12)])) == BOTH
     assert list(list_doubts(read(HEADINGS, FIRST, SECOND, [label.format(13)]))) == ["0.total.amount"]
+
+
+@pytest.mark.parametrize("other", ["核减后", "调整", "本期"])
+def test_an_unknown_column_of_numbers_is_a_rival_of_the_amount(read, other):
+    rows = [[*HEADINGS, other], *[["制表人：王五"]] * 30, FIRST, [*SECOND, 4]]
+    assert list_doubts(read(*rows)) == {"0.column.amount": ["D", "E"]}
+    assert list_paid(read(*rows, choices={"0.column.amount": "D"})) == BOTH
+    assert list_paid(read([*HEADINGS, other], [*FIRST, 4], choices={"0.column.amount": "E"})) == [("张三", NUMBER, "4")]
+
+
+def test_an_unknown_column_of_names_is_a_rival_of_the_payee(read):
+    rows = [["患者", "身份证号", "户主", "金额"], ["张三", NUMBER, "李四", 5]]
+    assert list_doubts(read(*rows)) == {"0.column.person-name": ["A", "C"]}
+    assert list_paid(read(*rows, choices={"0.column.person-name": "A"})) == BOTH[:1]
+    assert list(list_doubts(read(*rows, choices={"0.column.person-name": "C"}))) == ["0.column.id-number"]
+
+
+def test_the_usual_further_columns_are_no_rivals(read):
+    further = {"年龄": 85, "家庭人口": 3, "联系方式": 13800138000, "民族": "汉族", "所在地": "东山镇", "月标准": 5}
+    assert list_paid(read(["户主", *HEADINGS[2:], *further], [*FIRST[1:], *further.values()])) == BOTH[:1]
+
+
+@pytest.mark.parametrize("cell", [Number("5", '@"万元"', ""), Number(5, '"万元"0', ""), Number(5, '"万元"0.00', "")])
+def test_a_formats_unit_counts_for_a_text_and_before_the_number(cell):
+    for content in (
+        as_xlsx(MarkedSheet([HEADINGS, [*FIRST[:3], cell]])),
+        as_ods(MarkedSheet([HEADINGS, [*FIRST[:3], Number(5, "", "万元5")]])),
+    ):
+        assert list_paid(make_reader().read(list(tables(content)), {})) == [("张三", NUMBER, "50000")]
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "about"),
+    [
+        (["合计（大写）：壹拾贰元整"], ["合计（大写）：壹万零贰元伍角"], "amount"),
+        (["合计", "拾贰圆整", "", 12], ["合计", "拾叁圆整", "", 12], "amount"),
+        (["合计", "", 12], ["合计", "", 13], "amount"),
+        (["名单（共2人，合计12元，每人不超过9元）"], ["名单（共2人，合计13元）"], "amount"),
+        (["名单（共2人）"], ["名单（共3人）"], "person-name"),
+        (["合计", "2人", "", 12], ["合计", "3人", "", 12], "person-name"),
+        (["合计", 2, "", 12], ["合计", 3, "", 12], "person-name"),
+    ],
+)
+def test_totals_and_head_counts_are_compared_wherever_they_stand(read, right, wrong, about):
+    assert list_paid(read(right, HEADINGS, FIRST, SECOND)) == BOTH
+    assert list(list_doubts(read(wrong, HEADINGS, FIRST, SECOND))) == [f"0.total.{about}"]
+    if right[0].startswith("合计"):
+        assert list_paid(read(HEADINGS, FIRST, SECOND, right)) == BOTH
+        assert list(list_doubts(read(HEADINGS, FIRST, SECOND, wrong))) == [f"0.total.{about}"]
+
+
+def test_a_total_that_is_not_compared_says_so(read):
+    found = read(HEADINGS, FIRST, ["合计", "", "", "见附表"])
+    assert found.review["left_out"] == [{"reason": "unchecked-total", "lines": [3]}]
+
+
+@pytest.mark.parametrize("sentence", ["证件待补。", "原因：证件待补"])
+def test_a_name_beside_a_sentence_is_no_footer(read, sentence):
+    assert [line for line, _ in read([*HEADINGS, "备注"], FIRST, ["", "王五", "", "", sentence]).errors] == [3]

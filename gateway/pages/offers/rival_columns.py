@@ -1,0 +1,53 @@
+"""Finds columns with an unknown heading whose cells could be the payee or the amount, such as 患者 or 核减后.
+
+The patterns list what is known to be something else. So a word that they lack costs a question, and never money.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from typing import Final
+
+from chassis.util.spreadsheets import amounts
+from chassis.util.spreadsheets.cells import word
+from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, Match
+from chassis.util.spreadsheets.sheet_reader import SheetReader
+from gateway.pages.offers.payee_columns import PERSON
+
+_NO_AMOUNT: Final = re.compile(
+    "(?:[号码龄岁级期间年月日组社村次率]|(?<![定放发])数量?|人口|电话|手机|方式|标准|单价|面积|比例|收入|投资)$"
+    r"|^(?:no\.?|#|id|age)$"
+)
+_NO_NAME: Final = re.compile(
+    "(?:[别族系型类级态况注址地区县镇乡村组社行称位由因果见目历业务貌式]|街道|干部|签[字名章]|说明|信息)$|^是否"
+)
+_PERIOD: Final = re.compile("[本当上][期月年次]")
+_LIKE_NAME: Final = re.compile("[\u4e00-\u9fff]{2,4}(?<![区县镇乡村组])|[\u4e00-\u9fff]+(?:[·•][\u4e00-\u9fff]+)+")
+_MAX_AMOUNT: Final = 10**9
+"""Longer numbers are those of telephones and accounts."""
+
+
+def find_rivals(sheet: SheetReader) -> Iterator[Match]:
+    """Read all lines of the sheet, because a column of corrections may have only one filled cell."""
+    known = {match.at for match in sheet.headings.matches}
+    spelled = (re.sub(r"\(.*\)", "", word(text[:MAX_HEADING])) for text in sheet.headings.texts)
+    unknown = {at: text for at, text in enumerate(spelled) if text and at not in known}
+    numeric = {at for at, text in unknown.items() if _PERIOD.fullmatch(text) or not _NO_AMOUNT.search(text)}
+    worded = {at for at, text in unknown.items() if not _NO_NAME.search(text)}
+    with_amounts = set()
+    names: Counter[int] = Counter()
+    for line, cells in sheet.list_lines():
+        if line <= sheet.headings.line:
+            continue
+        for at, cell in enumerate(cells):
+            if cell and at in numeric and (amount := amounts.parse_amount(cell)) and abs(amount.number) < _MAX_AMOUNT:
+                with_amounts.add(at)
+                numeric.remove(at)
+            if cell and at in worded:
+                names[at] += 1 if _LIKE_NAME.fullmatch(word(cell[:MAX_HEADING])) else -1
+    yield from (Match(SIMILAR, PERSON.name, at) for at, surplus in names.items() if surplus > 0)
+    for column in sheet.layout.columns.values():
+        if column.kind == "amount":
+            yield from (Match(SIMILAR, column.key, at) for at in with_amounts)
