@@ -122,6 +122,9 @@ def _read_answer(question: Question, value: object, translate: Catalogue) -> Any
         if (day := kind.parse(str(value))) is None:
             raise _WrongAnswer("format", question.kind)
         return day
+    if isinstance(value, float) and value.is_integer():
+        # JSON does not tell 5.0 from 5
+        value = int(value)
     number = as_meant(schema, str(value))
     if kind.is_decimal:
         if broken := kind.find_broken_rule(schema, number):

@@ -135,6 +135,11 @@ def test_a_wrong_argument_is_explained_and_neither_repeated_nor_logged(arguments
     assert "张三" not in message + caplog.text
 
 
+def test_a_whole_number_may_have_a_decimal_point():
+    answers = {"rents": True, "since": "2025-12-31", "rent": "998", "months": 2.0}
+    assert needs(describe(with_nested_questions(), answers=answers)) == ({"invoices": []}, [])
+
+
 def test_a_counter_only_service_says_so_and_a_long_guide_is_cut():
     described = describe(company_item(handling="counter", guide={"conditions": text("条件", "x" * (MAX_TEXT + 1))}))
     assert (described["filing"], described["notes"][0]) == ("counter_only", translate("item-handling.counter"))
@@ -164,6 +169,9 @@ def test_a_district_gets_its_own_guide_and_without_one_the_result_says_whose_it_
     assert len(unsettled["districts"]) == 2
     own = call(rpc, "describe_service", code="company-511602", district="前锋")["structuredContent"]
     assert (own["url"], own["districts"]) == (f"{BASE}/items/company-511603?district=511603&lang=en", [])
+    village = call(rpc, "describe_service", code="company-511602", district="511603100201")["structuredContent"]
+    assert village["code"] == "company-511603"
+    assert "(511603)" in refusal(call(rpc, "describe_service", code="company-511602", district="999999"))
 
 
 def test_a_failed_search_leads_to_the_city_and_its_words_are_not_kept():
