@@ -49,6 +49,12 @@ UPDATE webhook_deliveries SET status = new.status, attempts = new.attempts, next
 FROM (VALUES %s) AS new (id, status, attempts, next_attempt_at, finished_at) WHERE webhook_deliveries.id = new.id
 """
 _FINISH_ROW = "(%s, %s, %s, %s::timestamptz, %s::timestamptz)"
+_SETTLE_FAILED = """
+UPDATE webhook_deliveries AS failed SET status = 'delivered', finished_at = %s
+FROM webhook_deliveries AS replay
+WHERE replay.id = ANY (%s::bigint[]) AND failed.subscription = replay.subscription
+AND failed.event_id = replay.event_id AND failed.status = 'failed'
+"""
 _SET_BREAKER = "UPDATE webhooks SET failures = %s, rests_until = %s WHERE subscription = %s"
 _DISABLE = "UPDATE webhooks SET disabled_at = %s WHERE subscription = %s"
 # if no delivery of a case has the turn, the oldest unfinished one gets it
@@ -231,6 +237,14 @@ def _finish(
     outcomes = [retry_policy.outcome(result, delivery.attempts + 1) for delivery, result in finished]
     rows = [_row(delivery, outcome, now) for (delivery, _), outcome in zip(finished, outcomes, strict=True)]
     execute_values(cursor, _FINISH, rows, template=_FINISH_ROW)
+    replayed = [
+        delivery.id
+        for (delivery, _), outcome in zip(finished, outcomes, strict=True)
+        if delivery.replay and outcome == retry_policy.DELIVERED
+    ]
+    if replayed:
+        # the receiver has these events now, so their owner must not be asked to send them again
+        cursor.execute(_SETTLE_FAILED, (now, replayed))
     _update_breakers(cursor, finished, endpoints, now)
     over = {
         (delivery.subscription, delivery.subject)

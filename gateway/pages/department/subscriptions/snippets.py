@@ -56,6 +56,8 @@ def read():
         data={{"grant_type": "client_credentials", "scope": "events", "resource": "urn:onehall:rabbitmq"}},
         timeout=10,
     )
+    if response.status_code in (400, 401):
+        raise SystemExit(response.text)  # a wrong secret, or a disabled client
     response.raise_for_status()
     broker = pika.URLParameters(os.environ["ONEHALL_AMQP_URI"])
     broker.credentials = pika.PlainCredentials("token", response.json()["access_token"])
@@ -70,7 +72,7 @@ def read():
 while True:
     try:
         read()
-    except (pika.exceptions.AMQPError, requests.ConnectionError) as error:
+    except (pika.exceptions.AMQPError, requests.RequestException) as error:
         print("connecting again:", repr(error), flush=True)  # also when the token has expired
         time.sleep(5)
 """

@@ -2,6 +2,7 @@
 
 import uuid
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -41,3 +42,23 @@ def test_they_go_before_later_events_that_are_not_being_sent(webhook_settings, h
         while sending := cycle(answered=sending):
             sent += sending
     assert [int(delivery.body) for delivery in sent] == order
+
+
+def test_a_failed_event_is_delivered_once_its_replay_has_arrived(webhook_settings, hooks):
+    hook, other = hooks.add("https://a.example/"), hooks.add("https://b.example/")
+    now = datetime.now(UTC)
+    first, second = (Arrival(hook.subscription, str(uuid.uuid4()), "", "case.x", "case", n, "{}") for n in (1, 2))
+    with closing(WebhookStore(webhook_settings["ONEHALL_CASES_DATABASE_URL"])) as store:
+        store.run_cycle([first, second, replace(first, subscription=other.subscription)], [], [], 100, 8, now)
+        hooks.execute(
+            "UPDATE webhook_deliveries SET status = 'failed', next_attempt_at = NULL, finished_at = now()"
+            " WHERE subscription IN (%s, %s)",
+            hook.subscription,
+            other.subscription,
+        )
+        due = store.run_cycle([replace(first, replay="7")], [], [], 100, 8, now).due
+        (replay,) = (delivery for delivery in due if delivery.subscription == hook.subscription)
+        store.run_cycle([], [(replay, Result(now, 1, 500))], [], 100, 8, now)
+        assert hook.statuses() == ["failed", "failed", "pending"]
+        store.run_cycle([], [(replay, Result(now, 1, 204))], [], 100, 8, now)
+    assert (hook.statuses(), other.statuses()) == (["delivered", "failed", "delivered"], ["failed"])

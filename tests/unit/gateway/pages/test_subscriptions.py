@@ -1,12 +1,14 @@
 """The pages of a department's subscriptions. The journeys run their snippets against a real platform."""
 
 import re
+import time
 from types import SimpleNamespace
 
 import pytest
+import requests
 from pydantic import SecretStr
 
-from gateway.pages.department.subscriptions.snippets import find_broker_url
+from gateway.pages.department.subscriptions.snippets import find_broker_url, write_reader
 from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.errors import DeliveryNotFailed, ReplayTooSoon, SubscriptionNameTaken
 from tests.support.gateway.fakes import ITEM
@@ -195,3 +197,35 @@ def test_a_real_platform_shows_only_a_broker_that_departments_can_reach(own, for
         amqp_uri=SecretStr(own), departments_broker_url=for_departments, is_production=True, vhost="/"
     )
     assert find_broker_url(settings) == shown
+
+
+@pytest.mark.parametrize(("status_code", "is_by_replay"), [(204, False), (500, True), (None, True)])
+def test_a_delivery_whose_replay_has_arrived_shows_no_error_as_a_success(status_code, is_by_replay):
+    delivery = {"id": 1, "type": "case.closed", "subject": "1", "case": "1", "at": "2026-11-01T02:03:04Z"}
+    delivery |= {"status": "delivered", "is_replay": False, "next_attempt_at": None, "attempts": 11}
+    delivery |= {"status_code": status_code, "error": None if status_code else "timeout"}
+    details = {
+        "subscription": SUBSCRIPTION | {"delivery": "webhook", "queue": None, "url": WEBHOOK["url"]},
+        "webhook": WEBHOOK | {"status": "active", "pending": 0, "failed": 0, "disabled_at": None, "rests_until": None},
+        "deliveries": {"items": [delivery], "next": None},
+    }
+    details |= {"item_names": {}, "replays": [], "activity": None, "can_pause": True}
+    text = department(get_subscription_details=details)[1].get(HERE).text
+    assert ("Arrived as a replay" in text, "HTTP " in text) == (is_by_replay, not is_by_replay)
+
+
+def test_the_reader_outlasts_a_restart_of_the_platform_and_ends_on_a_wrong_secret(monkeypatch):
+    statuses = iter([503, 502, 401])
+
+    def respond(*_, **__):
+        response = requests.Response()
+        response.status_code, response._content = next(statuses), b"invalid_client"
+        return response
+
+    monkeypatch.setattr(requests, "post", respond)
+    monkeypatch.setattr(time, "sleep", lambda _: None)
+    monkeypatch.setenv("ONEHALL_CLIENT_ID", "reader")
+    monkeypatch.setenv("ONEHALL_CLIENT_SECRET", "wrong")
+    program = write_reader(department()[1].app.state.settings, SUBSCRIPTION["queue"]).program
+    with pytest.raises(SystemExit, match="invalid_client"):
+        exec(program, {})  # noqa: S102
