@@ -14,7 +14,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import store
-from services.cases.documents.prefilling.form_fill import Answers, fill, fitting
+from services.cases.documents.prefilling.form_fill import Answers, fill
 from services.cases.documents.results import store as results
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles
@@ -68,24 +68,48 @@ def known_answers(
     return found
 
 
-def is_still_stated(tx: Transaction, applicant: str, item: ServiceItem, answers: Mapping[str, Any]) -> bool:
-    """Return whether one certificate or case has all of these reused answers, and staff have not rejected them."""
-    marks = {name: item.form.questions[name].schema[applicant_facts.MARK] for name in answers}
-    return any(
-        all(fitting(item, name, known.facts.get(marks[name])) == {name: value} for name, value in answers.items())
-        for known in _list_stated(tx, applicant, ())
-    )
+def is_rejected(tx: Transaction, applicant: str, account: str, payment: Collection[str], *, is_from_case: bool) -> bool:
+    """Return whether the newest case with this account number was refused, or waits for a correction of the `payment`,
+    which is the number and its bank. What was taken from a case is also rejected if no case has it any more."""
+    wanted = set(map(_to_plain, payment))
+    found = []
+    for case in store.list_answered(tx.session, applicant, MAX_CASES, _to_plain(account)):
+        answers = {name: _to_plain(value) for name, value in case.form.items() if isinstance(value, str)}
+        if _to_plain(account) not in answers.values():
+            continue
+        is_requested = any(answers.get(named.get("field")) in wanted for named in case.requested or ())
+        if not found and (case.was_refused or is_requested):
+            return True
+        found.append(set(answers.values()))
+    return is_from_case and not any(wanted <= answers for answers in found)
+
+
+def _to_plain(answer: str) -> str:
+    """Forms spell an account by the kind of their question."""
+    return "".join(filter(str.isalnum, answer)).upper()
+
+
+def identify_subject(
+    actor: Actor, account: Mapping[str, Any] | None, item: ServiceItem, reused: Mapping[str, Any]
+) -> tuple[Known, ...]:
+    """Return whom a draft is about that begins with `reused` answers. They may be those of a relative."""
+    own = identify_person(actor, account)
+    if actor.is_company or not reused:
+        return own
+    named = _identify(applicant_facts.of_answers(applicant_facts.CASE, item.description["form"], reused))
+    return (named,) if applicant_facts.names_somebody_else(named, own) else own
 
 
 def identify_person(actor: Actor, account: Mapping[str, Any] | None) -> tuple[Known, ...]:
     """Return the name and the ID numbers of the person whose facts are filled in. A company has none."""
     if actor.is_company:
         return ()
+    return tuple(map(_identify, applicant_facts.of_account(account or {})))
+
+
+def _identify(known: Known) -> Known:
     identifying = (applicant_facts.NAME, applicant_facts.ID_NUMBER)
-    return tuple(
-        Known(known.source, {fact: value for fact, value in known.facts.items() if fact in identifying})
-        for known in applicant_facts.of_account(account or {})
-    )
+    return Known(known.source, {fact: value for fact, value in known.facts.items() if fact in identifying})
 
 
 def list_allowed_facts(actor: Actor) -> frozenset[str] | None:

@@ -25,17 +25,19 @@ _ANSWERED = text(
         WHERE number = cases.number AND details -> 'missing' IS NOT NULL ORDER BY sequence DESC LIMIT 1
     ) END AS requested
     FROM cases WHERE applicant = :applicant AND (status <> 'withdrawn' OR asked_at IS NOT NULL)
+        AND (:account = '' OR strpos(upper(translate(CAST(form AS text), ' -', '')), :account) > 0)
     ORDER BY number DESC LIMIT :limit
     """  # noqa: S608
 )
 
 
-def list_answered(session: Session, applicant: str, limit: int) -> list[Row[Any]]:
+def list_answered(session: Session, applicant: str, limit: int, account: str = "") -> list[Row[Any]]:
     """List the last cases with their forms, the newest first. `requested` is what staff wait for now.
 
-    A withdrawn case may have had wrong answers, so it is listed only if it counts as refused.
+    A withdrawn case may have had wrong answers, so it is listed only if it counts as refused. `account`
+    narrows the list to forms that contain this number, which is in capitals and has no blanks or hyphens.
     """
-    return list(session.execute(_ANSWERED, {"applicant": applicant, "limit": limit}))
+    return list(session.execute(_ANSWERED, {"applicant": applicant, "limit": limit, "account": account}))
 
 
 def save_differing(session: Session, number: str, item: str, fields: Sequence[str]) -> None:

@@ -19,12 +19,12 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import DraftChanged, InvalidInput, NotFound, TooManyDrafts
 from onehall.contracts.events import DraftExpired, DraftExpiring, DraftItemWithdrawn
-from services.cases.catalogue.applicant_facts import SOURCES, Known
+from services.cases.catalogue.applicant_facts import CERTIFICATE, SOURCES, Known
 from services.cases.core import access_log, draft_access, handler_id_masking
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
-from services.cases.documents.prefilling.queries import identify_person, known_answers
+from services.cases.documents.prefilling.queries import identify_subject, known_answers
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import bank_accounts, domain, licence_prefill, member_answers, prefills, store
 from services.cases.filing.drafts.carry_over import carry_over
@@ -100,26 +100,30 @@ def begin_draft(
     is_ahead: bool = False,
     save: object = None,
     item_version: int | None = None,
+    stated: Mapping[str, Any] | None = None,
 ) -> SavedDraft:
     """Begin a draft that is filled in with what the platform knows. Answers in `form` replace known ones.
 
     `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
     With `is_ahead`, fields are filled in even if the form will only show them after other answers. `item_version` is
-    the earlier version whose questions were answered, for example without a network.
+    the earlier version whose questions were answered, for example without a network. `stated` are answers from a
+    certificate, which replace known ones, too.
     """
     roles.require_registered(account)
     if tx.actor.counter:
         # a counter has no start page, which tells everybody else before they type
         require_verified(tx, item, account)
     given = require_object(form or {})
-    found = known_answers(tx, item, account, given, is_ahead=is_ahead)
+    stated = stated or {}
+    found = known_answers(tx, item, account, {**stated, **given}, is_ahead=is_ahead)
+    found |= {name: (value, CERTIFICATE) for name, value in stated.items() if name not in given}
     if item_version is not None:
         published = tx.catalogue.get_online(item).form.questions
         answered = tx.item(item, item_version).form.questions
         found = {name: known for name, known in found.items() if answered.get(name) == published.get(name)}
     answers = {name: value for name, (value, _) in found.items()}
     sources = {name: source for name, (_, source) in found.items()}
-    about = identify_person(tx.actor, account)
+    about = identify_subject(tx.actor, account, tx.catalogue.get_online(item), stated)
     return save_draft(
         tx, draft_id, item, answers | given, 0, sources=sources, save=save, item_version=item_version, about=about
     )

@@ -52,8 +52,8 @@ def begin_anew(
     tx: Transaction, held: tuple[Result, Content], item: str, account: Mapping[str, Any] | None, situation: str | None
 ) -> LicenceDraft:
     """Begin the application for a new licence like this one, in a family that has no renewal."""
-    answers = list_answers(tx, tx.catalogue.get_online(item), *held) | _answer_situation(situation)
-    return _begin(tx, held[0], item, account, situation, answers)
+    stated = list_answers(tx, tx.catalogue.get_online(item), *held)
+    return _begin(tx, held[0], item, account, situation, _answer_situation(situation), stated)
 
 
 def _answer_situation(situation: str | None) -> dict[str, str]:
@@ -67,6 +67,7 @@ def _begin(
     account: Mapping[str, Any] | None,
     situation: str | None,
     answers: dict[str, Any],
+    stated: Mapping[str, Any] | None = None,
 ) -> LicenceDraft:
     store.lock_applicant(tx.session, result.holder)
     for attempt in count():
@@ -81,7 +82,7 @@ def _begin(
             return {"draft": None, "case": filed[0].number, "files": []}
     require_verified(tx, item, account)
     if begun is None:
-        commands.begin_draft(tx, draft, item, account, answers)
+        commands.begin_draft(tx, draft, item, account, answers, stated=stated)
     return {"draft": draft, "case": None, "files": []}
 
 

@@ -16,6 +16,7 @@ from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.changes import split
 from services.cases.filing.drafts.domain import Draft, Prefill
+from services.cases.filing.drafts.prefills import drop_rejected, list_payment_questions
 
 
 def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
@@ -33,13 +34,27 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
     current = _list_current(item, draft, stated)
     typed = {name for name in stated if None in draft.list_sources(name)}
     changes |= {name: value for name, value in stated.items() if name not in typed | current}
+    unpaired = _list_unpaired(item, draft, stated) if choices.is_page(tx.actor) else set()
+    changes |= dict.fromkeys(unpaired)
     changes = {name: value for name, value in changes.items() if draft.form.get(name) != value}
     sources = {name: facts.CERTIFICATE for name, value in changes.items() if value is not None}
     changes = split(changes, item.validator, draft, draft.revision, None)
     draft = domain.merge(draft, changes, draft.revision, channel=draft.channel, at=tx.now, sources=sources).draft
-    prefills = {name: prefill for name, prefill in draft.prefills.items() if name not in former}
+    prefills = {
+        name: prefill for name, prefill in draft.prefills.items() if name not in former and name not in unpaired
+    }
     prefills |= {name: Prefill(facts.CERTIFICATE, value, number) for name, value in stated.items()}
-    return replace(draft, prefills=prefills)
+    return drop_rejected(tx, replace(draft, prefills=prefills))
+
+
+def _list_unpaired(item: ServiceItem, draft: Draft, stated: dict[str, Any]) -> set[str]:
+    """Return the questions that stay empty, because they would join a bank with the number of another account."""
+    payment = list_payment_questions(item).keys()
+    typed = {name for name in payment if None in draft.list_sources(name)}
+    differing = {name for name in payment & stated.keys() if draft.form.get(name) != stated[name]}
+    if differing & typed:
+        return payment - typed
+    return payment - typed - stated.keys() if differing else set()
 
 
 def _list_current(item: ServiceItem, draft: Draft, stated: dict[str, Any]) -> set[str]:

@@ -11,7 +11,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import origins
 from services.cases.core.origins import Origin, State
 from services.cases.core.transaction import Transaction
-from services.cases.documents.prefilling.queries import is_still_stated, known_answers
+from services.cases.documents.prefilling.queries import is_rejected, known_answers
 from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import domain, store
 from services.cases.filing.drafts.domain import Draft, Prefill
@@ -32,24 +32,27 @@ def record(before: Draft, draft: Draft, filled: Mapping[str, str]) -> Draft:
 
 def drop_rejected(tx: Transaction, draft: Draft) -> Draft:
     """Return the draft as pages get it: without a reused bank account that has been refused or corrected since. The
-    person may type it again. What a chosen licence states stays, and so does what an API client has read."""
-    licensed = {name for name, prefill in draft.prefills.items() if prefill.licence}
-    reused = {name for name, source in draft.sources.items() if source in _EARLIER and "-" not in name} - licensed
+    person may type it again. What an API client has read stays."""
+    reused = {name: source for name, source in draft.sources.items() if source in _EARLIER}
     if not reused or not choices.is_page(tx.actor):
         return draft
-    item = tx.item(draft.item, draft.item_version)
-    payment = {
-        name: draft.entries[name].value
-        for name, question in item.form.questions.items()
-        if name in reused and question.schema.get(facts.MARK) in facts.OF_PAYMENT
-    }
-    if not payment or is_still_stated(tx, draft.applicant, item, payment):
+    marks = list_payment_questions(tx.item(draft.item, draft.item_version))
+    payment = {name: str(draft.entries[name].value) for name in marks if name in reused}
+    account = next((value for name, value in payment.items() if marks[name] == facts.BANK_ACCOUNT), None)
+    is_from_case = any(reused[name] == facts.CASE for name in payment)
+    if account is None or not is_rejected(tx, draft.applicant, account, payment.values(), is_from_case=is_from_case):
         return draft
     return replace(
         draft,
         entries={name: entry for name, entry in draft.entries.items() if name not in payment},
         prefills={name: prefill for name, prefill in draft.prefills.items() if name not in payment},
     )
+
+
+def list_payment_questions(item: ServiceItem) -> dict[str, str]:
+    """Map the questions for the bank and the account number to their facts."""
+    marks = {name: question.schema.get(facts.MARK, "") for name, question in item.form.questions.items()}
+    return {name: fact for name, fact in marks.items() if fact in facts.OF_PAYMENT}
 
 
 def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft, typed: Collection[str]) -> Draft:
@@ -77,8 +80,8 @@ def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Dra
 
 def _has_other_account(item: ServiceItem, before: Draft, draft: Draft, typed: Collection[str]) -> bool:
     return any(
-        question.schema.get(facts.MARK) in facts.OF_PAYMENT and draft.form.get(name) != before.form[name]
-        for name, question in item.form.questions.items()
+        draft.form.get(name) != before.form[name]
+        for name in list_payment_questions(item)
         if name in typed and name in before.sources
     )
 

@@ -24,6 +24,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import CLEAN, documents_of
 from services.cases.documents.attachments.views import to_check_view
 from services.cases.documents.prefilling.form_fill import Answers, fill
+from services.cases.documents.prefilling.queries import identify_subject
 from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
 from services.cases.documents.results.domain import Content, Result
@@ -72,7 +73,8 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     before = tx.item(result.item, result.item_version).form
     found = _answers(tx, offered, before, answered, result, content, account or {})
     answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
-    save_draft(tx, draft, offered.code, answers, 0, sources=sources)
+    about = identify_subject(tx.actor, account, offered, answers)
+    save_draft(tx, draft, offered.code, answers, 0, sources=sources, about=about)
     if dropped := _find_dropped(before, answered, offered.form, answers):
         versions = dict.fromkeys(dropped, result.item_version)
         begun = replace(require_draft(tx, draft), left_over=dropped, left_over_versions=versions)

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from chassis.domain.name_comparison import is_same_name
 from chassis.domain.working_days import day_of
 from chassis.util.spreadsheets.cells import plain_code, word
 from onehall.contracts.identity_documents import birth_date, recognized
@@ -55,7 +56,8 @@ def _facts(legacy: LegacyCase) -> Iterator[tuple[str, Any]]:
     if document and (born := birth_date(*document)):
         yield BIRTH_DATE, born.isoformat()
     # the phone may be that of somebody who has applied for the applicant
-    if "contact_mobile" in cells and value_parsers.name(str(cells.get("contact_name", legacy.name))) == legacy.name:
+    contact = value_parsers.name(str(cells.get("contact_name", legacy.name)))
+    if "contact_mobile" in cells and contact and is_same_name(contact, legacy.name):
         yield PHONE, plain_code(str(cells["contact_mobile"]))
     if "address" in cells:
         yield POSTAL_ADDRESS, cells["address"]

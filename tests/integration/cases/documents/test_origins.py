@@ -12,6 +12,8 @@ from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.documents.results import store as results
+from services.cases.documents.results.access import require_own
+from services.cases.filing.drafts.for_licence import begin_anew
 from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import ID_NUMBER
 
@@ -33,6 +35,10 @@ STALL = {
 }
 LICENCE = {"code": "stall-licence", "name": "摊点证", "form": "certificate", "electronic": True, "valid_months": 12}
 LICENCE |= {"fields": ["full_name", "place", "partner"], "annex": ["carts.plate"]}
+PAID = LICENCE | {"code": "stall-paid", "fields": ["full_name", "bank", "bank_account"], "annex": []}
+CARD = PAID | {"code": "stall-card", "fields": ["full_name", "bank_account"]}
+YEARLY = {"code": "stall-yearly", "name": "年票", "form": "certificate", "electronic": True, "valid_months": 1}
+YEARLY |= {"fields": ["full_name", "id_number"]}
 LEASE = {"lease": "摊位租赁合同"}
 BIRTH = {
     "child": {"title": "子女姓名", "known": "somebody-else"},
@@ -55,6 +61,11 @@ CATALOGUE = Catalogue(
             "stall-child", documents=LEASE, asks={"子女": {"child": {"title": "子女姓名", "known": "somebody-else"}}}
         ),
         service("stall-birth", documents=LEASE, asks={"子女": BIRTH}),
+        service("stall-paid", applicant=list(FIRST), result=PAID | {"effect": "issues"}),
+        service("stall-paid-change", applicant=list(FIRST), result=PAID | {"effect": "replaces"}),
+        service("stall-card", applicant=["bank_account"], result=CARD | {"effect": "issues"}),
+        service("stall-card-change", applicant=list(FIRST), result=CARD | {"effect": "replaces"}),
+        service("stall-yearly", applicant=[*FIRST, "address"], result=YEARLY),
         service("stall", asks={"摊点": STALL}, result=LICENCE | {"effect": "issues"}),
         service(
             "stall-change",
@@ -84,6 +95,13 @@ class Holder(Driver):
         self.act(number, "accept")
         self.act(number, action)
         return number
+
+    def obtain(self, item, **answers):
+        return f"{self.decide(self.apply(item, **answers))}-1"
+
+    def payment(self, draft_id):
+        form = self.call("get_draft", draft_id)["draft"]["form"]
+        return {name: form[name] for name in FIRST if name in form}
 
     def known(self):
         answers = self.call("get_known_answers", "stall-refund", ACCOUNT)["answers"]
@@ -171,6 +189,63 @@ def test_a_draft_loses_an_account_that_was_rejected_since(holder, client, how):
     holder.change(draft, **FIRST)
     filed = holder.read_case(holder.call("submit_draft", draft["id"])["number"])
     assert filed["case"]["form"]["bank_account"] == FIRST["bank_account"]
+
+
+def test_a_licence_does_not_bring_back_a_rejected_account(holder):
+    licence = holder.obtain("stall-paid", **FIRST)
+    draft = holder.prefill("stall-paid-change", held_licence=licence)
+    assert holder.payment(draft["id"]) == FIRST
+    holder.decide(holder.apply("stall-refund", **FIRST), "refuse")
+    assert holder.payment(draft["id"]) == {}
+    assert holder.prefill("stall-paid-change", held_licence=licence)["form"].keys().isdisjoint(FIRST)
+    # the refusal had another reason
+    holder.decide(holder.apply("stall-fare", bank_account=FIRST["bank_account"]))
+    assert holder.payment(holder.prefill("stall-paid-change", held_licence=licence)["id"]) == FIRST
+
+
+def test_an_application_for_a_new_licence_like_the_old_one_has_no_rejected_account(holder):
+    licence = holder.obtain("stall-paid", **FIRST)
+    draft = holder.do(lambda tx: begin_anew(tx, require_own(tx, licence), "stall-paid", ACCOUNT, None))["draft"]
+    assert holder.payment(draft) == FIRST
+    holder.decide(holder.apply("stall-refund", **FIRST), "refuse")
+    assert holder.payment(draft) == {}
+
+
+def test_a_new_licence_for_a_relative_begins_with_their_values(holder):
+    licence = holder.obtain("stall-paid", **FIRST | MOTHER)
+    draft = holder.do(lambda tx: begin_anew(tx, require_own(tx, licence), "stall-paid", ACCOUNT, None))["draft"]
+    assert holder.payment(draft) == FIRST
+
+
+def test_the_number_on_a_licence_does_not_get_the_bank_of_another_account(holder):
+    licence = holder.obtain("stall-card", bank_account=SECOND)
+    holder.now += timedelta(days=1)
+    holder.obtain("stall-paid", **FIRST)
+    draft = holder.prefill("stall-card-change")
+    assert holder.payment(draft["id"]) == FIRST
+    assert holder.payment(holder.change(draft, held_licence=licence)["id"]) == {"bank_account": SECOND}
+
+
+def test_a_typed_number_does_not_get_the_bank_on_a_licence(holder):
+    draft = holder.prefill("stall-paid-change", bank_account=SECOND, held_licence=holder.obtain("stall-paid", **FIRST))
+    assert holder.payment(draft["id"]) == {"bank_account": SECOND}
+
+
+def test_a_renewal_keeps_the_account_of_a_case_that_is_not_among_the_last(holder, monkeypatch):
+    monkeypatch.setattr("services.cases.documents.prefilling.queries.MAX_CASES", 1)
+    certificate = holder.obtain("stall-yearly", **FIRST)
+    holder.now += timedelta(days=20)
+    holder.apply("stall-pension")
+    assert holder.payment(holder.call("renew_certificate", certificate, ACCOUNT)["draft"]) == FIRST
+
+
+@pytest.mark.parametrize(("first", "then"), [(SELF, MOTHER), (MOTHER, SELF)])
+def test_a_renewal_that_names_another_person_loses_the_values_of_the_first(holder, first, then):
+    certificate = holder.obtain("stall-yearly", **FIRST | first)
+    holder.now += timedelta(days=20)
+    draft = holder.call("renew_certificate", certificate, ACCOUNT)["draft"]
+    assert holder.payment(draft) == FIRST
+    assert holder.change({"id": draft}, **then)["form"].keys().isdisjoint({*FIRST, "address"})
 
 
 def test_a_page_drops_the_bank_of_a_replaced_number_and_the_api_keeps_what_it_omits(holder, client):

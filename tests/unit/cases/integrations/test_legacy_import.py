@@ -476,6 +476,11 @@ def test_a_name_that_was_padded_for_a_list_is_written_as_on_the_card(system):
     assert (form["full_name"], form["telephone"]) == ("张三", "13800000000")
 
 
+def test_the_phone_of_a_contact_in_the_other_script_is_the_applicants(system):
+    system.add("A1", applyer_name="陈小梅", contact_name="陳小梅")
+    assert case_of(system).form["telephone"] == "13800000000"
+
+
 def test_masked_name_is_an_error(system):
     """Its owner would never get the case, because the name on their card is another one."""
     system.add("A1", applyer_name="张*兰")
