@@ -1,0 +1,44 @@
+"""The ratings in the leaders' report (`rating.get_rating_report`).
+
+They come from the public snapshot, so counts are rounded and rows do not add up exactly. Ratings that the snapshot has
+without a department or a region are in a total, but in no row.
+"""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+
+class RatingFigures(TypedDict):
+    """The fields are those of a row of `/figures`. None means too few to show, and must never be shown as zero."""
+
+    rated: int | None
+    bad: int | None
+    good_rate: float | None
+    """The share of ratings with a score of 3 to 5, from 0 to 1. Ratings count for whoever served."""
+    answered_rate: float | None
+    """The share of bad ratings that were answered."""
+    settled_rate: float | None
+    """The share of bad ratings that were put right, without the unfounded ones. They count in the month of the rating,
+    for whoever has to answer them, so the share of a recent month still rises."""
+    bounds: dict[str, str]
+    """The shares whose value is only a limit, each with `at_least` or `at_most`."""
+
+
+class MonthRatings(TypedDict):
+    """A department or region without published ratings has no entry."""
+
+    month: str
+    """Like `2026-11`."""
+    total: RatingFigures
+    departments: dict[str, RatingFigures]
+    regions: dict[str, RatingFigures]
+    """By short code: the districts of a city, each with its townships, or the townships of a district. The entry with
+    the code of the city or district itself has only its own services."""
+
+
+class RatingReport(TypedDict):
+    smallest_count: int
+    """Smaller counts are hidden, and all others are rounded to a multiple of it."""
+    current: MonthRatings
+    previous: MonthRatings
