@@ -10,6 +10,7 @@ import json
 import logging
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, dataclass
+from datetime import datetime
 from typing import Any, Final
 
 from sqlalchemy import text
@@ -19,7 +20,7 @@ from chassis.domain.places import Places
 from onehall.contracts.city import City, Site
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.events import CityAnnounced
-from onehall.contracts.successors import Successors
+from onehall.contracts.successors import Handover, HandoverHistory, HandoverPeriod, Successors
 
 log = logging.getLogger(__name__)
 
@@ -52,7 +53,7 @@ _LOAD: Final = text(
 )
 
 
-def content_of(city: City) -> str:
+def content_of(city: City, history: HandoverHistory | None = None) -> str:
     """Return the document that announces a city."""
     entries: Mapping[str, Any] = city["directory"]
     directory = {kind: _with_only(entries[kind], names) for kind, names in _FIELDS.items()}
@@ -61,7 +62,18 @@ def content_of(city: City) -> str:
     content: dict[str, Any] = {"directory": directory, "site": site}
     if "handovers" in city:
         content["handovers"] = city["handovers"]
-    return json.dumps(content, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
+    if history is not None:
+        content["handover_periods"] = history.periods
+    return json.dumps(content, ensure_ascii=False, separators=(",", ":"), sort_keys=True, default=datetime.isoformat)
+
+
+def _read_history(content: Mapping[str, Any]) -> HandoverHistory | None:
+    if "handover_periods" not in content:
+        return None
+    return HandoverHistory(
+        HandoverPeriod(Handover(*handover), datetime.fromisoformat(since), until and datetime.fromisoformat(until))
+        for handover, since, until in content["handover_periods"]
+    )
 
 
 def _with_only(entries: Iterable[Mapping[str, Any]], names: Collection[str]) -> list[dict[str, Any]]:
@@ -81,12 +93,14 @@ def save(session: Session, event: CityAnnounced) -> None:
 
 @dataclass
 class CityCopy:
-    """The copy in the memory of a process. `places` is None until `cases` has announced the city."""
+    """The copy in the memory of a process. `places` is None until `cases` has announced the city. `handover_history` is
+    None, too, if the announcement is of release 0.6 or older."""
 
     is_loaded: bool = False
     edition: int = 0
     places: Places | None = None
     site: Site | None = None
+    handover_history: HandoverHistory | None = None
 
     def reload(self, database: Database) -> None:
         """Read the copy if it has changed. While the database is down, the last one stays in use."""
@@ -100,6 +114,7 @@ class CityCopy:
         if rows and rows[0].edition > self.edition:
             content = json.loads("".join(row.content for row in rows))
             self.places = Places.of(content["directory"], Successors(content.get("handovers", ())))
+            self.handover_history = _read_history(content)
             self.edition = rows[0].edition
             self.site = content["site"]
         self.is_loaded = True

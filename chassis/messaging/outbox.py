@@ -16,7 +16,7 @@ from chassis.util import clock, request_context
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import Event
-from onehall.contracts.successors import Successors
+from onehall.contracts.successors import NO_SUCCESSORS, Successors
 
 _INSERT = Prepared(
     "add_to_outbox",
@@ -48,8 +48,13 @@ def route_to_successors(session: Session, successors: Successors) -> None:
     session.info[_SUCCESSORS] = successors
 
 
+def get_successors(session: Session) -> Successors:
+    successors: Successors = session.info.get(_SUCCESSORS, NO_SUCCESSORS)
+    return successors
+
+
 def _with_successors(session: Session, routing_key: str, other_keys: Sequence[str]) -> list[str]:
-    successors: Successors | None = session.info.get(_SUCCESSORS)
+    successors = get_successors(session)
     if not successors:
         return list(other_keys)
     keys = [routing_key, *other_keys]

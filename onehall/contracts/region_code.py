@@ -44,6 +44,16 @@ class RegionCode:
         path = dict.fromkeys((f"{code[:2]}0000", f"{code[:4]}00", code[:6], code[:9]))
         return [parent for parent in path if parent != code]
 
+    def part_of(self, area: str | None) -> str:
+        """Return the short code of the row in which this region counts in a table of `area`, which contains it.
+
+        The rows of a county are its townships, and those of anything larger are counties. What is the area's own has
+        the area's code.
+        """
+        if area and RegionCode(area).county == self.county:
+            return self.township or self.county
+        return self.county
+
     def find_in(self, by_code: Mapping[str, _T]) -> _T | None:
         """Return the value for this region, whichever spelling its key has."""
         for spelling in (self.written, self.short, self.short.ljust(12, "0")):

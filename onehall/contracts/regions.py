@@ -6,20 +6,31 @@ from collections.abc import Iterable
 from typing import Final
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.region_code import are_different_townships
 
 _COUNTY: Final = 6
 
 
-def is_competent(actor: Actor, department: str | None, region: str, item: str | None = None) -> bool:
+def is_competent(
+    actor: Actor, department: str | None, region: str, item: str | None = None, township: str | None = None
+) -> bool:
     """Whether the actor may work for this `department` in this `region`. Work that belongs to a service names its
-    `item`, because the service may have moved.
+    `item`, because the service may have moved. Work that follows from a case names the case's `township`.
 
     Staff at a hall are competent in the hall's region. Clients, and officers without a hall, are competent everywhere.
     Work without a region belongs to the whole department. `chassis.domain.region_filter` has the same rule in SQL.
     """
     if department is None or not actor.works_for(department, region, item):
         return False
+    if is_of_other_township(actor, township):
+        return False
     return not region or actor.region is None or is_within(region, actor.region)
+
+
+def is_of_other_township(actor: Actor, township: str | None) -> bool:
+    """A township's officers have its work and that of the county, but not that of their neighbours. Cases of release
+    0.5 and older have no `township`, and neither have API clients."""
+    return are_different_townships(actor.township, township)
 
 
 def area_of(actor: Actor) -> str | None:
@@ -45,9 +56,11 @@ def significant(area: str) -> str:
 def nearest(regions: Iterable[str], district: str) -> str | None:
     """Return the smallest of these regions that contains a district, or None. A township contains only itself and its
     villages."""
-    containing = (region for region in regions if district.startswith(_prefix_of(region)))
-    return max(containing, key=lambda region: (region == district, len(_prefix_of(region))), default=None)
+    containing = (region for region in regions if district.startswith(code_prefix(region)))
+    return max(containing, key=lambda region: (region == district, len(code_prefix(region))), default=None)
 
 
-def _prefix_of(region: str) -> str:
+def code_prefix(region: str) -> str:
+    """Return the digits with which the codes of a region and of all its parts begin. Figures are filtered by them.
+    Unlike `significant`, it keeps a township apart from its county."""
     return region.removesuffix("000") if region[_COUNTY:].strip("0") else significant(region)

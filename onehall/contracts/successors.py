@@ -2,11 +2,16 @@
 
 Stored cases, results and ratings keep the department that they had, and competence for them is inherited.
 `chassis.domain.department_filter` has the same rule in SQL.
+
+What is open counts for whoever has the work today (`Successors`). What was done counts for whoever had it then: an
+event says so in `responsible`, and `HandoverHistory` answers for those of release 0.6 and older.
 """
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from typing import Final, NamedTuple
 
 NO_REGION: Final = "-"
@@ -97,3 +102,38 @@ def _reachable(start: Iterable[str], edges: set[tuple[str, str]]) -> list[str]:
 
 
 NO_SUCCESSORS: Final = Successors()
+
+
+class HandoverPeriod(NamedTuple):
+    """`until` is None while the handover is in force."""
+
+    handover: Handover
+    since: datetime
+    until: datetime | None
+
+    def includes(self, at: datetime) -> bool:
+        return self.since <= at and (self.until is None or at < self.until)
+
+
+class HandoverHistory:
+    """When each handover of a city was in force. It is false if there never was one."""
+
+    def __init__(self, periods: Iterable[HandoverPeriod] = ()) -> None:
+        self.periods: Final = tuple(periods)
+        self._changes: Final = sorted({at for period in self.periods for at in (period.since, period.until) if at})
+        self._in_force: Final[dict[int, Successors]] = {}
+
+    def __bool__(self) -> bool:
+        return bool(self.periods)
+
+    @property
+    def departments(self) -> list[str]:
+        """The departments that have ever handed work over."""
+        return sorted({period.handover.department for period in self.periods})
+
+    def responsible(self, department: str, region: str | None, item: str | None, at: datetime) -> str:
+        """Return the department that was responsible at that time for work that is stored under `department`."""
+        changes = bisect_right(self._changes, at)
+        if changes not in self._in_force:
+            self._in_force[changes] = Successors(period.handover for period in self.periods if period.includes(at))
+        return self._in_force[changes].current(department, region, item)

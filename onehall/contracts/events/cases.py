@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from onehall.contracts.events.base import ItemEvent
 
 
 @dataclass(frozen=True, slots=True)
 class CaseEvent(ItemEvent):
-    """An event about one case, with its number, service item, competent department, and applicant (`sub`)."""
+    """An event about one case, with its number, service item, competent department, and applicant (`sub`).
+
+    `department` is the one under which the case is stored. `responsible` had its work when the event happened, and
+    differs after a merger or when the service has moved. `township` has nine digits if the case belongs to a township,
+    and is `-` otherwise. In events of release 0.6 and older, both are `-`.
+    """
 
     source = "cases"
 
@@ -19,6 +24,8 @@ class CaseEvent(ItemEvent):
     region: str
     kind: str
     applicant: str
+    responsible: str = field(default="-", kw_only=True)
+    township: str = field(default="-", kw_only=True)
 
     @property
     def subject(self) -> str:

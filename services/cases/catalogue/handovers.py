@@ -15,10 +15,14 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.city import Text
-from onehall.contracts.successors import NO_SUCCESSORS, Handover, Successors
+from onehall.contracts.successors import NO_SUCCESSORS, Handover, HandoverHistory, HandoverPeriod, Successors
 from services.cases.catalogue.service_item import ServiceItem
 
 _LOAD: Final = text("SELECT department, region, item, successor, successor_name FROM successors")
+# a trigger on `successors` writes the periods
+_LOAD_PERIODS: Final = text(
+    "SELECT department, region, item, successor, since, until FROM handover_periods ORDER BY id"
+)
 _CLEAR: Final = text("DELETE FROM successors")
 _ADD: Final = text("INSERT INTO successors SELECT * FROM json_populate_recordset(NULL::successors, :rows)")
 
@@ -62,6 +66,11 @@ def load(session: Session) -> Handovers:
     rows = session.execute(_LOAD).all()
     names = {row.successor: row.successor_name for row in rows if row.successor_name}
     return Handovers(Successors(row[:4] for row in rows), names)
+
+
+def load_history(session: Session) -> HandoverHistory:
+    rows = session.execute(_LOAD_PERIODS)
+    return HandoverHistory(HandoverPeriod(Handover(*row[:4]), row.since, row.until) for row in rows)
 
 
 def save(session: Session, handovers: Handovers) -> None:

@@ -18,6 +18,7 @@ from chassis.domain import city_replica
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.city import City
+from services.cases.catalogue import handovers
 
 REPEAT_AFTER: Final = timedelta(days=1)
 """An unchanged city is announced again after this time, in case a service has missed it. It is not sooner, because
@@ -43,7 +44,7 @@ _CLAIM: Final = text(
 def announce(session: Session, city: City, revision: int, repeat_after: timedelta = REPEAT_AFTER) -> None:
     """Announce the city as it is at this revision of the catalogue, unless the last announcement has the same content,
     or comes from a replica that knew a later revision."""
-    content = city_replica.content_of(city)
+    content = city_replica.content_of(city, handovers.load_history(session))
     values = {"revision": revision, "digest": hashlib.sha256(content.encode()).hexdigest()}
     edition = session.execute(_CLAIM, values | {"repeat_after": repeat_after}).scalar()
     for event in city_replica.events_of(content, edition) if edition else ():

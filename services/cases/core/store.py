@@ -44,7 +44,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.events import DocumentsUndone
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import origins
+from services.cases.core import origins, responsibility
 from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OPEN
@@ -90,6 +90,7 @@ case_history = Table(
     Column("note", Text),
     Column("details", JSONB(none_as_null=True)),
     Column("hall", Text),  # the hall, if the action was done at its counter
+    Column("responsible", Text),  # see `responsibility.py`
 )
 
 _FIELDS = tuple(field.name for field in fields(Case))
@@ -114,9 +115,10 @@ _FILE = Prepared(
         ON CONFLICT (applicant, idempotency_key) DO NOTHING
         RETURNING number, applicant, channel, submitted_at
     ), entry AS (
-        INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, hall, details)
+        INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, hall, details,
+            responsible)
         SELECT number, 1, submitted_at, 'case.submitted', channel, :actor, :actor_subject, :hall,
-            CAST(:details AS jsonb) FROM filed
+            CAST(:details AS jsonb), :responsible FROM filed
     )
     SELECT number, (SELECT id FROM draft) AS draft FROM filed
     """,  # noqa: S608
@@ -324,6 +326,7 @@ def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, dra
         "actor_subject": filing.by.hand,
         "hall": filing.by.counter,
         "details": json.dumps(details) if details else None,
+        "responsible": responsibility.find_current(session, begun),
         "day": day,
         "draft": draft,
     }
@@ -493,14 +496,19 @@ def save_change(session: Session, change: Change, note: str | None = None) -> No
     values = {f"new_{name}": getattr(case, name) for name in _MUTABLE}
     session.execute(_CHANGE, values | {"case_number": case.number})
     if change.events:
-        session.execute(_ADD_ENTRY, [_entry(change, sequence, event.type, note) for sequence, event in change.entries])
+        entries = [
+            _entry(change, sequence, event.type, note) | {"responsible": responsibility.find_current(session, event)}
+            for sequence, event in change.entries
+        ]
+        session.execute(_ADD_ENTRY, entries)
     add_events(session, change)
 
 
 def add_events(session: Session, change: Change) -> None:
     for sequence, event in change.entries:
         keys = change.other_keys(event)
-        outbox.add(session, event, sequence=sequence, actor=change.actor, other_keys=keys, hall=change.actor.counter)
+        sent = responsibility.with_responsible(session, event)
+        outbox.add(session, sent, sequence=sequence, actor=change.actor, other_keys=keys, hall=change.actor.counter)
 
 
 def save_form(session: Session, number: str, form: dict[str, Any]) -> None:

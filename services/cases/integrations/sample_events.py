@@ -28,6 +28,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.case_creation import file_case
 from services.cases.core.locking_and_history import require_case
+from services.cases.core.responsibility import with_responsible
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import consent
@@ -79,7 +80,7 @@ def _of_case(tx: Transaction, kind: type[CaseEvent], subscription: Subscription)
     is_filing = kind is CaseSubmitted
     case = (None if is_filing else _newest(tx, subscription)) or _file(tx, _matching_item(tx, subscription))
     facts = sample_event_payloads.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
-    return SampleEvent(case.event(kind, **facts), case.sequence, is_filing)
+    return SampleEvent(with_responsible(tx.session, case.event(kind, **facts)), case.sequence, is_filing)
 
 
 def _of_evidence(tx: Transaction, kind: type[EvidenceEvent], subscription: Subscription) -> SampleEvent:

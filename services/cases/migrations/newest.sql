@@ -23,6 +23,17 @@ CREATE FUNCTION count_anew() RETURNS trigger
             RETURN NULL;
         END $$;
 
+CREATE FUNCTION date_handovers(in_force jsonb, at timestamp with time zone) RETURNS void
+    LANGUAGE sql
+    AS $$
+            UPDATE handover_periods SET until = at WHERE until IS NULL
+                AND jsonb_build_array(department, region, item, successor)
+                    NOT IN (SELECT jsonb_array_elements(in_force));
+            INSERT INTO handover_periods (department, region, item, successor, since)
+            SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, at FROM jsonb_array_elements(in_force)
+            EXCEPT SELECT department, region, item, successor, at FROM handover_periods WHERE until IS NULL;
+        $$;
+
 CREATE FUNCTION drop_partner_delivery() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -71,6 +82,10 @@ CREATE FUNCTION note_agent() RETURNS trigger
                     AND NEW.actor_subject <> ALL (string_to_array(coalesce(agents, ''), ' '));
                 RETURN NULL;
             END $$;
+
+CREATE FUNCTION note_handovers() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN PERFORM date_handovers((SELECT jsonb_agg(jsonb_build_array(department, region, item, successor)) FROM successors), now()); RETURN NULL; END $$;
 
 CREATE FUNCTION note_reopening() RETURNS trigger
     LANGUAGE plpgsql
@@ -273,7 +288,8 @@ CREATE TABLE case_history (
     actor_subject text NOT NULL,
     note text,
     details jsonb,
-    hall text
+    hall text,
+    responsible text
 );
 
 CREATE TABLE case_holders (
@@ -480,12 +496,31 @@ CREATE TABLE counters (
     active_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+CREATE TABLE counting_position (
+    id boolean DEFAULT true NOT NULL,
+    "position" bigint DEFAULT 0 NOT NULL,
+    carried_month date DEFAULT '-infinity'::date NOT NULL,
+    carried_position bigint DEFAULT 0 NOT NULL,
+    has_restarted_reports boolean DEFAULT false NOT NULL,
+    CONSTRAINT counting_position_id_check CHECK (id)
+);
+
 CREATE TABLE dead_letter_listings (
     queue text NOT NULL,
     requested_at timestamp with time zone,
     listed_at timestamp with time zone,
     total bigint DEFAULT 0 NOT NULL,
     letters jsonb DEFAULT '[]'::jsonb NOT NULL
+);
+
+CREATE TABLE decision_counts (
+    department text NOT NULL,
+    month date NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    days smallint NOT NULL,
+    kept smallint NOT NULL,
+    count integer NOT NULL
 );
 
 CREATE TABLE decision_figures (
@@ -598,6 +633,16 @@ CREATE TABLE drafts (
     created_at timestamp with time zone NOT NULL,
     updated_at timestamp with time zone NOT NULL,
     expires_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE event_counts (
+    department text NOT NULL,
+    month date NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    channel text NOT NULL,
+    event text NOT NULL,
+    count integer NOT NULL
 );
 
 CREATE TABLE event_figures (
@@ -804,6 +849,25 @@ CREATE TABLE hall_days (
     calls jsonb DEFAULT '{}'::jsonb NOT NULL,
     closed boolean DEFAULT false NOT NULL,
     visits jsonb DEFAULT '{}'::jsonb NOT NULL
+);
+
+CREATE TABLE handover_periods (
+    id integer NOT NULL,
+    department text NOT NULL,
+    region text NOT NULL,
+    item text NOT NULL,
+    successor text NOT NULL,
+    since timestamp with time zone NOT NULL,
+    until timestamp with time zone
+);
+
+ALTER TABLE handover_periods ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME handover_periods_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
 );
 
 CREATE TABLE history (
@@ -1456,13 +1520,15 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0132');
+INSERT INTO alembic_version VALUES ('0133');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
 INSERT INTO case_figures_counted VALUES (true, 0);
 
 INSERT INTO catalogue_revision VALUES (true, 0);
+
+INSERT INTO counting_position VALUES (true, 0, '-infinity', 0, false);
 
 INSERT INTO fairness_counted VALUES (true, 0);
 
@@ -1585,8 +1651,14 @@ ALTER TABLE ONLY counters
 ALTER TABLE ONLY counters
     ADD CONSTRAINT counters_pkey PRIMARY KEY (hall, day, number);
 
+ALTER TABLE ONLY counting_position
+    ADD CONSTRAINT counting_position_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY dead_letter_listings
     ADD CONSTRAINT dead_letter_listings_pkey PRIMARY KEY (queue);
+
+ALTER TABLE ONLY decision_counts
+    ADD CONSTRAINT decision_counts_pkey PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count);
 
 ALTER TABLE ONLY decision_figures
     ADD CONSTRAINT decision_figures_pkey PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count);
@@ -1629,6 +1701,9 @@ ALTER TABLE ONLY draft_handovers
 
 ALTER TABLE ONLY drafts
     ADD CONSTRAINT drafts_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY event_counts
+    ADD CONSTRAINT event_counts_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
 
 ALTER TABLE ONLY event_figures
     ADD CONSTRAINT event_figures_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
@@ -1683,6 +1758,9 @@ ALTER TABLE ONLY guide_imports
 
 ALTER TABLE ONLY hall_days
     ADD CONSTRAINT hall_days_pkey PRIMARY KEY (hall, day);
+
+ALTER TABLE ONLY handover_periods
+    ADD CONSTRAINT handover_periods_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY imported_guides
     ADD CONSTRAINT imported_guides_pkey PRIMARY KEY (code);
@@ -1970,11 +2048,15 @@ CREATE INDEX counted_answers_hashes ON counted_answers USING gin (hashes) WITH (
 
 CREATE INDEX counted_answers_unread ON counted_answers USING btree (number) WHERE (made_by = ''::text);
 
+CREATE INDEX decision_counts_by_month ON decision_counts USING btree (month);
+
 CREATE INDEX declaration_checks_open ON declaration_checks USING btree (department, due_on, number) WHERE (outcome IS NULL);
 
 CREATE INDEX declaration_checks_untrue ON declaration_checks USING btree (applicant, checked_at) WHERE (outcome = 'untrue'::text);
 
 CREATE INDEX drafts_of_applicant ON drafts USING btree (applicant, updated_at);
+
+CREATE INDEX event_counts_by_month ON event_counts USING btree (month);
 
 CREATE INDEX evidence_asked ON evidence USING btree (source, asked_at) INCLUDE (paper, item, status, was_late, answered_at) WHERE ((asked_at IS NOT NULL) AND (origin IS NULL));
 
@@ -2107,6 +2189,8 @@ CREATE TRIGGER item_versions_stay BEFORE DELETE OR UPDATE ON item_versions FOR E
 CREATE TRIGGER look_at_seal AFTER UPDATE OF status, valid_until ON results FOR EACH ROW WHEN (((old.status IS DISTINCT FROM new.status) OR (old.valid_until IS DISTINCT FROM new.valid_until))) EXECUTE FUNCTION look_at_seal();
 
 CREATE TRIGGER note_agent AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.actor = 'agent'::text)) EXECUTE FUNCTION note_agent();
+
+CREATE TRIGGER note_handovers AFTER INSERT ON successors FOR EACH STATEMENT EXECUTE FUNCTION note_handovers();
 
 CREATE TRIGGER note_reopening AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.event = 'case.reopened'::text)) EXECUTE FUNCTION note_reopening();
 

@@ -11,10 +11,13 @@ from typing import Any
 from onehall.contracts import access
 from onehall.contracts.encounters import is_encounter
 from onehall.contracts.errors import NotFound, ServiceError
+from onehall.contracts.successors import HandoverHistory
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.casework.progress.queries import find
 from services.cases.casework.progress.views import encounters_view
+from services.cases.catalogue import handovers
 from services.cases.core import access_log, store
+from services.cases.core.responsibility import list_responsible
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
@@ -54,4 +57,7 @@ def _encounters(tx: Transaction, case: Case, *, is_by_code: bool) -> dict[str, A
         for entry in history
         if entry.sequence > 0 and entry.sequence not in undone and is_encounter(entry.event, entry.details)
     ]
-    return encounters_view(case, name, entries, is_by_code=is_by_code)
+    is_recorded = all(entry.responsible for entry in entries)
+    periods = HandoverHistory() if is_recorded else handovers.load_history(tx.session)
+    responsible = list_responsible(case, history, periods)
+    return encounters_view(case, name, entries, responsible, is_by_code=is_by_code)

@@ -15,6 +15,7 @@ from onehall.contracts.collection import list_ways
 from onehall.contracts.correction_reasons import with_reason
 from onehall.contracts.encounters import tells_opinion
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.core.responsibility import Responsible
 from services.cases.rules.workflow import step_conditions
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
@@ -61,11 +62,17 @@ def progress_view(
 
 
 def encounters_view(
-    case: Case, item_name: Mapping[str, str], entries: Iterable[Any], *, is_by_code: bool
+    case: Case,
+    item_name: Mapping[str, str],
+    entries: Iterable[Any],
+    responsible: Mapping[int, Responsible],
+    *,
+    is_by_code: bool,
 ) -> dict[str, Any]:
     """Return what `rating` needs to know about a case and the entries in which its applicant was served.
 
-    `is_by_code` says that the caller had the code of the case. They may then rate without signing in.
+    `is_by_code` says that the caller had the code of the case. They may then rate without signing in. `department` is
+    the stored one, as in events. Each encounter has the department that was `responsible` then, and its `region`.
     """
     return {
         "number": case.number,
@@ -73,6 +80,7 @@ def encounters_view(
         "item_name": item_name,
         "department": case.department,
         "region": case.region,
+        "township": case.township,
         "kind": case.kind,
         "applicant": case.applicant,
         "joint_item": case.joint_item,
@@ -84,6 +92,8 @@ def encounters_view(
                 "at": time_view(entry.at),
                 "channel": entry.channel,
                 "hall": entry.hall,
+                "responsible": responsible[entry.sequence].department,
+                "region": responsible[entry.sequence].region,
             }
             for entry in entries
         ],

@@ -10,7 +10,7 @@ from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.evidence import may_answer_evidence
-from onehall.contracts.regions import is_competent
+from onehall.contracts.regions import is_competent, is_of_other_township
 from services.cases.catalogue.evidence_kinds import holders_in
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core import store as cases
@@ -58,7 +58,7 @@ def is_source(tx: Transaction, evidence: Evidence) -> bool:
     case = cases.load_case(tx.session, evidence.number)
     if case is None or not roles.is_unrelated(tx.actor, case):
         return False
-    if roles.is_of_other_township(tx.actor, case):
+    if is_of_other_township(tx.actor, case.township):
         return False
     return (is_asked and tx.actor.region is None) or is_competent(tx.actor, evidence.source, case.region)
 

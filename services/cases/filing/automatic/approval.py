@@ -17,6 +17,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.grounds.domain import Ground, Grounds, Source
 from services.cases.core.holdings.queries import find_holder, lock_holder
+from services.cases.core.responsibility import with_responsible
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.requirements.ways import Facts
@@ -64,7 +65,7 @@ def approve_or_refer(
 def _approve(tx: Transaction, case: Case, granted: Mapping[str, Any], grounds: Grounds) -> CaseView:
     """Decide as an officer who confirms no warning, and who displaces no newer certificate."""
     cases.mark_automatic(tx.session, case.number)
-    outbox.amend(tx.session, case.event(CaseSubmitted, decision="approved"), sequence=1)
+    outbox.amend(tx.session, with_responsible(tx.session, case.event(CaseSubmitted, decision="approved")), sequence=1)
     officer = replace(
         SYSTEM, channel=case.channel, roles=(OFFICER,), department=case.department, successors=tx.places.successors
     )

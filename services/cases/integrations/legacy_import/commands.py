@@ -19,6 +19,7 @@ from services.cases.core.external_references.store import Reference
 from services.cases.core.handling import deadline_timers
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.parties import stated_company
+from services.cases.core.responsibility import with_responsible
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import import contacts, store
 from services.cases.integrations.legacy_import.assignees import Assignees
@@ -152,7 +153,7 @@ def take_over(tx: Transaction, ready: Sequence[ImportedCase], applicants: Sequen
         index_answers(tx, case, each.form)
         index_holder(tx, case, each.form)
         stated_company.record(tx, case, stated_company.find_code(each.legacy.item, each.form), notify=False)
-        outbox.add(tx.session, case.event(CaseTakenOver), sequence=1, actor=SYSTEM)
+        outbox.add(tx.session, with_responsible(tx.session, case.event(CaseTakenOver)), sequence=1, actor=SYSTEM)
         reminders.plan(tx, case, each.legacy.item)
         deadline_timers.schedule_next(tx, case)
     return replace(batch, new=saved)

@@ -178,6 +178,7 @@ class Case:
             region=self.region,
             kind=self.kind,
             applicant=self.applicant,
+            township=self.township or "-",
             **facts,
         )
 

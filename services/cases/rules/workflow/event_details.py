@@ -38,7 +38,7 @@ def details_of(action: Action, event: CaseEvent, context: ActionContext, moved: 
 
 
 _OF_EVERY_EVENT: Final = frozenset(
-    ("number", "item", "department", "region", "kind", "applicant", "decision", "score", "handler")
+    ("number", "item", "department", "region", "township", "kind", "applicant", "decision", "score", "handler")
 )
 
 

@@ -19,7 +19,6 @@ from onehall.contracts.errors import (
     NotPermitted,
     StepUpRequired,
 )
-from onehall.contracts.region_code import are_different_townships
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import (
     ADVISER,
@@ -194,7 +193,7 @@ def is_adviser(actor: Actor, case: Case) -> bool:
         return False
     if not (is_staff(actor) and actor.has_role(OFFICER) and regions.is_competent(actor, actor.department, case.region)):
         return False
-    if is_of_other_township(actor, case):
+    if regions.is_of_other_township(actor, case.township):
         return False
     asked = (party.partition("/") for party in case.advisers.split())
     return any(
@@ -208,19 +207,12 @@ def roles_for_actions(actor: Actor, case: Case) -> tuple[str, ...]:
     return roles_of(actor, case) or ((PARTNER,) if has_filed(actor, case) else ())
 
 
-def is_of_other_township(actor: Actor, case: Case) -> bool:
-    """A township's officers have its cases and those of the county, but not those of their neighbours."""
-    return are_different_townships(actor.township, case.township)
-
-
 def is_of_department(actor: Actor, case: Case) -> bool:
     """Return whether the actor's department decides or handles the case.
 
     If the region where the actor works is known, it must fit, too.
     """
-    if is_of_other_township(actor, case):
-        return False
-    return any(regions.is_competent(actor, each, case.region, case.item) for each in (case.department, case.handled_by))
+    return any(regions.is_competent(actor, code, region, case.item, case.township) for code, region in case.offices)
 
 
 def is_competent(actor: Actor, case: Case) -> bool:
