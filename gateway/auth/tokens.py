@@ -237,6 +237,7 @@ class Tokens:
                 client_name=claims.get("client_name"),
                 represents=tuple(claims.get("represents") or ()),
                 visitor=claims.get("visitor"),
+                leader_region=claims.get("region"),
             )
         except KeyError as error:
             raise TokenRefused("claims are missing") from error

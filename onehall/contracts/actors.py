@@ -39,7 +39,9 @@ FILE_SCOPE = "cases:file"
 names the service item."""
 _READS_CASES = "cases"
 _MORE_SCOPES = frozenset((WORK_SCOPE, FILE_SCOPE))
-STAFF_ROLES = ("clerk", "officer", "supervisor", "editor", "operator", "auditor")
+LEADER = "leader"
+"""The role of those who lead a city or a district. They read the report on their region, and no case."""
+STAFF_ROLES = ("clerk", "officer", "supervisor", "editor", "operator", "auditor", LEADER)
 """The roles of staff. If an account has several, they are always in this order. Supervisors and editors are also
 officers."""
 COMPANY_PREFIX = "company:"
@@ -113,6 +115,7 @@ class Actor:
       they belong or belonged within a year. It gives no right: their cases count as the actor's own.
     - `visitor`: the member who is at the counter while a clerk acts for their company.
     - `successors`: who has inherited whose work. Like `region`, it comes from the services and not from the request.
+    - `leader_region`: the city or district whose report a leader reads. It comes from the token. Ask `is_leader` first.
     """
 
     subject: str
@@ -134,11 +137,12 @@ class Actor:
     visitor: str | None = None
     township: str | None = None
     successors: Successors = field(default=NO_SUCCESSORS, repr=False)
+    leader_region: str | None = None
 
     def __post_init__(self) -> None:
         # such a client never gets the person's staff roles, department or hall, whatever its token says
         if self.is_of_stranger and (self.roles or self.department or self.hall):
-            for name, nothing in (("roles", ()), ("department", None), ("hall", None)):
+            for name, nothing in (("roles", ()), ("department", None), ("hall", None), ("leader_region", None)):
                 object.__setattr__(self, name, nothing)
 
     @property
@@ -212,6 +216,12 @@ class Actor:
         return self.has_role("operator") and not self.is_for_another and self.subject != self.client
 
     @property
+    def is_leader(self) -> bool:
+        """Whether this is a leader in person. Without a `leader_region` the role gives no right."""
+        is_in_person = not self.is_for_another and self.subject != self.client
+        return self.has_role(LEADER) and self.leader_region is not None and is_in_person
+
+    @property
     def is_company(self) -> bool:
         """Whether the request is made for a company, by a member or by a clerk."""
         return is_company(self.subject)
@@ -272,6 +282,7 @@ class Actor:
             client_name=fields.get("client_name"),
             represents=tuple(fields.get("represents", ())),
             visitor=fields.get("visitor"),
+            leader_region=fields.get("leader_region"),
         )
 
 

@@ -10,7 +10,7 @@ from onehall.contracts.actors import STAFF_ROLES, Actor
 from onehall.contracts.errors import Fault, NotPermitted
 from onehall.contracts.filters import is_part
 
-CLERK, OFFICER, SUPERVISOR, EDITOR, OPERATOR, AUDITOR = STAFF_ROLES
+CLERK, OFFICER, SUPERVISOR, EDITOR, OPERATOR, AUDITOR, LEADER = STAFF_ROLES
 
 EXCLUSIVE_ROLES = (OPERATOR, AUDITOR)
 """Roles that a person can only have without any other role. Somebody who runs or audits the platform must not work on
