@@ -50,6 +50,7 @@ accounts = Table(
     Column("joined_to", Text),
     Column("staff_number", Text),  # from a sheet of staff, which recognises the person by it
     Column("erased_at", Moment),  # when the last `account.erased` was published (`persons.account_closure`)
+    Column("region", Text),  # only a leader has one
 )
 
 Index(
