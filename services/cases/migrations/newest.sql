@@ -1005,6 +1005,11 @@ CREATE TABLE kiosks (
     revoked_at timestamp with time zone
 );
 
+CREATE TABLE listed_items (
+    code text NOT NULL,
+    list_name text NOT NULL
+);
+
 CREATE TABLE offer_lists (
     id uuid NOT NULL,
     item text NOT NULL,
@@ -1520,7 +1525,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0133');
+INSERT INTO alembic_version VALUES ('0134');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1803,6 +1808,9 @@ ALTER TABLE ONLY joint_parts
 
 ALTER TABLE ONLY kiosks
     ADD CONSTRAINT kiosks_pkey PRIMARY KEY (hall, device);
+
+ALTER TABLE ONLY listed_items
+    ADD CONSTRAINT listed_items_pkey PRIMARY KEY (code, list_name);
 
 ALTER TABLE ONLY offer_lists
     ADD CONSTRAINT offer_lists_pkey PRIMARY KEY (id);

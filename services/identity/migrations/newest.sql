@@ -110,6 +110,7 @@ CREATE TABLE accounts (
     paused_roles text[] DEFAULT '{}'::text[] NOT NULL,
     staff_number text,
     erased_at timestamp with time zone,
+    region text,
     CONSTRAINT accounts_assurance_check CHECK (((assurance >= 1) AND (assurance <= 3))),
     CONSTRAINT companies_cannot_sign_in CHECK (((NOT starts_with(subject, 'company:'::text)) OR ((password_hash IS NULL) AND (roles = '{}'::text[]))))
 );
@@ -847,7 +848,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0057');
+INSERT INTO alembic_version VALUES ('0058');
 
 INSERT INTO history VALUES (0);
 
