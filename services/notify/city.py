@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from datetime import datetime
 
 from chassis.db.database import Database
 from chassis.domain.city_replica import COPY, POLL_SECONDS
@@ -33,6 +34,12 @@ def list_inherited(department: str, region: str | None = None) -> list[str]:
     successors = current_successors()
     codes = successors.with_predecessors([department])
     return [code for code in codes if department in successors.list_competent(code, region)]
+
+
+def find_signer(department: str, published_at: datetime) -> str:
+    """Return the department that had the bulletins of `department` when a version was published."""
+    history = COPY.handover_history
+    return history.responsible(department, None, None, published_at) if history else department
 
 
 def hall_name(code: str | None) -> Text:

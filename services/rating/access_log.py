@@ -20,10 +20,12 @@ from services.rating.transaction import Transaction
 _OFFICER: Final = "officer"
 
 
-def log_rating_access(tx: Transaction, number: str, applicant: str, department: str, region: str, item: str) -> None:
+def log_rating_access(
+    tx: Transaction, number: str, applicant: str, department: str, region: str, item: str, township: str | None
+) -> None:
     """Report to the access log that the actor reads the ratings of a case that were given under a name. Clerks may read
     these ratings of every department."""
-    is_officers = is_competent(tx.actor, department, region, item)
+    is_officers = is_competent(tx.actor, department, region, item, township)
     role = next((each for each in tx.actor.roles_here if each == CLERK or is_officers), _OFFICER)
     _log_access(tx, [(applicant, access.RATING, number)], role)
 

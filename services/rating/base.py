@@ -17,6 +17,7 @@ from chassis.messaging import outbox
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.successors import HandoverHistory
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
 
@@ -47,7 +48,8 @@ class RatingBase(RegionalService):
     def _transaction(self, session: Session, actor: Actor) -> Transaction:
         calendars = published(self.settings.calendar_file)
         outbox.route_to_successors(session, self.places.successors)
-        return Transaction(session, actor, clock.now(), calendars, self.settings, self.places)
+        handovers = COPY.handover_history or HandoverHistory()
+        return Transaction(session, actor, clock.now(), calendars, self.settings, self.places, handovers)
 
 
 @cache

@@ -25,7 +25,7 @@ DEFAULT: Final = "rating-default"
 MAX_REVIEW_TIME: Final = timedelta(days=365)
 """How long a reopened case keeps its scheduled event. It gets a new day when it is decided again."""
 
-_DIMENSIONS: Final = "item, department, region, invited_at"
+_DIMENSIONS: Final = "item, coalesce(responsible, department) AS department, region, invited_at"
 _COUNT = text(
     f"""
     UPDATE ratings SET by_default_at = :now
@@ -41,7 +41,7 @@ _TAKE_BACK = text(
 # finds cases that were counted as fairly satisfied already, or will be on a scheduled day
 _COUNTED = text(
     """
-    SELECT department, region FROM ratings WHERE number = ANY (:numbers)
+    SELECT coalesce(responsible, department) AS department, region FROM ratings WHERE number = ANY (:numbers)
         AND (by_default_at IS NOT NULL OR EXISTS (SELECT FROM schedule WHERE name = :name AND key = number))
     """
 )

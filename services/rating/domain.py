@@ -11,18 +11,26 @@ from onehall.contracts import typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, Target, relation
 from onehall.contracts.errors import CaseNotClosed, Fault, InvalidInput, NotFound, NotPermitted
+from onehall.contracts.events import CaseEvent
 from onehall.contracts.regions import is_competent
 from services.rating.rating_record import GOOD
+from services.rating.townships import COUNTY, read_township
 
 SCORES: Final = (1, 2, 3, 4, 5)
 """The scores that people can give, from very dissatisfied (1) to very satisfied (5)."""
 
 MAX_COMMENT: Final = 1_000
 
+UNKNOWN: Final = "-"
+_STORED: Final = ("number", "item", "department", "region", "kind", "applicant")
+
 
 @dataclass(frozen=True, slots=True)
 class RatedCase:
-    """The data of a case that is saved together with its rating."""
+    """The data of a case that is saved together with its rating. The fields are those of a `CaseEvent`.
+
+    `department` is the stored one, from which competence is inherited. `responsible` has served, and is rated.
+    """
 
     number: str
     item: str
@@ -30,6 +38,18 @@ class RatedCase:
     region: str
     kind: str
     applicant: str
+    responsible: str = UNKNOWN
+    township: str = COUNTY
+
+    @classmethod
+    def from_view(cls, case: Mapping[str, Any], responsible: str) -> RatedCase:
+        return cls(**{name: case[name] for name in _STORED}, responsible=responsible, township=read_township(case))
+
+    @classmethod
+    def from_event(cls, event: CaseEvent) -> RatedCase:
+        # events of release 0.6 and older say neither who was responsible nor whether there is a township
+        township = read_township({"region": event.region}) if event.responsible == UNKNOWN else event.township
+        return cls(**{name: getattr(event, name) for name in _STORED}, responsible=event.responsible, township=township)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +89,7 @@ def require_ratable(case: Mapping[str, Any], actor: Actor) -> RatedCase:
         raise NotPermitted("rate")
     if case["status"] != "closed":
         raise CaseNotClosed(case["number"])
-    return RatedCase(**{field: case[field] for field in RatedCase.__slots__})
+    return RatedCase.from_view(case, UNKNOWN)
 
 
 def require_score(score: object) -> int:
@@ -92,7 +112,7 @@ def require_comment(comment: object) -> str | None:
     return typed.text(comment) or None
 
 
-def may_see(actor: Actor, department: str, region: str, case: Target) -> bool:
+def may_see(actor: Actor, department: str, region: str, case: Target, township: str | None = None) -> bool:
     """Return whether the actor may see the rating of a case. This is so for its author, every clerk, and the competent
     officers and API clients. Staff with a conflict of interest see none."""
     if actor.subject == actor.client:
@@ -106,7 +126,7 @@ def may_see(actor: Actor, department: str, region: str, case: Target) -> bool:
         return related is Relation.APPLICANT
     if actor.has_role("clerk"):
         return True
-    return actor.has_role("officer") and is_competent(actor, department, region, case.item)
+    return actor.has_role("officer") and is_competent(actor, department, region, case.item, township)
 
 
 def is_name(text: object) -> bool:

@@ -15,7 +15,9 @@ from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import end_of
 from services.rating.encounters.anonymization import detach
+from services.rating.encounters.responsibility_backfill import fill_responsible
 from services.rating.rectifications.anonymous_follow_up import ask_again
+from services.rating.rectifications.counters import follow_handovers
 from services.rating.statistics.snapshots import count_served, make_snapshot
 from services.rating.transaction import Transaction
 
@@ -36,6 +38,7 @@ def run_nightly_jobs(tx: Transaction, due: Due) -> None:
     tx.session.execute(_SET_TIMEOUT)
     if not due.data.get("is_detached"):
         tx.session.execute(_DETACH_LEGACY)
+        fill_responsible(tx)
         is_detached = not detach(tx)
         job_scheduler.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
         return
@@ -44,6 +47,7 @@ def run_nightly_jobs(tx: Transaction, due: Due) -> None:
     month = f"{tx.today:%Y-%m}"
     if due.data.get("asked") != month:
         ask_again(tx)
+    follow_handovers(tx)
     make_snapshot(tx)
     counted = count_served(tx, due.data.get("counted", "-infinity"))
     job_scheduler.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})

@@ -21,6 +21,7 @@ from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
 from services.rating.rectifications.store import find_of_case
+from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
 
@@ -31,7 +32,7 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     rating = store.load_rating(tx.session, number) if domain.is_name(number) else None
     if rating is None or not _may_see(tx, rating):
         raise NotFound("rating", number)
-    access_log.log_rating_access(tx, number, rating.applicant, rating.department, rating.region, rating.item)
+    _log_access(tx, rating)
     shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
     more = {
         "pictures": list_of_opinions(tx.session, [number]).get(number),
@@ -42,7 +43,12 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
 
 def _may_see(tx: Transaction, case: Row[Any]) -> bool:
     target = Target(case.applicant, case.item, joint_item=rated_parts.load_joint_item(tx, case.number))
-    return domain.may_see(tx.actor, case.department, case.region, target)
+    return domain.may_see(tx.actor, case.department, case.region, target, find_township(case.region, case.township))
+
+
+def _log_access(tx: Transaction, case: Row[Any]) -> None:
+    township = find_township(case.region, case.township)
+    access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region, case.item, township)
 
 
 def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str, Any]]:
@@ -94,7 +100,7 @@ def _may_view(tx: Transaction, owner_id: str) -> bool:
         return may_read_rating(tx.session, tx.actor, owner_id)
     if not _may_see(tx, case):
         return False
-    access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region, case.item)
+    _log_access(tx, case)
     return True
 
 

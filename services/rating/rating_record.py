@@ -5,10 +5,15 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Final
+from typing import Final, NamedTuple
 
 GOOD: Final = frozenset({3, 4, 5})
 """The scores that are not negative. After a score of 1 or 2, the department has to follow up."""
+
+
+class Office(NamedTuple):
+    department: str
+    region: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +25,8 @@ class Opinion:
     - `rater`: the account that is notified of an answer. It is None for an anonymous rating.
     - `about`: whether the rating is about the `service`, a `window`, the `hall` or the `platform`.
     - `place`: the venue, set if there was no case.
+    - `department`, `region` and `township`: where the case is stored, which decides who must answer a bad rating.
+    - `served_at`: who has served, if that may be somebody else.
     """
 
     id: str
@@ -40,6 +47,13 @@ class Opinion:
     about: str = "service"
     place: str | None = None
     pictures: tuple[str, ...] = ()
+    township: str | None = None
+    served_at: Office | None = None
+
+    @property
+    def rated(self) -> Office:
+        """The office for which the rating counts."""
+        return self.served_at or Office(self.department, self.region)
 
     @property
     def is_bad(self) -> bool:

@@ -49,13 +49,15 @@ ratings = Table(
     Column("hall", Text),
     Column("reasons", ARRAY(Text), nullable=False),
     Column("by_default_at", DateTime(timezone=True)),
+    Column("responsible", Text),
+    Column("township", Text),
 )
 
 # Version skew with 0.6: it still selects the column `ratings.counted`, which nothing uses. Drop the column afterwards.
 _INVITE = text(
     """
-    INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, sequence)
-    VALUES (:number, :item, :department, :region, :kind, :applicant, :at, 1)
+    INSERT INTO ratings (number, item, department, region, kind, applicant, responsible, township, invited_at, sequence)
+    VALUES (:number, :item, :department, :region, :kind, :applicant, nullif(:responsible, '-'), :township, :at, 1)
     ON CONFLICT (number) DO NOTHING
     RETURNING sequence
     """
@@ -64,11 +66,12 @@ _INVITE = text(
 _RATE = text(
     """
     INSERT INTO ratings (
-        number, item, department, region, kind, applicant, score, comment, channel, rated_at, sequence
+        number, item, department, region, kind, applicant, township, score, comment, channel, rated_at, sequence
     ) VALUES (
-        :number, :item, :department, :region, :kind, :applicant, :score, :comment, :channel, :at, 1
+        :number, :item, :department, :region, :kind, :applicant, :township, :score, :comment, :channel, :at, 1
     )
     ON CONFLICT (number) DO UPDATE SET
+        township = excluded.township,
         score = excluded.score,
         comment = excluded.comment,
         channel = excluded.channel,
@@ -81,7 +84,8 @@ _RATE = text(
 _REMIND = text(
     """
     UPDATE ratings SET sequence = sequence + 1 WHERE number = :number AND score IS NULL AND NOT is_anonymous
-    RETURNING number, item, department, region, kind, applicant, sequence
+    RETURNING number, item, department, region, kind, applicant, coalesce(responsible, '-'), coalesce(township, '-'),
+        sequence
     """
 )
 _IS_UNRATED = text("SELECT EXISTS (SELECT FROM ratings WHERE number = :number AND score IS NULL AND NOT is_anonymous)")

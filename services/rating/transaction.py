@@ -15,6 +15,7 @@ from chassis.domain.calendars import Calendars
 from chassis.domain.places import Places
 from chassis.domain.working_days import add_days, day_of
 from onehall.contracts.actors import Actor
+from onehall.contracts.successors import HandoverHistory
 from services.rating.settings import RatingSettings
 
 
@@ -29,6 +30,7 @@ class Transaction:
     calendars: Calendars
     settings: RatingSettings
     places: Places = field(default_factory=Places)
+    handovers: HandoverHistory = field(default_factory=HandoverHistory)
 
     @property
     def today(self) -> date:

@@ -317,6 +317,7 @@ _UNPUBLISHED_IN_CASE: Final = {
     "needs_call",
     "licence_ends_on",
     "referral_reasons",
+    "township",
 }
 
 

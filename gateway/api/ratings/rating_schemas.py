@@ -64,6 +64,7 @@ class PlaceFigures(RatingFigures):
     month: str | None = None
     department: str | None = None
     region: str | None = None
+    district: str | None = None
     item: str | None = None
     hall: str | None = None
     window: str | None = None
@@ -86,7 +87,10 @@ class PublicFigures(BaseModel):
     total: RatingFigures
     months: list[PlaceFigures]
     departments: list[PlaceFigures]
-    regions: list[PlaceFigures]
+    regions: list[PlaceFigures] = Field(description="each region with only its own services")
+    districts: list[PlaceFigures] = Field(
+        default=[], description="each district with its townships, or the townships if `region` is a district"
+    )
     items: list[PlaceFigures]
     halls: list[PlaceFigures]
     windows: list[PlaceFigures]

@@ -11,14 +11,14 @@ from typing import Any, Final
 
 from gateway.certificates import download
 from gateway.certificates.template_context import script_of
-from gateway.exports.statistics.queries import PublicStatistics, share
+from gateway.exports.statistics.queries import TABLES, PublicStatistics, share
 from gateway.i18n import Catalogue
 
 _TEMPLATE: Final = Path(__file__).parent / "report.typ"
 _CACHE_SIZE: Final = 100
 _cache: Final[dict[str, bytes]] = {}
 _MAX_ROWS: Final = 40
-_LISTS: Final = ("departments", "regions", "items", "halls", "channels")
+_SHARES: Final = ("good_rate", "answered_rate", "settled_rate")
 FOLLOWED: Final = ("answered_rate", "settled_rate", "in_time_rate", "satisfied_rate")
 """The names of the shares that say what departments have done about bad ratings (`gateway.api.ratings.rating_schemas`
 explains each)."""
@@ -72,7 +72,7 @@ def template_data(statistics: PublicStatistics, translate: Catalogue) -> dict[st
                     for score, count in scores.items()
                 ],
             },
-            *(_table(statistics, kind, translate) for kind in _LISTS if counted[kind]),
+            *(_table(statistics, kind, translate) for kind in TABLES if kind != "months" and counted[kind]),
         ],
         "notes-title": translate("public-figures.notes"),
         "notes": notes(statistics, translate),
@@ -85,7 +85,8 @@ def notes(statistics: PublicStatistics, translate: Catalogue) -> list[str]:
     smallest = statistics.counted["smallest_count"]
     rounded = [translate("public-figures.rounded", count=smallest)] if smallest > 1 else []
     by_default = [translate("public-figures.by-default")] if statistics.counted["total"].get("by_default") else []
-    return [*rounded, translate("public-figures.ranked"), translate("public-figures.answered"), *by_default]
+    explained = ("ranked", "responsible", "response-rate", "answered", "followed-rates", "parts")
+    return [*rounded, *(translate(f"public-figures.{name}") for name in explained), *by_default]
 
 
 def bar_of(count: int | None, whole: int | None) -> int:
@@ -96,13 +97,13 @@ def bar_of(count: int | None, whole: int | None) -> int:
 def _table(statistics: PublicStatistics, kind: str, translate: Catalogue) -> dict[str, Any]:
     return {
         "title": translate(f"public-figures.by-{kind}"),
-        "columns": [translate(f"public-figures.{name}") for name in (kind, "rated", "good_rate", "settled_rate")],
+        "columns": [translate(f"public-figures.{name}") for name in (kind, "rated", *_SHARES)],
         "rows": [_row(statistics, kind, row, translate) for row in statistics.counted[kind][:_MAX_ROWS]],
     }
 
 
 def _row(statistics: PublicStatistics, kind: str, row: Mapping[str, Any], translate: Catalogue) -> dict[str, Any]:
     code = row[kind.removesuffix("s")]
-    shares = [share(row, name, translate) for name in ("good_rate", "settled_rate")]
+    shares = [share(row, name, translate) for name in _SHARES]
     cells = [statistics.name(kind, code, translate), statistics.count(row["rated"], translate), *shares]
     return {"bar": round(100 * (row["good_rate"] or 0)), "cells": cells}

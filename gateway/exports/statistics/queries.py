@@ -9,11 +9,13 @@ from typing import Any, Final
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.responses.document_figures import DocumentFigures
 
 LISTS: Final[Mapping[str, str]] = {
     "months": "month",
     "departments": "department",
+    "districts": "district",
     "regions": "region",
     "items": "item",
     "halls": "hall",
@@ -21,6 +23,8 @@ LISTS: Final[Mapping[str, str]] = {
 }
 """The names of the lists of statistics. Each is mapped to the member of its rows that says what the row is about, such
 as `department`."""
+TABLES: Final = {kind: member for kind, member in LISTS.items() if kind != "regions"}
+"""The lists that the page and the PDF show. They have regions with their parts, and the files for spreadsheets both."""
 # in the order of the arguments of `cases.get_names`
 _NAMED: Final = ("departments", "regions", "items", "halls")
 
@@ -41,6 +45,10 @@ class PublicStatistics:
         the `code`."""
         if kind == "months":
             return translate.month(code)
+        if kind == "districts":
+            name = self.name("regions", code, translate)
+            has_parts = any(code in RegionCode(row["district"]).parents for row in self.counted["districts"])
+            return translate("public-figures.own", region=name) if has_parts else name
         if kind in self.names and code in self.names[kind]:
             return translate.pick(self.names[kind][code])
         return translate.word(LISTS[kind], code)
@@ -55,7 +63,11 @@ async def load(rpc: Rpc, filters: Mapping[str, str], *, with_documents: bool = F
     """Get the public statistics, and the names of everything in them. `filters` may have the filters `department`,
     `region` and `month`. If a filter is invalid, `counted["faults"]` says so."""
     counted = await rpc.call(rating.get_figures, *(filters.get(name) for name in ("department", "region", "month")))
+    if "districts" not in counted:
+        # Version skew with 0.6: it does not add townships to their districts
+        counted = counted | {"districts": [row | {"district": row["region"]} for row in counted["regions"]]}
     codes = {kind: {row[LISTS[kind]] for row in counted[kind]} for kind in _NAMED}
+    codes["regions"].update(row["district"] for row in counted["districts"])
     for kind in ("departments", "regions"):
         codes[kind].update(counted["known"][kind])
     if with_documents and not counted["faults"]:

@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
-from gateway.exports.statistics.queries import LISTS, PublicStatistics, load, share
+from gateway.exports.statistics.queries import TABLES, PublicStatistics, load, share
 from gateway.files.download_names import attachment, dated_attachment
 from gateway.files.xlsx import workbooks
 from gateway.pages.home.index import Part
@@ -83,7 +83,7 @@ async def show_statistics(page: ThisPage, filters: Filters) -> Response:
         share=partial(share, translate=page.translate),
         notes=monthly_report_pdf.notes(statistics, page.translate),
         bar_of=monthly_report_pdf.bar_of,
-        lists=LISTS,
+        lists=TABLES,
         followed=monthly_report_pdf.FOLLOWED,
         files=urlencode(valid_params),
     )

@@ -119,7 +119,8 @@ def shown_of(file: CaseFile) -> dict[str, Any]:
         for entry in file["history"]
         if is_encounter(entry["event"], entry.get("details")) and not entry.get("is_undone")
     ]
-    return {name: case[name] for name in facts} | {"is_by_code": False, "encounters": encounters}
+    township = {"township": case["township"]} if "township" in case else {}
+    return {name: case[name] for name in facts} | township | {"is_by_code": False, "encounters": encounters}
 
 
 def closing_in(encounters: list[dict[str, Any]]) -> dict[str, Any] | None:

@@ -12,6 +12,7 @@ from chassis.domain.working_days import Calendar
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.encounters import tells_opinion
+from onehall.contracts.region_code import RegionCode
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import answer_day, due_state
@@ -49,6 +50,8 @@ def case_view(case: Case, catalogue: Catalogue) -> CaseView:
         "appointment_on": iso(case.appointment_on),
         "tasks": list_tasks(case),
     }
+    if RegionCode(case.region).township != case.township:
+        view["township"] = None
     if case.awaits_applicant:
         view["awaits_applicant"] = True
     if case.is_automatic and case.reopened_at is None:

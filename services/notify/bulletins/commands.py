@@ -17,7 +17,7 @@ from onehall.contracts.events import ItemChanged
 from services.notify.bulletins import cross_posts, domain, file_store, store
 from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import CHANGE
-from services.notify.city import list_inherited
+from services.notify.city import current_successors, list_inherited
 
 PUBLISH: Final = "publish-bulletin"
 """The type of the scheduled event that publishes an approved bulletin at the chosen time."""
@@ -83,7 +83,8 @@ def announce_changed_item(session: Session, envelope: Envelope) -> None:
         "publish_at": None,
         "changes": event.changes.split(),
     }
-    store.add_public(session, envelope.id, event.department, content, envelope.time)
+    department = current_successors().current(event.department, event.region, event.item)
+    store.add_public(session, envelope.id, department, content, envelope.time)
 
 
 def lock(session: Session, actor: Actor, bulletin: str) -> BulletinState:

@@ -11,6 +11,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from services.notify.city import current_successors, list_inherited
 
 MAX_TOPICS: Final = 30
 """How many topics are offered to readers for filtering bulletins. The most frequent ones are taken."""
@@ -26,7 +27,7 @@ _SHOWN = """
 _LIST = text(
     f"""
     {_SHOWN} {_PUBLIC}
-        AND (CAST(:department AS text) IS NULL OR b.department = :department)
+        AND (CAST(:department AS text) IS NULL OR b.department = ANY (:departments))
         AND (CAST(:kind AS text) IS NULL OR v.content ->> 'kind' = :kind)
         AND (CAST(:topic AS text) IS NULL OR jsonb_exists(v.content -> 'topics', :topic))
         AND (CAST(:item AS text) IS NULL OR jsonb_exists(v.content -> 'items', :item))
@@ -44,7 +45,7 @@ _GET = text(
 _VERSIONS = text(
     "SELECT version, published_at FROM bulletin_versions WHERE bulletin = :id AND status = 'published' ORDER BY version"
 )
-_DEPARTMENTS = text(f"SELECT DISTINCT b.department {_PUBLIC} ORDER BY 1")
+_DEPARTMENTS = text(f"SELECT DISTINCT b.department {_PUBLIC}")
 _TOPICS = text(
     f"""
     WITH used AS (SELECT jsonb_array_elements_text(v.content -> 'topics') AS topic {_PUBLIC})
@@ -56,7 +57,7 @@ _TOPICS = text(
 @dataclass(frozen=True, slots=True)
 class Filters:
     """The filters of a search for bulletins. A field that is None sets no condition. A bulletin must contain all words
-    of `q`."""
+    of `q`. A `department` also finds the bulletins that it has inherited."""
 
     q: str | None = None
     kind: str | None = None
@@ -69,6 +70,7 @@ def list_rows(session: Session, filters: Filters, after: tuple[datetime, str] | 
     """List the public bulletins that fit the search. Those that were published or corrected last come first."""
     at, bulletin = after or (None, None)
     values = {name: getattr(filters, name) for name in ("kind", "department", "topic", "item")}
+    values["departments"] = list_inherited(filters.department or "")
     words = (filters.q or "").casefold().split()
     return session.execute(_LIST, values | {"words": words, "at": at, "id": bulletin, "limit": limit}).all()
 
@@ -83,7 +85,8 @@ def list_versions(session: Session, bulletin: str) -> Sequence[Any]:
 
 def list_facets(session: Session) -> dict[str, list[str]]:
     """Return the departments and topics by which readers can filter the bulletins."""
+    successors = current_successors()
     return {
-        "departments": list(session.execute(_DEPARTMENTS).scalars()),
+        "departments": sorted({successors.current(code, None) for code in session.execute(_DEPARTMENTS).scalars()}),
         "topics": list(session.execute(_TOPICS, {"most": MAX_TOPICS}).scalars()),
     }

@@ -12,7 +12,7 @@ from onehall.contracts.errors import NotFound
 from services.notify.bulletins import cross_posts, domain, file_store, files, public_search, store, views
 from services.notify.bulletins.public_search import Filters
 from services.notify.bulletins.views import NamesOf
-from services.notify.city import list_inherited
+from services.notify.city import current_successors, list_inherited
 from services.notify.queries import decode_cursor, encode_cursor
 
 _MAX_PAGE_SIZE = 100
@@ -66,7 +66,7 @@ def get_of_department(database: Database, actor: Actor, bulletin: str, names_of:
     state = store.state_of(row)
     is_own = actor.subject in state.authors
     return views.of_department(row, state, names_of) | {
-        "department": department,
+        "department": current_successors().current(department, None),
         "revision": state.revision,
         "version": state.version,
         "reason": row.reason,

@@ -9,6 +9,7 @@ from chassis.util.timestamps import time_view
 from services.notify.bulletins.domain import PUBLISHED, WITHDRAWN, BulletinState
 from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.bulletins.validation import CHANGE
+from services.notify.city import find_signer
 from services.notify.rendering import ItemNames
 
 NamesOf = Callable[[str], ItemNames]
@@ -67,7 +68,7 @@ def _facts(row: Any) -> dict[str, Any]:
         "id": row.id,
         "status": WITHDRAWN if row.withdrawn_at else PUBLISHED,
         "kind": row.content["kind"],
-        "department": row.department,
+        "department": find_signer(row.department, row.version_published_at),
         "region": row.content["region"],
         "topics": row.content["topics"],
         "version": row.version,

@@ -38,7 +38,11 @@ _SERVED = text(
         SELECT contacts, department, region, item, hall, max(at) AS served_at, row_number() OVER (
             PARTITION BY contacts, department, region, item, hall ORDER BY max(at) DESC, applicant
         ) AS place
-        FROM encounters
+        FROM (
+            SELECT coalesce(responsible, department) AS department, region, item, hall, applicant, event, channel, at,
+                is_rated
+            FROM encounters
+        ) AS served
         JOIN unnest(CAST(:departments AS text[]), CAST(:regions AS text[]), CAST(:since AS timestamptz[]))
             AS due (department, region, since) USING (department, region)
         JOIN unnest(CAST(:contacts AS text[])) AS contacts ON strpos(contacts, CASE

@@ -24,7 +24,7 @@ from services.rating.encounters.pending_anonymous_ratings import PendingRating
 from services.rating.encounters.rating_content import contacts_behind, generalizations_of
 from services.rating.encounters.score_reasons import HANDLING
 from services.rating.pictures import store as pictures
-from services.rating.rating_record import Opinion
+from services.rating.rating_record import Office, Opinion
 from services.rating.rating_side_effects import follow
 from services.rating.transaction import Transaction
 
@@ -37,7 +37,7 @@ def detach(tx: Transaction) -> bool:
     ratings any more. This happens in random order. Return whether there are more for another transaction."""
     burst_detection.forget_refused(tx)
     held, due = anonymity_hold.list_all(tx), pending_anonymous_ratings.list_due(tx)
-    anonymity_sets = find_anonymity_sets(tx, [*held, *due])
+    anonymity_sets = find_anonymity_sets(tx, [*held, *due, *(_inherited(tx, each) for each in (*held, *due))])
     ready = [each.rating.id for each in (*held, *due) if disclosed_form(tx, each, anonymity_sets) is not None]
     chosen = set(random.sample(ready, min(len(ready), BATCH_SIZE)))
     late = set(ready) - chosen
@@ -56,6 +56,9 @@ def detach(tx: Transaction) -> bool:
     with with_new_request_ids():
         for each, rating in detached:
             opinion = opinion_of(rating, each.channel if anonymity_sets.hide_channel(each, rating) else "")
+            if rating.department != each.rating.department:
+                # the successor must answer, but has not served
+                opinion = replace(opinion, served_at=Office("", rating.region))
             _publish(tx, each, rating, replace(opinion, pictures=tuple(sent.get(rating.id, ()))))
     # leave out places where few cases were closed, because the changed count would show who has rated
     closings = [
@@ -71,7 +74,9 @@ def disclosed_form(tx: Transaction, each: PendingRating, anonymity_sets: Anonymi
     rating = replace(each.rating, id=anonymous_store.new_id(), month=tx.today.replace(day=1))
     if rating.place is not None:
         return rating
-    for disclosed in (rating, replace(rating, hall=None), _without_item_and_hall(rating)):
+    vaguest = _without_item_and_hall(rating)
+    inherited = replace(vaguest, department=_inherited(tx, each).rating.department)
+    for disclosed in (rating, replace(rating, hall=None), vaguest, inherited):
         if anonymity_sets.hide(each, disclosed):
             content = next(
                 content
@@ -80,6 +85,12 @@ def disclosed_form(tx: Transaction, each: PendingRating, anonymity_sets: Anonymi
             )
             return replace(disclosed, said=content)
     return None
+
+
+def _inherited(tx: Transaction, pending: PendingRating) -> PendingRating:
+    """A closed office serves nobody any more, so its last ratings can only hide among those of its successor."""
+    successor = tx.places.successors.current(pending.rating.department, pending.rating.region)
+    return replace(pending, rating=replace(pending.rating, department=successor))
 
 
 def _without_item_and_hall(rating: AnonymousRating) -> AnonymousRating:

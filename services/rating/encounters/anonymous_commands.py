@@ -38,7 +38,7 @@ def rate_anonymously(
         raise CaseAlreadyRated(case.number)
     month = tx.today.replace(day=1)
     rating = AnonymousRating(
-        anonymous_store.new_id(), content, case.department, case.region, month, case.item, encounter.hall
+        anonymous_store.new_id(), content, case.responsible, encounter.region, month, case.item, encounter.hall
     )
     return save(tx, rating, origin, pictures, encounter=encounter.rating, rater=rater)
 

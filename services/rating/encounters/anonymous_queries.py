@@ -9,15 +9,16 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import department_values, in_department
-from chassis.domain.region_filter import in_area
+from chassis.domain.region_filter import township_or_area
 from onehall.contracts.actors import Actor
-from onehall.contracts.regions import area_of, is_competent
+from onehall.contracts.regions import is_competent
 from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating, rating_of
+from services.rating.townships import find_township, in_township
 
 _PAGE: Final = text(
     f"""
     SELECT {", ".join(COLUMNS)} FROM anonymous_ratings
-    WHERE {in_department()} AND {in_area()} AND (month, id) < (:month, :after)
+    WHERE {in_department()} AND {in_township("NULL")} AND (month, id) < (:month, :after)
     ORDER BY month DESC, id DESC LIMIT :limit
     """  # noqa: S608 - the names are our own
 )
@@ -33,7 +34,7 @@ def may_read(actor: Actor) -> bool:
 def list_page(session: Session, actor: Actor, after: tuple[date, str], limit: int) -> list[AnonymousRating]:
     """Return one page of the anonymous ratings that an officer may read, the latest months first. Within a month the
     order is random."""
-    whose = department_values(actor) | {"area": area_of(actor)}
+    whose = department_values(actor) | {"area": township_or_area(actor)}
     rows = session.execute(_PAGE, whose | {"month": after[0], "after": after[1], "limit": limit})
     return [rating_of(row) for row in rows]
 
@@ -41,4 +42,6 @@ def list_page(session: Session, actor: Actor, after: tuple[date, str], limit: in
 def may_read_rating(session: Session, actor: Actor, rating: str) -> bool:
     """Return whether an anonymous rating with this id exists and the actor may read it."""
     where = session.execute(_WHERE, {"id": rating}).one_or_none() if may_read(actor) else None
-    return where is not None and is_competent(actor, where.department, where.region, where.item)
+    if where is None:
+        return False
+    return is_competent(actor, where.department, where.region, where.item, find_township(where.region, None))

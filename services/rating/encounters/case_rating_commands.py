@@ -14,13 +14,13 @@ from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import CaseAlreadyRated
-from onehall.contracts.events import CaseClosed, CaseEvent, CaseReopened, RatingGiven, RatingInvited, RatingReminded
+from onehall.contracts.events import CaseClosed, CaseReopened, RatingGiven, RatingInvited, RatingReminded
 from services.rating import default_ratings, domain, rated_parts, store
 from services.rating.domain import RatedCase
 from services.rating.encounters import pending_anonymous_ratings
 from services.rating.encounters import store as encounters
 from services.rating.encounters.rating_content import RatingContent
-from services.rating.rating_record import Opinion
+from services.rating.rating_record import Office, Opinion
 from services.rating.rating_side_effects import follow
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
@@ -36,7 +36,7 @@ def invite_to_rate(tx: Transaction, envelope: Envelope) -> None:
     """
     closed = envelope.data
     assert isinstance(closed, CaseClosed)  # noqa: S101 - on_event selects by type
-    case = _rated_case(closed)
+    case = RatedCase.from_event(closed)
     sequence = store.insert_invitation(tx.session, case, tx.now)
     if sequence is not None:
         system = replace(SYSTEM, channel=envelope.channel)
@@ -54,11 +54,7 @@ def wait_for_decision(tx: Transaction, envelope: Envelope) -> None:
     reopened = envelope.data
     assert isinstance(reopened, CaseReopened)  # noqa: S101 - on_event selects by type
     job_scheduler.cancel(tx.session, REMINDER, reopened.number)
-    default_ratings.pause(tx, _rated_case(reopened))
-
-
-def _rated_case(event: CaseEvent) -> RatedCase:
-    return RatedCase(**{field: getattr(event, field) for field in RatedCase.__slots__})
+    default_ratings.pause(tx, RatedCase.from_event(reopened))
 
 
 def remind_to_rate(tx: Transaction, due: Due) -> None:
@@ -76,13 +72,24 @@ def rate_case(tx: Transaction, case: Mapping[str, Any], score: object, comment: 
     comment stays in this service."""
     rated = domain.require_ratable(case, tx.actor)
     given, text = domain.require_score(score), domain.require_comment(comment)
+    rated = replace(rated, responsible=_find_closing_department(tx, rated))
     save_closing(tx, rated, given, text)
-    encounter, hall = encounters.mark_closing(tx.session, rated.number)
+    encounter, hall = encounters.mark_closing(tx.session, rated)
     rated_parts.save(tx, case)
     opinion = named_opinion(tx, rated, RatingContent(given, text))
-    follow(tx, replace(opinion, encounter=encounter, hall=hall))
+    follow(tx, replace(opinion, encounter=encounter, hall=hall, served_at=Office(rated.responsible, rated.region)))
     default_ratings.take_back(tx, rated.number)
     return rating_view(rated.number, given, text, tx.now)
+
+
+def _find_closing_department(tx: Transaction, case: RatedCase) -> str:
+    """Return who has closed the case. `case` names the department that has it today."""
+    closing = encounters.find_closing(tx.session, case.number)
+    if closing is None:
+        # its event has not arrived, so it was closed a moment ago
+        return case.department
+    recorded: str | None = closing.responsible
+    return recorded or tx.handovers.responsible(closing.department, closing.region, case.item, closing.at)
 
 
 def save_closing(tx: Transaction, case: RatedCase, score: int, comment: str | None) -> None:
@@ -119,4 +126,5 @@ def named_opinion(tx: Transaction, case: RatedCase, content: RatingContent) -> O
         reasons=content.reasons,
         comment=content.comment,
         about=content.about,
+        township=case.township,
     )

@@ -32,7 +32,7 @@ from services.rating.encounters.rating_content import RatingContent, require_con
 from services.rating.encounters.views import named_view
 from services.rating.pictures.commands import of_change, require_pictures
 from services.rating.pictures.views import pictures_view
-from services.rating.rating_record import Opinion
+from services.rating.rating_record import Office, Opinion
 from services.rating.rating_side_effects import follow
 from services.rating.rectifications.queries import answer_day
 from services.rating.transaction import Transaction
@@ -45,8 +45,10 @@ def save_encounter(tx: Transaction, envelope: Envelope) -> None:
     assert isinstance(event, CaseEvent)  # noqa: S101 - on_event selects by type
     if not is_encounter(event.type, event.to_data()):
         return
-    case = RatedCase(**{field: getattr(event, field) for field in RatedCase.__slots__})
-    encounter = Encounter(case, envelope.sequence, event.type, envelope.channel, envelope.time, envelope.hall)
+    case = RatedCase.from_event(event)
+    encounter = Encounter(
+        case, envelope.sequence, event.type, envelope.channel, envelope.time, case.region, envelope.hall
+    )
     store.save(tx.session, encounter, tx.now)
 
 
@@ -153,4 +155,5 @@ def _event(
 
 def _opinion(tx: Transaction, encounter: Encounter, content: RatingContent) -> Opinion:
     opinion = named_opinion(tx, encounter.case, content)
-    return replace(opinion, id=encounter.rating, encounter=encounter.sequence, hall=encounter.hall)
+    served_at = Office(encounter.case.responsible, encounter.region)
+    return replace(opinion, id=encounter.rating, encounter=encounter.sequence, hall=encounter.hall, served_at=served_at)

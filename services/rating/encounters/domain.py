@@ -25,7 +25,7 @@ class Encounter:
     """An entry in the history of a case in which its applicant was served, so that they can rate it.
 
     `is_closing` is true for the entry in which the case was closed for the first time. The applicant is invited to rate
-    it.
+    it. `region` is where they were served, which differs from the case's after a transfer.
     """
 
     case: RatedCase
@@ -33,6 +33,7 @@ class Encounter:
     event: str
     channel: str
     at: datetime
+    region: str
     hall: str | None = None
     is_closing: bool = False
 
@@ -55,15 +56,16 @@ def rating_id(number: str, encounter: int | None) -> str:
 
 
 def encounters_in(shown: Mapping[str, Any]) -> list[Encounter]:
-    case = RatedCase(**{field: shown[field] for field in RatedCase.__slots__})
     closings = [entry["sequence"] for entry in shown["encounters"] if entry["event"] == CLOSING]
+    # Version skew with 0.6: its encounters have neither `responsible` nor `region`
     return [
         Encounter(
-            case=case,
+            case=RatedCase.from_view(shown, entry.get("responsible", shown["department"])),
             sequence=entry["sequence"],
             event=entry["event"],
             channel=entry["channel"],
             at=datetime.fromisoformat(entry["at"]),
+            region=entry.get("region", shown["region"]),
             hall=entry["hall"],
             is_closing=entry["sequence"] in closings[:1],
         )

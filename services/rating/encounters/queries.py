@@ -27,6 +27,7 @@ from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
 from services.rating.rectifications import store as rectifications
 from services.rating.rectifications.queries import answer_day
+from services.rating.townships import find_township, read_township
 from services.rating.transaction import Transaction
 
 _CURSOR_KEY: Final = re.compile("([0-9]{4}-[0-9]{2}-[0-9]{2}) ([0-9a-f]{32})")
@@ -41,13 +42,16 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
     """
     actor, number, applicant = tx.actor, shown["number"], shown["applicant"]
     is_own = not shown["is_by_code"] and actor.subject == applicant and actor.speaks_for_applicant
+    township = find_township(shown["region"], read_township(shown))
     may_see_ratings = is_own or (
         not shown["is_by_code"]
-        and may_see(actor, shown["department"], shown["region"], Target(applicant, shown["item"]))
+        and may_see(actor, shown["department"], shown["region"], Target(applicant, shown["item"]), township)
     )
     named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
     if named and may_see_ratings:
-        access_log.log_rating_access(tx, number, applicant, shown["department"], shown["region"], shown["item"])
+        access_log.log_rating_access(
+            tx, number, applicant, shown["department"], shown["region"], shown["item"], township
+        )
     encounters, may_know = encounters_in(shown), is_own or shown["is_by_code"]
     rated = store.list_rated(tx.session, number) if may_know else set()
     anonymous = (

@@ -17,22 +17,28 @@ from chassis.db.prepared_statements import Prepared
 from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.encounters import CLOSING
+from services.rating.domain import RatedCase
 from services.rating.encounters.domain import Encounter, rating_id
 from services.rating.encounters.rating_content import RatingContent
 
 _MAX_DIGITS: Final = 10
 """The sequence of an entry in a case's history always has fewer digits than this."""
 
-_COLUMNS: Final = "number, sequence, event, item, department, region, kind, applicant, channel, hall, at, kept_at"
+_COLUMNS: Final = (
+    "number, sequence, event, item, department, region, kind, applicant, channel, hall, at, kept_at,"
+    " responsible, township"
+)
 _VALUES: Final = (
-    ":number, :sequence, :event, :item, :department, :region, :kind, :applicant, :channel, :hall, :at, :kept_at"
+    ":number, :sequence, :event, :item, :department, :region, :kind, :applicant, :channel, :hall, :at, :kept_at,"
+    " nullif(:responsible, '-'), :township"
 )
 
 # events of release 0.1 do not have the hall, so take it from the case that is shown
 _CLAIM = text(
     f"""
     INSERT INTO encounters ({_COLUMNS}, is_rated) VALUES ({_VALUES}, true)
-    ON CONFLICT (number, sequence) DO UPDATE SET is_rated = true, hall = excluded.hall
+    ON CONFLICT (number, sequence) DO UPDATE SET is_rated = true, hall = excluded.hall,
+        responsible = excluded.responsible, township = excluded.township
     WHERE NOT encounters.is_rated
     RETURNING true
     """  # noqa: S608 - the names are our own
@@ -55,7 +61,7 @@ _FORGET = text("DELETE FROM encounters WHERE number = :number AND sequence = :se
 _MARK_CLOSING = text(
     f"""
     WITH closing AS (
-        UPDATE encounters SET is_rated = true
+        UPDATE encounters SET is_rated = true, responsible = :responsible
         WHERE number = :number
             AND sequence = (SELECT min(sequence) FROM encounters WHERE number = :number AND event = '{CLOSING}')
         RETURNING number, sequence, hall
@@ -64,6 +70,10 @@ _MARK_CLOSING = text(
     )
     SELECT sequence, hall FROM closing
     """  # noqa: S608 - the names are our own
+)
+_CLOSING = text(
+    "SELECT department, region, responsible, at FROM encounters"  # noqa: S608
+    f" WHERE number = :number AND event = '{CLOSING}' ORDER BY sequence LIMIT 1"
 )
 _SET_CONTENT: Final = "score = :score, about = :about, served_by = :window, reasons = :reasons, comment = :comment"
 _ADD = text(
@@ -107,9 +117,10 @@ _OWN = text(
 )
 _RATED_CASE = text(
     """
-    SELECT number, item, department, region, applicant FROM ratings WHERE number = :rating AND score IS NOT NULL
+    SELECT number, item, department, region, township, applicant FROM ratings
+    WHERE number = :rating AND score IS NOT NULL
     UNION ALL
-    SELECT number, item, department, region, applicant FROM encounters JOIN encounter_ratings USING (number)
+    SELECT number, item, department, region, township, applicant FROM encounters JOIN encounter_ratings USING (number)
     WHERE number = :number AND encounter = :encounter AND encounters.sequence = encounter
     """
 )
@@ -159,10 +170,14 @@ def claim(session: Session, encounter: Encounter, now: datetime) -> bool:
     return session.execute(_CLAIM, _values(encounter, now)).scalar_one_or_none() is not None
 
 
-def mark_closing(session: Session, number: str) -> tuple[int | None, str | None]:
+def find_closing(session: Session, number: str) -> Row[Any] | None:
+    return session.execute(_CLOSING, {"number": number}).one_or_none()
+
+
+def mark_closing(session: Session, case: RatedCase) -> tuple[int | None, str | None]:
     """Mark the closing of a case, the entry in which it was closed, as rated. Return the sequence of this entry and its
     hall, or None for both if the event about it has not arrived yet."""
-    row = session.execute(_MARK_CLOSING, {"number": number}).one_or_none()
+    row = session.execute(_MARK_CLOSING, {"number": case.number, "responsible": case.responsible}).one_or_none()
     return (None, None) if row is None else (row.sequence, row.hall)
 
 
@@ -215,8 +230,8 @@ def list_own(session: Session, actor: Actor, numbers: list[str]) -> list[Rating]
 
 
 def get_rated_case(session: Session, rating: str) -> Row[Any] | None:
-    """Return the case of a rating that was given under a name, with its `number`, `item`, `department`, `region` and
-    `applicant`. Return None if there is no such rating."""
+    """Return the case of a rating that was given under a name, with its `number`, `item`, `department`, `region`,
+    `township` and `applicant`. Return None if there is no such rating."""
     number, _, encounter = rating.rpartition("-")
     sequence = int(encounter) if encounter.isdecimal() and len(encounter) < _MAX_DIGITS else None
     values = {"rating": rating, "number": number, "encounter": sequence}
@@ -244,5 +259,5 @@ def _content_values(content: RatingContent) -> dict[str, Any]:
 
 
 def _values(encounter: Encounter, now: datetime) -> dict[str, Any]:
-    own = {name: getattr(encounter, name) for name in ("sequence", "event", "channel", "hall", "at")}
+    own = {name: getattr(encounter, name) for name in ("sequence", "event", "channel", "hall", "at", "region")}
     return asdict(encounter.case) | own | {"kept_at": now}

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any, Final
 
@@ -128,7 +128,8 @@ def _require_venue(tx: Transaction, venue_id: object) -> Venue:
     row = tx.session.execute(_GET, {"id": venue_id}).one_or_none() if domain.is_name(venue_id) else None
     if row is None:
         raise NotFound("place", str(venue_id)[:MAX_CODE])
-    return _venue(row)
+    venue = _venue(row)
+    return replace(venue, department=tx.places.successors.current(venue.department, venue.region))
 
 
 def _require_officer(tx: Transaction, action: str) -> dict[str, str | None]:

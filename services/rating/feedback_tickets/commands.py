@@ -242,12 +242,14 @@ def _is_by_staff(tx: Transaction, ticket: Ticket) -> bool:
 
 def _enter(tx: Transaction, ticket: Ticket, action: str, role: str, text: str | None) -> None:
     is_staff = _is_by_staff(tx, ticket)
+    # staff of a closed office go on working until they are moved, in the name of its successor
+    department = tx.actor.department and tx.places.successors.current(tx.actor.department, ticket.region)
     entry = Entry(
         sequence=ticket.sequence,
         at=tx.now,
         action=action,
         role=role,
-        department=tx.actor.department if is_staff else None,
+        department=department if is_staff else None,
         # whoever acts for the person who asks has typed the text for them
         actor=tx.actor.subject if is_staff else None if tx.actor.speaks_for_applicant else tx.actor.act,
         text=text,

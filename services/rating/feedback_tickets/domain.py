@@ -17,6 +17,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Relation, Target, relation
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.regions import is_competent
+from onehall.contracts.successors import Successors
+from services.rating.townships import find_township
 
 RECTIFICATION: Final = "rectification"
 MESSAGE: Final = "message"
@@ -61,6 +63,8 @@ class Ticket:
     - `reviewer`: the department that may have to review the work. It is never the one that does it.
     - `due_on`: the last day of the present time limit, or `HIDDEN_DUE_ON`.
     - `channel` and `window`: where the rating was given, if the ticket follows one.
+    - `township`: see `services.rating.townships`.
+    - `counted_for`: the department in whose figures a rectification is, if that is not `department`.
     """
 
     id: str
@@ -85,6 +89,12 @@ class Ticket:
     sequence: int = 0
     channel: str | None = None
     window: str | None = None
+    township: str | None = None
+    counted_for: str | None = None
+
+    def find_responsible(self, successors: Successors) -> str | None:
+        """Return the department that has the ticket today."""
+        return self.department and successors.current(self.department, self.region, self.item)
 
     @property
     def last_day(self) -> date | None:
@@ -146,11 +156,12 @@ def parties_of(actor: Actor, ticket: Ticket, joint_item: str | None = None) -> f
         return frozenset()
     found = set()
     if actor.has_role("officer"):
-        if is_competent(actor, ticket.department, ticket.region, ticket.item):
+        township = find_township(ticket.region, ticket.township)
+        if is_competent(actor, ticket.department, ticket.region, ticket.item, township):
             found.add(DEPARTMENT)
             if actor.has_role("supervisor"):
                 found.add(SUPERVISOR)
-        elif is_competent(actor, ticket.reviewer, ticket.region) and actor.has_role("supervisor"):
+        elif is_competent(actor, ticket.reviewer, ticket.region, township=township) and actor.has_role("supervisor"):
             found.add(REVIEWER)
     return frozenset(found)
 

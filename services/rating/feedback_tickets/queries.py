@@ -8,10 +8,10 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.department_filter import Competence
+from chassis.domain.region_filter import township_or_area
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
-from onehall.contracts.regions import area_of
 from services.rating.feedback_tickets import store
 from services.rating.feedback_tickets.domain import (
     MESSAGE,
@@ -51,12 +51,12 @@ def list_work(
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(FILTERS))])
     size, after = require_limit(limit), _parse_cursor_key(decode(cursor, _is_cursor_key))
     handler = tx.actor.subject if shown == MINE else None
-    work = store.Work(kind, competence, area_of(tx.actor), handler, tx.actor.represents)
+    work = store.Work(kind, competence, township_or_area(tx.actor), handler, tx.actor.represents)
     if shown != TO_REVIEW:
         found = store.list_open(tx.session, work, after, size + 1)
     else:
         found = store.list_to_review(tx.session, work, after, size + 1) if tx.actor.has_role(SUPERVISOR) else []
-    return page(found, size, key=_key, view=view or (lambda ticket: ticket_view(ticket, tx.actor)))
+    return page(found, size, key=_key, view=view or (lambda ticket: ticket_view(tx, ticket)))
 
 
 def count_work(tx: Transaction) -> dict[str, int]:
@@ -64,7 +64,7 @@ def count_work(tx: Transaction) -> dict[str, int]:
     and rectifications after bad ratings."""
     competence = _require_department(tx.actor)
     kinds = (MESSAGE, RECTIFICATION)
-    return store.count_open(tx.session, kinds, competence, area_of(tx.actor), tx.actor.represents, MAX_COUNTED)
+    return store.count_open(tx.session, kinds, competence, township_or_area(tx.actor), tx.actor.represents, MAX_COUNTED)
 
 
 def _require_department(actor: Actor) -> Competence:
@@ -84,7 +84,7 @@ def described(tx: Transaction, ticket: Ticket, steps: Mapping[str, Step]) -> dic
     """
     entries: list[Entry] = store.list_entries(tx.session, ticket.id)
     parties = parties_of(tx.actor, ticket)
-    return ticket_view(ticket, tx.actor) | {
+    return ticket_view(tx, ticket) | {
         "actions": allowed(steps, ticket, parties),
         "history": [entry_view(entry) for entry in entries],
     }

@@ -16,13 +16,14 @@ from chassis.domain.staff_posts import Post
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.regions import is_competent
 from services.rating.feedback_tickets.domain import Ticket
+from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 
 BATCH: Final = 100
 """How many tickets one transaction may release."""
 
 _TAKEN = """
-    SELECT id, department, region, item, (
+    SELECT id, department, region, item, township, (
         SELECT max(at) FROM matter_entries
         WHERE matter = matters.id AND actor = :account AND action IN ('claim', 'verify')
     ) AS since
@@ -74,4 +75,5 @@ def _keeps(tx: Transaction, post: Post, row: Row[Any]) -> bool:
     """
     is_newer = post.left_at is None or (row.since is not None and row.since > post.left_at)
     actor = post.actor(tx.places)
-    return is_newer and actor.has_role("officer") and is_competent(actor, row.department, row.region, row.item)
+    is_theirs = is_competent(actor, row.department, row.region, row.item, find_township(row.region, row.township))
+    return is_newer and actor.has_role("officer") and is_theirs

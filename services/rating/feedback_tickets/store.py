@@ -11,8 +11,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence, in_department
-from chassis.domain.region_filter import in_area
 from services.rating.feedback_tickets.domain import Entry, Ticket
+from services.rating.townships import in_township
 
 _COLUMNS: Final = tuple(field.name for field in fields(Ticket))
 # in quotation marks, because "window" is a keyword of SQL
@@ -40,7 +40,7 @@ _ENTRIES = text(
 class Work:
     """The filters for a list of open work: citizens' messages, or rectifications after bad ratings.
 
-    These are the department, the area (`chassis.domain.region_filter`), and the officer to whom the work is assigned
+    These are the department, the area (`region_filter.township_or_area`), and the officer to whom the work is assigned
     (`handler`), if only theirs is requested. `represents` are the accounts with which the reader has a conflict of
     interest.
     """
@@ -59,7 +59,7 @@ _HAS_NO_CONFLICT: Final = "(is_anonymous OR asker IS NULL OR asker <> ALL (CAST(
 def _open_of(whose: str) -> str:
     return f"""
         SELECT {_LISTED} FROM matters
-        WHERE kind = :kind AND {whose} AND closed_at IS NULL AND {in_area()} AND {_HAS_NO_CONFLICT}
+        WHERE kind = :kind AND {whose} AND closed_at IS NULL AND {in_township()} AND {_HAS_NO_CONFLICT}
             AND (CAST(:handler AS text) IS NULL OR handler = :handler)
             AND (coalesce(due_on, 'infinity'), id) > (CAST(:due_on AS date), :after)
         ORDER BY coalesce(due_on, 'infinity'), id LIMIT :limit
@@ -71,12 +71,17 @@ _TO_REVIEW = text(_open_of(in_department("reviewer", item="NULL")))
 _UNDER_REVIEW = text(
     f"SELECT {_LISTED} FROM matters WHERE kind = :kind AND closed_at IS NULL AND reviewer IS NOT NULL ORDER BY id"  # noqa: S608
 )
+_OPEN_OF_DEPARTMENTS = text(
+    f"SELECT {_LISTED} FROM matters"  # noqa: S608
+    " WHERE kind = :kind AND closed_at IS NULL AND (department = ANY (:departments) OR counted_for <> department)"
+    " ORDER BY id"
+)
 _COUNT_OPEN = text(
     f"""
     SELECT kind, (
         SELECT count(*) FROM (
             SELECT FROM matters WHERE matters.kind = kinds.kind AND {in_department()} AND closed_at IS NULL
-                AND {in_area()} AND {_HAS_NO_CONFLICT} LIMIT :most
+                AND {in_township()} AND {_HAS_NO_CONFLICT} LIMIT :most
         ) AS found
     ) AS count FROM unnest(CAST(:kinds AS text[])) AS kinds (kind)
     """  # noqa: S608 - the condition is our own
@@ -147,6 +152,11 @@ def list_to_review(session: Session, work: Work, after: tuple[date, str], limit:
 
 def list_under_review(session: Session, kind: str) -> list[Ticket]:
     return [Ticket(*row) for row in session.execute(_UNDER_REVIEW, {"kind": kind})]
+
+
+def list_handed_over(session: Session, kind: str, departments: list[str]) -> list[Ticket]:
+    """List the open tickets that are stored under these departments, and those that count for a successor."""
+    return [Ticket(*row) for row in session.execute(_OPEN_OF_DEPARTMENTS, {"kind": kind, "departments": departments})]
 
 
 def list_of_asker(session: Session, kind: str, asker: str, after: tuple[Any, str] | None, limit: int) -> list[Ticket]:

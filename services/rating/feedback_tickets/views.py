@@ -6,24 +6,24 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.util.timestamps import time_view
-from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets.domain import DUE_SOON, OVERDUE, Entry, Ticket
+from services.rating.transaction import Transaction
 
 
-def ticket_view(ticket: Ticket, actor: Actor) -> dict[str, Any]:
+def ticket_view(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
     """Return the data of a ticket that is the same for everybody who may open it."""
     return {
         "id": ticket.id,
         "topic": ticket.topic,
         "status": ticket.status,
-        "department": ticket.department,
+        "department": ticket.find_responsible(tx.places.successors),
         "region": ticket.region,
         "item": ticket.item,
         "hall": ticket.hall,
         "window": ticket.window,
         "case": ticket.number,
         "is_anonymous": ticket.is_anonymous,
-        "is_mine": ticket.handler is not None and ticket.handler == actor.subject,
+        "is_mine": ticket.handler is not None and ticket.handler == tx.actor.subject,
         "is_assigned": ticket.handler is not None,
         "due_on": ticket.last_day.isoformat() if ticket.last_day else None,
         "due_state": _due_state(ticket),

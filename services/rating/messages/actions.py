@@ -41,6 +41,7 @@ from services.rating.messages.queries import SILENCE, described, require_readabl
 from services.rating.messages.submission import enforce_rate_limit
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
+from services.rating.townships import COUNTY
 from services.rating.transaction import Transaction
 
 MAX_MERGED: Final = 100
@@ -196,6 +197,8 @@ def _hand_on(ctx: ActionContext) -> None:
         handed_on = replace(message, is_handed_on=is_by_department, is_at_front_office=is_front_office)
         store.save(ctx.tx.session, handed_on)
         assignment = {"department": department, "region": region, "handler": None}
+        if region != ticket.region:
+            assignment["township"] = COUNTY
         step = replace(ctx.step, to=ticket.status)
         emit(ctx.tx, _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment), MessageHandedOn)
 
@@ -218,7 +221,8 @@ def _competent_office(ctx: ActionContext) -> tuple[str, str]:
     """
     ticket, to, chosen = ctx.ticket, ctx.details.get("to") or {}, ctx.details.get("region")
     department = to.get("department")
-    if not department or (department == ticket.department and chosen in (None, ticket.region)):
+    own = ticket.find_responsible(ctx.tx.places.successors)
+    if not department or (department == own and chosen in (None, ticket.region)):
         raise InvalidInput([Fault(pointer="/department", rule="department", value="other")])
     regions = ctx.tx.places.regions_of(department)
     if chosen is not None and chosen not in regions:
@@ -334,7 +338,8 @@ def _publish(ctx: ActionContext) -> None:
         {"is_answer": entry.action == "answer", "on": day_of(entry.at).isoformat(), "text": text}
         for entry, text in texts
     ]
-    store.publish(tx.session, ticket, entries, (day_of(ticket.created_at), day_of(texts[-1][0].at)), tx.now)
+    signed = replace(ticket, department=texts[-1][0].department or ticket.department)
+    store.publish(tx.session, signed, entries, (day_of(ticket.created_at), day_of(texts[-1][0].at)), tx.now)
     store.save(tx.session, replace(ctx.message, publication=domain.PUBLISHED))
     emit(tx, ctx.take(), MessagePublished)
 

@@ -8,11 +8,13 @@ from itertools import groupby
 from typing import Any, Final
 
 from chassis.db import job_scheduler
+from chassis.domain.department_filter import Competence, find_competence
+from chassis.domain.region_filter import township_or_area
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.regions import area_of, is_within
+from onehall.contracts.regions import is_within
 from services.rating import access_log
 from services.rating.domain import is_name
 from services.rating.feedback_tickets import queries as tickets
@@ -81,7 +83,7 @@ def described(tx: Transaction, message_id: str) -> dict[str, Any]:
     ticket, message = require_ticket(tx, message_id), store.load(tx.session, message_id)
     access_log.log_ticket_access(tx, ticket)
     entries = ticket_store.list_entries(tx.session, ticket.id)
-    shown = message_view(ticket, message, tx.actor) | {
+    shown = message_view(tx, ticket, message) | {
         "actions": domain.actions_of(tx.actor, ticket, message),
         "history": [entry_view(entry) for entry in entries],
         "closes_on": _closes_on(tx, ticket),
@@ -101,7 +103,7 @@ def described(tx: Transaction, message_id: str) -> dict[str, Any]:
 def _other_offices(tx: Transaction, ticket: Ticket) -> list[dict[str, Any]]:
     """List the other regions in which the department of a message works, so that it can be passed on there. `name` is
     None if the tenant's file does not have it."""
-    regions = tx.places.regions_of(str(ticket.department))
+    regions = tx.places.regions_of(str(ticket.find_responsible(tx.places.successors)))
     return [
         {"region": code, "name": tx.places.names.get(code)} for code in regions if not is_within(ticket.region, code)
     ]
@@ -189,7 +191,7 @@ def list_work(
     names = staff_names.names_of(tx, listed["items"])
     known = store.load_all(tx.session, [ticket.id for ticket in listed["items"]])
     items = [
-        message_view(ticket, known[ticket.id], tx.actor) | {"assigned_name": names.get(ticket.handler or "")}
+        message_view(tx, ticket, known[ticket.id]) | {"assigned_name": names.get(ticket.handler or "")}
         for ticket in listed["items"]
     ]
     return listed | {"items": items}
@@ -215,7 +217,7 @@ def _list_open(tx: Transaction, shown: str | None, cursor: str | None, limit: in
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(SHOWN))])
     listed = tickets.list_work(tx, MESSAGE, shown, cursor, limit, view=_same)
     since = tx.now - timedelta(days=COUNTED_DAYS)
-    closed = store.count_outcomes(tx.session, str(tx.actor.department), area_of(tx.actor), since)
+    closed = store.count_outcomes(tx.session, Competence.of(tx.actor), township_or_area(tx.actor), since)
     return listed | {"closed": {outcome: closed.get(outcome, 0) for outcome in domain.OUTCOMES}}
 
 
@@ -227,12 +229,14 @@ def list_published(
     cursor: str | None,
     limit: int | None,
 ) -> dict[str, Any]:
-    """List the messages that were published, the newest first. With `q`, list only those that contain all its words."""
+    """List the messages that were published, the newest first. With `q`, list only those that contain all its words.
+    A `department` also finds the answers of those whose work it has taken over."""
     if q is not None and len(q) > MAX_SEARCH:
         raise InvalidInput([Fault(pointer="/q", rule="maxLength", value=MAX_SEARCH)])
     size, after = require_limit(limit), _moment(decode(cursor, _is_moment))
     words = (q or "").casefold().split()
-    found = store.list_published(tx.session, words, kind or None, department or None, after, size + 1)
+    competence = find_competence(tx.places.successors, (department or "",))
+    found = store.list_published(tx.session, words, kind or None, competence, after, size + 1)
     return page(found, size, key=lambda row: f"{row.published_at.isoformat()} {row.id}", view=published_view)
 
 
@@ -250,8 +254,7 @@ def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
     known = store.load_with_beginnings(tx.session, [ticket.id for ticket in tickets_listed], BEGINNING)
     access_log.log_messages_access(tx, tickets_listed)
     items = [
-        message_view(ticket, known[ticket.id][0], tx.actor) | {"beginning": known[ticket.id][1]}
-        for ticket in tickets_listed
+        message_view(tx, ticket, known[ticket.id][0]) | {"beginning": known[ticket.id][1]} for ticket in tickets_listed
     ]
     return listed | {"items": items}
 

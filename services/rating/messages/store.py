@@ -12,9 +12,10 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.domain.region_filter import in_area
+from chassis.domain.department_filter import Competence, in_department
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.messages.domain import Message
+from services.rating.townships import in_township
 
 _COLUMNS: Final = tuple(field.name for field in fields(Message))
 _LISTED: Final = ", ".join(_COLUMNS)
@@ -53,9 +54,17 @@ _ANSWERS = text(
     ORDER BY entry.matter, entry.sequence DESC
     """
 )
+# an inherited message counts for whoever has answered it
 _OUTCOMES = text(
-    "SELECT outcome, count(*) FROM matters WHERE kind = 'message' AND department = :department"  # noqa: S608
-    f" AND {in_area()} AND closed_at >= :since GROUP BY outcome"
+    f"""
+    SELECT outcome, count(*) FROM matters
+    WHERE kind = 'message' AND department = ANY (:department_codes) AND {in_township()} AND closed_at >= :since
+        AND :department = coalesce((
+            SELECT department FROM matter_entries WHERE matter = id AND action IN ('answer', 'refer')
+            ORDER BY sequence DESC LIMIT 1
+        ), department)
+    GROUP BY outcome
+    """  # noqa: S608 - the condition is our own
 )
 
 _PUBLISH = text(
@@ -69,10 +78,11 @@ _PUBLISH = text(
 _UNPUBLISH = text("DELETE FROM published_messages WHERE id = :id")
 _SHOWN = "SELECT id, kind, department, received_on, answered_on, entries, published_at FROM published_messages"
 _GET_PUBLISHED = text(f"{_SHOWN} WHERE id = :id")
+_REGION: Final = "(SELECT region FROM matters WHERE matters.id = published_messages.id)"
 _LIST_PUBLISHED = text(
     f"""
     {_SHOWN} WHERE (CAST(:kind AS text) IS NULL OR kind = :kind)
-        AND (CAST(:department AS text) IS NULL OR department = :department)
+        AND (:department = '' OR {in_department(region=_REGION, item="NULL")})
         AND NOT EXISTS (SELECT FROM unnest(CAST(:words AS text[])) AS word WHERE strpos(words, word) = 0)
         AND (CAST(:at AS timestamptz) IS NULL OR (published_at, id) < (:at, :after))
     ORDER BY published_at DESC, id DESC LIMIT :limit
@@ -151,8 +161,8 @@ def list_answers(session: Session, asker: str, ids: Sequence[str]) -> list[Any]:
     return list(session.execute(_ANSWERS, {"asker": asker, "ids": list(ids)})) if ids else []
 
 
-def count_outcomes(session: Session, department: str, area: str | None, since: datetime) -> dict[str, int]:
-    found = session.execute(_OUTCOMES, {"department": department, "area": area, "since": since})
+def count_outcomes(session: Session, competence: Competence, area: str | None, since: datetime) -> dict[str, int]:
+    found = session.execute(_OUTCOMES, competence.values() | {"area": area, "since": since})
     return {row[0]: row[1] for row in found}
 
 
@@ -185,11 +195,12 @@ def list_published(
     session: Session,
     words: Sequence[str],
     kind: str | None,
-    department: str | None,
+    competence: Competence,
     after: tuple[datetime, str] | None,
     limit: int,
 ) -> list[Any]:
-    """List the messages that were published, the newest first. Each one contains all `words`."""
+    """List the messages that were published, the newest first. Each one contains all `words`. A
+    `competence` for the empty department stands for all."""
     at, last = after or (None, None)
-    values = {"words": list(words), "kind": kind, "department": department, "at": at, "after": last, "limit": limit}
-    return list(session.execute(_LIST_PUBLISHED, values))
+    values = {"words": list(words), "kind": kind, "at": at, "after": last, "limit": limit}
+    return list(session.execute(_LIST_PUBLISHED, values | competence.values()))

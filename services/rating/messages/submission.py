@@ -25,6 +25,7 @@ from services.rating.messages.events import emit
 from services.rating.messages.queries import get_message
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
+from services.rating.townships import COUNTY, read_township
 from services.rating.transaction import Transaction
 
 WRITING: Final = Rule("messages", 10, timedelta(minutes=6))
@@ -62,7 +63,7 @@ def write_at_counter(
     writer = domain.require_writer_at_counter(tx.actor)
     ticket = ticket_store.load(tx.session, _write(tx, writer, message, competent, case, key))
     assert ticket is not None  # noqa: S101  it was just saved
-    shown = ticket_view(ticket, tx.actor)
+    shown = ticket_view(tx, ticket)
     return {name: shown[name] for name in ("id", "department", "due_on", "created_at")}
 
 
@@ -104,6 +105,8 @@ def _write(
         department=tx.places.successors.current(about["department"], about.get("region")),
         number=case["number"] if case else None,
         asker=writer,
+        # without a case, the region may only be that of a service which resembles the text
+        township=read_township(case) if case else COUNTY,
     )
     begun = tickets.begin(tx, ticket, domain.first_step(written.kind), role="citizen", text=written.text)
     location = (written.latitude, written.longitude, written.address)

@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.util.timestamps import time_view
-from onehall.contracts.actors import Actor
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.feedback_tickets.views import ticket_view
 from services.rating.messages.domain import Message
+from services.rating.transaction import Transaction
 
 BEGINNING: Final = 120
 """How many characters of a message a list shows at most."""
@@ -18,9 +18,9 @@ BEGINNING: Final = 120
 _SHARED: Final = ("id", "status", "department", "region", "case", "is_mine", "is_assigned", "due_on", "due_state")
 
 
-def message_view(ticket: Ticket, message: Message, actor: Actor) -> dict[str, Any]:
+def message_view(tx: Transaction, ticket: Ticket, message: Message) -> dict[str, Any]:
     """Return the data of a message that the writer and the department may both see, without its texts."""
-    shown = ticket_view(ticket, actor)
+    shown = ticket_view(tx, ticket)
     has_location = message.latitude is not None or message.address is not None
     return {
         "kind": ticket.topic,

@@ -293,6 +293,8 @@ CREATE TABLE encounters (
     at timestamp with time zone NOT NULL,
     is_rated boolean DEFAULT false NOT NULL,
     kept_at timestamp with time zone,
+    responsible text,
+    township text,
     CONSTRAINT encounters_sequence_check CHECK ((sequence > 0))
 );
 
@@ -393,6 +395,8 @@ CREATE TABLE matters (
     sequence integer NOT NULL,
     channel text,
     "window" text,
+    counted_for text,
+    township text,
     CONSTRAINT matters_check CHECK ((reviewer <> department)),
     CONSTRAINT matters_check1 CHECK (((closed_at IS NULL) = (outcome IS NULL))),
     CONSTRAINT matters_check2 CHECK (((NOT is_anonymous) OR (number IS NULL))),
@@ -596,6 +600,8 @@ CREATE TABLE ratings (
     hall text,
     reasons text[] DEFAULT '{}'::text[] NOT NULL,
     by_default_at timestamp with time zone,
+    responsible text,
+    township text,
     CONSTRAINT ratings_anonymous CHECK (((NOT is_anonymous) OR (score IS NULL))),
     CONSTRAINT ratings_begun CHECK (((invited_at IS NOT NULL) OR (rated_at IS NOT NULL) OR is_anonymous)),
     CONSTRAINT ratings_check CHECK (((score IS NULL) = (rated_at IS NULL))),
@@ -726,7 +732,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0026');
+INSERT INTO alembic_version VALUES ('0027');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

@@ -47,16 +47,17 @@ _SERVED = text(
     """
     SELECT DISTINCT applicant FROM (
         SELECT applicant, max(at) >= since AS is_late, row_number() OVER (
-            PARTITION BY department, region, since, max(at) >= since ORDER BY max(at) DESC, applicant
+            PARTITION BY asked.department, region, since, max(at) >= since ORDER BY max(at) DESC, applicant
         ) AS place
         FROM (
-            SELECT department, region, applicant, at, is_rated FROM encounters
-            UNION ALL SELECT department, region, applicant, invited_at, true FROM ratings
+            SELECT department, responsible, region, applicant, at, is_rated FROM encounters
+            UNION ALL SELECT department, responsible, region, applicant, invited_at, true FROM ratings
         ) AS served
         JOIN unnest(CAST(:departments AS text[]), CAST(:regions AS text[]),
             CAST(:since AS timestamptz[]), CAST(:until AS timestamptz[])
-        ) AS asked (department, region, since, until) USING (department, region)
-        WHERE at < until AND (at >= since OR NOT is_rated) GROUP BY department, region, since, applicant
+        ) AS asked (department, region, since, until) USING (region)
+        WHERE asked.department IN (served.department, responsible) AND at < until AND (at >= since OR NOT is_rated)
+        GROUP BY asked.department, region, since, applicant
     ) AS people WHERE is_late OR place <= :smallest ORDER BY applicant
     """
 )

@@ -98,6 +98,7 @@ def _act(
 def take(tx: Transaction, ticket: Ticket, name: str, step: Step, text: str | None = None, **changes: Any) -> Ticket:
     """Save a step of a rectification after a bad rating, add the event about it, and count it for the public
     statistics."""
+    ticket = counters.follow_handover(tx, ticket)
     after = tickets.take(tx, ticket, name, step, role=tx.actor.role, text=text, **changes)
     events.emit(tx, after, name)
     counters.count(tx, ticket, after, name)

@@ -1,14 +1,19 @@
 """Counts the steps of rectifications, the work that follows bad ratings, for the public statistics. Each fact counts
-once, even if the department has to repeat a step."""
+once, even if the department has to repeat a step.
+
+A rectification counts for the department that must answer it. Its steps move together, because each share needs its
+part and its whole in one row. Once it is settled, it stays with whoever has settled it.
+"""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final
 
 from services.rating.feedback_tickets import store
-from services.rating.feedback_tickets.domain import Ticket
-from services.rating.rectifications.domain import RAISED, SILENCE
-from services.rating.statistics.counters import count_step
+from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
+from services.rating.rectifications.domain import RAISED, SILENCE, is_begun
+from services.rating.statistics.counters import count_step, move_step
 from services.rating.transaction import Transaction
 
 _FACT: Final = {
@@ -41,3 +46,32 @@ def count(tx: Transaction, before: Ticket, after: Ticket, step: str) -> None:
         count_step(tx, after, "in_time")
     if step == "satisfied" and was_dissatisfied:
         count_step(tx, after, "dissatisfied", -1)
+
+
+def follow_handover(tx: Transaction, ticket: Ticket) -> Ticket:
+    """Move the counts of a locked rectification to whoever has it today. The caller saves the returned ticket."""
+    if not _has_moved(tx, ticket):
+        return ticket
+    taken = {entry.action for entry in store.list_entries(tx.session, ticket.id)}
+    if "settle" in taken:
+        return ticket
+    moved = replace(ticket, counted_for=ticket.find_responsible(tx.places.successors))
+    for fact, is_counted in (("opened", is_begun(ticket)), ("answered", "answer" in taken)):
+        if is_counted:
+            move_step(tx, ticket, moved, fact)
+    return moved
+
+
+def follow_handovers(tx: Transaction) -> None:
+    """Move the counts of the open rectifications on which the successor has taken no step."""
+    departments = [handover.department for handover in tx.places.successors.handovers]
+    listed = store.list_handed_over(tx.session, RECTIFICATION, departments)
+    # lock all tickets before any count, as actions do
+    locked = [store.lock(tx.session, ticket.id) for ticket in listed if _has_moved(tx, ticket)]
+    for ticket in filter(None, locked):
+        store.save(tx.session, follow_handover(tx, ticket))
+
+
+def _has_moved(tx: Transaction, ticket: Ticket) -> bool:
+    counted_for = ticket.counted_for or ticket.department
+    return ticket.closed_at is None and ticket.find_responsible(tx.places.successors) != counted_for

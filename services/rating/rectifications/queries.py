@@ -32,8 +32,7 @@ def list_rectifications(
     names = staff_names.names_of(tx, listed)
     rated = store.list_rated(tx.session, [ticket.id for ticket in listed])
     items = [
-        with_rating(ticket_view(ticket, tx.actor), rated[ticket.id])
-        | {"assigned_name": names.get(ticket.handler or "")}
+        with_rating(ticket_view(tx, ticket), rated[ticket.id]) | {"assigned_name": names.get(ticket.handler or "")}
         for ticket in listed
     ]
     return page | {"items": items}
@@ -105,4 +104,5 @@ def _for_rater(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
     rated = store.list_rated(tx.session, [ticket.id])[ticket.id]
     shown = rater_view(ticket, ticket_store.list_entries(tx.session, ticket.id), rated)
     answered_by = None if ticket.is_anonymous else answer_day(tx, ticket)
+    shown["department"] = ticket.find_responsible(tx.places.successors)
     return with_pictures(tx, shown | {"answer_by": answered_by.isoformat() if answered_by else None})

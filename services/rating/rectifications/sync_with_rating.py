@@ -84,7 +84,9 @@ def _begin(tx: Transaction, opinion: Opinion, first: Step) -> Ticket:
         is_anonymous=opinion.is_anonymous,
         channel=opinion.channel,
         window=opinion.window,
+        township=opinion.township,
     )
+    ticket = replace(ticket, counted_for=ticket.find_responsible(tx.places.successors))
     begun = tickets.begin(tx, ticket, first, role=tx.actor.role, text=opinion.comment)
     if opinion.is_anonymous:
         store.date_entries(tx.session, begun.id, at)

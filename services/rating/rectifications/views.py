@@ -50,7 +50,6 @@ def rater_view(ticket: Ticket, entries: Sequence[Entry], rated: Rated) -> dict[s
     return {
         "id": ticket.id,
         "status": ticket.status,
-        "department": ticket.department,
         "item": ticket.item,
         "case": ticket.number,
         "score": rated.score,

@@ -34,7 +34,7 @@ from sqlalchemy import TextClause, text
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of
 from services.rating.feedback_tickets.domain import Ticket
-from services.rating.rating_record import Opinion
+from services.rating.rating_record import Office, Opinion
 from services.rating.transaction import Transaction
 
 SERVED: Final = "served"
@@ -62,6 +62,8 @@ UNNAMED: Final = "-"
 
 Ratings of a venue have no item at all, and an empty value.
 """
+POOLED: Final = "-"
+"""The value of `hall` for small counts that were combined from anywhere in their `region`. They are not its own."""
 
 
 class Dimensions(NamedTuple):
@@ -107,10 +109,12 @@ _GIVEN = text(
         JOIN encounters e ON e.number = r.number AND e.sequence = r.encounter
         WHERE r.number = :number AND r.encounter = :encounter
     )
-    SELECT channel, hall, rated_at FROM other
-    UNION ALL
-    SELECT channel, hall, rated_at FROM ratings
-    WHERE number = :number AND score IS NOT NULL AND NOT EXISTS (SELECT FROM other)
+    SELECT given.*, responsible, region FROM (
+        SELECT channel, hall, rated_at FROM other
+        UNION ALL
+        SELECT channel, hall, rated_at FROM ratings
+        WHERE number = :number AND score IS NOT NULL AND NOT EXISTS (SELECT FROM other)
+    ) AS given LEFT JOIN encounters ON number = :number AND sequence = :encounter
     """
 )
 
@@ -118,12 +122,14 @@ _GIVEN = text(
 def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = None) -> None:
     """Count a new rating. If a rating has changed, `before` is the earlier version, and is taken out of the counts.
 
-    A changed rating still counts in the month, channel and hall where it was first given.
+    A changed rating still counts in the month, channel, hall and office where it was first given.
     """
     if before is not None and opinion.number is not None:
         values = {"number": opinion.number, "encounter": opinion.encounter}
         for row in tx.session.execute(_GIVEN, values):
             given = {"channel": row.channel, "hall": row.hall, "month": day_of(row.rated_at).replace(day=1)}
+            # releases up to 0.6 counted it for the stored department
+            given["served_at"] = Office(row.responsible, row.region) if row.responsible else None
             opinion, before = replace(opinion, **given), replace(before, **given)
     count(tx.session, changes_of(opinion, before))
 
@@ -133,16 +139,23 @@ def count_step(tx: Transaction, ticket: Ticket, fact: str, delta: int = 1) -> No
     counts."""
     if fact not in STEPS:
         raise ValueError(fact)
-    dimensions = Dimensions(
+    count(tx.session, [(_step_dimensions(ticket), fact, delta)])
+
+
+def move_step(tx: Transaction, before: Ticket, after: Ticket, fact: str) -> None:
+    count(tx.session, [(_step_dimensions(before), fact, -1), (_step_dimensions(after), fact, 1)])
+
+
+def _step_dimensions(ticket: Ticket) -> Dimensions:
+    return Dimensions(
         month=day_of(ticket.created_at).replace(day=1),
-        department=ticket.department or "",
+        department=ticket.counted_for or ticket.department or "",
         region=ticket.region,
         item=ticket.item or "",
         hall=ticket.hall or "",
         window=ticket.window or "",
         channel=ticket.channel or "",
     )
-    count(tx.session, [(dimensions, fact, delta)])
 
 
 def changes_of(opinion: Opinion, before: Opinion | None = None) -> list[Change]:
@@ -176,8 +189,8 @@ def _add(session: Session, statement: TextClause, changes: Iterable[Change]) -> 
 def _dimensions_of(opinion: Opinion) -> Dimensions:
     return Dimensions(
         month=opinion.month.replace(day=1),
-        department=opinion.department,
-        region=opinion.region,
+        department=opinion.rated.department,
+        region=opinion.rated.region,
         item=opinion.item or ("" if opinion.place else UNNAMED),
         hall=opinion.hall or "",
         window=opinion.window or "",

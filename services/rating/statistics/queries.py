@@ -9,6 +9,7 @@ from chassis.domain.small_count_suppression import Suppression
 from onehall.contracts.errors import InvalidInput
 from services.rating import domain
 from services.rating.statistics import store
+from services.rating.statistics.region_rows import sum_districts, sum_own
 from services.rating.statistics.validation import MONTHS, Known, before, errors_of, month_of
 from services.rating.statistics.views import ranked, released_view, row_view
 from services.rating.transaction import Transaction
@@ -62,6 +63,7 @@ def get_figures(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str,
     hiding = Suppression(tx.settings.figures_smallest_count)
     groups = store.load_statistics(tx.session, since, until, chosen)
     (total,) = groups.pop(store.TOTAL)
+    by_region = groups.pop(store.REGION_HALLS)
     return {
         "faults": errors,
         "from": f"{since:%Y-%m}",
@@ -73,8 +75,10 @@ def get_figures(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str,
         else None,
         "total": row_view(total, (), hiding),
         "months": [
-            row_view(row, ("month",), hiding) for row in sorted(groups.pop("months"), key=lambda row: row.month)
+            row_view(row, ("month",), hiding) for row in sorted(groups.pop("months"), key=lambda row: row["month"])
         ],
         **{name: ranked(rows, store.GROUPS[name], hiding) for name, rows in groups.items()},
+        "regions": ranked(sum_own(by_region), ("region",), hiding),
+        "districts": ranked(sum_districts(by_region, chosen["region"]), ("district",), hiding),
         "known": {"departments": known.departments, "regions": known.regions, "months": known.months},
     }

@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.runtime.rpc import rpc
-from services.rating.base import RatingBase
-from services.rating.statistics import queries
+from services.rating.base import RatingBase, rpc_in_transaction
+from services.rating.statistics import queries, report
 
 
 class StatisticsEntrypoints(RatingBase):
+    get_rating_report = rpc_in_transaction(report.get_rating_report)
+
     @rpc
     def get_statistics(
         self,

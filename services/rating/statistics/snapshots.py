@@ -5,7 +5,7 @@ People who compare two snapshots must not be able to tell what a few people have
 shown. For counts of what departments have done after bad ratings, the rule is the same.
 
 When a month is over, the rows that are left are combined to larger groups: without the window and the channel, then
-without the hall, and so on.
+without the hall and the service, then in the district and the city, and so on.
 """
 
 from __future__ import annotations
@@ -18,7 +18,18 @@ from typing import Final
 from sqlalchemy import RowMapping, text
 
 from chassis.domain.working_days import LOCAL
-from services.rating.statistics.counters import SCORES, SERVED, STEPS, UNNAMED, Change, Dimensions, count, publish
+from onehall.contracts.region_code import RegionCode
+from services.rating.statistics.counters import (
+    POOLED,
+    SCORES,
+    SERVED,
+    STEPS,
+    UNNAMED,
+    Change,
+    Dimensions,
+    count,
+    publish,
+)
 from services.rating.statistics.validation import before
 from services.rating.transaction import Transaction
 
@@ -28,7 +39,7 @@ be changed for a day, and the nightly work may be late."""
 _WORK_MONTHS: Final = 2
 """How many months after a bad rating the department's work on it is finished, if the default deadlines apply."""
 
-_SIZE: Final = f"greatest({' + '.join(SCORES)}, {', '.join(STEPS)})"
+_SIZE: Final = f"greatest({' + '.join(SCORES)}, {', '.join(f'abs({step})' for step in STEPS)})"
 _TAKE = text(
     f"DELETE FROM next_figures WHERE {_SIZE} >= :smallest OR :smallest = 1 OR month < :month RETURNING *"  # noqa: S608
 )
@@ -40,8 +51,8 @@ for the next night, and none is missed."""
 # an encounter and its rating have the same hall, so the response rate of a hall is right
 _SERVED = text(
     f"""
-    SELECT CAST(date_trunc('month', at AT TIME ZONE '{LOCAL}') AS date) AS month, department, region, item,
-        coalesce(hall, '') AS hall, count(*) AS served
+    SELECT CAST(date_trunc('month', at AT TIME ZONE '{LOCAL}') AS date) AS month,
+        coalesce(responsible, department), region, item, coalesce(hall, '') AS hall, count(*) AS served
     FROM encounters WHERE kept_at > CAST(:since AS timestamptz) AND kept_at <= :until GROUP BY 1, 2, 3, 4, 5
     """  # noqa: S608 - the names are our own
 )
@@ -51,8 +62,10 @@ _COARSER: Final[tuple[Callable[[Dimensions], Dimensions], ...]] = (
     lambda dimensions: dimensions._replace(window="", channel=""),
     lambda dimensions: dimensions._replace(hall=""),
     lambda dimensions: dimensions._replace(item=dimensions.item and UNNAMED),
-    lambda dimensions: dimensions._replace(region=""),
+    lambda dimensions: _pool(dimensions, RegionCode(dimensions.region).county),
+    lambda dimensions: _pool(dimensions, f"{dimensions.region[:4]}00"),
     lambda dimensions: dimensions._replace(department=""),
+    lambda dimensions: dimensions._replace(region="", hall=""),
 )
 
 Groups = Mapping[Dimensions, Counter[str]]
@@ -105,10 +118,14 @@ def gather(groups: Groups, smallest: int, over: date) -> tuple[Groups, Groups]:
     return published, left
 
 
+def _pool(dimensions: Dimensions, region: str) -> Dimensions:
+    return dimensions._replace(region=region, hall=POOLED) if dimensions.region else dimensions
+
+
 def _size_of(counts: Counter[str]) -> int:
     """Return the size of a group of counts: the number of ratings, or the count of the most frequent step after bad
-    ratings if that is larger."""
-    return max(sum(counts[score] for score in SCORES), *(counts[step] for step in STEPS))
+    ratings if that is larger. Steps are negative where a successor has taken them over."""
+    return max(sum(counts[score] for score in SCORES), *(abs(counts[step]) for step in STEPS))
 
 
 def _dimensions_of(row: RowMapping) -> Dimensions:

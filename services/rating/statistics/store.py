@@ -6,18 +6,26 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any, Final
 
-from sqlalchemy import Row, text
+from sqlalchemy import text
 
 from chassis.db.database import Session
+from onehall.contracts.region_code import RegionCode
+from onehall.contracts.regions import code_prefix
 from services.rating.statistics.counters import FACTS, SCORES, UNNAMED
 
+Counts = Mapping[str, Any]
+"""A row of the statistics: its `SUMS`, and the columns by which it is grouped."""
+
+SUMS: Final = (*FACTS, "responses")
 COLUMNS: Final = ("month", "department", "region", "item", "hall", "window", "channel")
 TOTAL: Final = "total"
+REGION_HALLS: Final = "region_halls"
+"""The list from which `region_rows` makes those of regions and districts."""
 GROUPS: Final[Mapping[str, tuple[str, ...]]] = {
     TOTAL: (),
     "months": ("month",),
     "departments": ("department",),
-    "regions": ("region",),
+    REGION_HALLS: ("region", "hall"),
     "items": ("item",),
     "halls": ("hall",),
     "windows": ("hall", "window"),
@@ -33,19 +41,22 @@ _SETS: Final = ", ".join(f"({', '.join(_QUOTED[name] for name in columns)})" for
 _RESPONSES: Final = f"CAST(sum({' + '.join(SCORES)}) FILTER (WHERE item <> '') AS bigint) AS responses"
 _SUMS: Final = ", ".join([*(f"CAST(sum({fact}) AS bigint) AS {fact}" for fact in FACTS), _RESPONSES])
 _CHOSEN: Final = "".join(
-    f" AND (CAST(:{name} AS text) IS NULL OR {_QUOTED[name]} = :{name})" for name in COLUMNS if name != "month"
+    f" AND (CAST(:{name} AS text) IS NULL OR {_QUOTED[name]} = :{name})"
+    for name in COLUMNS
+    if name not in ("month", "region")
 )
 _HELD = text(
     """
     SELECT count(*) FROM waiting_ratings WHERE burst <> 'refused'
         AND (CAST(:department AS text) IS NULL OR department = :department)
-        AND (CAST(:region AS text) IS NULL OR region = :region)
+        AND starts_with(region, :area)
     """
 )
 _STATISTICS = text(
     f"""
     SELECT GROUPING({_LISTED}) AS missing, {_LISTED}, {_SUMS} FROM figures
-    WHERE month BETWEEN :since AND :until{_CHOSEN} GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
+    WHERE month BETWEEN :since AND :until AND starts_with(region, :area){_CHOSEN}
+    GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
     """  # noqa: S608 - the names are our own
 )
 _KNOWN = text(
@@ -66,26 +77,33 @@ _ITEMS = text(
 
 def load_statistics(
     session: Session, since: date, until: date, chosen: Mapping[str, str | None]
-) -> dict[str, list[Any]]:
+) -> dict[str, list[Counts]]:
     """Return the rows of each list in `GROUPS`, from the month `since` to the month `until`. `chosen` has the filters:
-    a value or None for every column except the month."""
-    rows: dict[str, list[Row[Any]]] = {name: [] for name in GROUPS}
-    for row in session.execute(_STATISTICS, {**chosen, "since": since, "until": until}):
-        rows[_GROUP_OF[row.missing]].append(row)
+    values for columns other than the month. A region includes its parts."""
+    rows: dict[str, list[Counts]] = {name: [] for name in GROUPS}
+    values = {name: chosen.get(name) for name in COLUMNS} | {"area": code_prefix(chosen.get("region") or "")}
+    for row in session.execute(_STATISTICS, {**values, "since": since, "until": until}):
+        rows[_GROUP_OF[row.missing]].append(row._asdict())
     return rows
 
 
 def count_held(session: Session, department: str | None, region: str | None) -> int:
     """Return how many ratings do not count yet, because an auditor has to review them first
     (`services.rating.encounters.burst_detection`)."""
-    count: int = session.execute(_HELD, {"department": department, "region": region}).scalar_one()
+    count: int = session.execute(_HELD, {"department": department, "area": code_prefix(region or "")}).scalar_one()
     return count
 
 
 def list_known(session: Session, since: date, until: date) -> tuple[list[str], list[str]]:
-    """Return the departments and the regions that have statistics from the month `since` to the month `until`."""
+    """Return the departments and the regions that have statistics from the month `since` to the month `until`. The
+    regions include the districts and cities in which they lie."""
     rows = session.execute(_KNOWN, {"since": since, "until": until}).all()
-    return [row.department for row in rows if row.department], [row.region for row in rows if row.region]
+    regions = {row.region for row in rows if row.region}
+    for region in list(regions):
+        code = RegionCode(region)
+        # a platform is that of one city, so the first parent, the province, would be no choice
+        regions.update((code.short, *code.parents[1:]))
+    return [row.department for row in rows if row.department], sorted(regions)
 
 
 def get_first_month(session: Session) -> date | None:

@@ -6,24 +6,23 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any, Final
 
-from sqlalchemy import Row
-
 from chassis.domain.small_count_suppression import Share, Suppression
 from services.rating.domain import ItemStatistics
 from services.rating.rating_record import GOOD
 from services.rating.statistics.counters import BY_DEFAULT, SCORES, UNNAMED
+from services.rating.statistics.store import SUMS, Counts
 
 MAX_ROWS: Final = 200
 
 
-def row_view(row: Row[Any], columns: Sequence[str], hiding: Suppression) -> dict[str, Any]:
+def row_view(row: Counts, columns: Sequence[str], hiding: Suppression) -> dict[str, Any]:
     """Return the statistics of one row as plain JSON, with small counts hidden.
 
     A count is None if it is hidden. A share is None if its counts are too small. `bounds` names the shares whose real
     value is only at least or at most the given one.
     """
     # if there are no statistics at all, the sums of the total are null
-    counts = {fact: value or 0 for fact, value in row._mapping.items() if fact not in columns}
+    counts = {fact: row[fact] or 0 for fact in SUMS}
     good, bad = _good_and_bad(counts)
     confirmed = counts["opened"] - counts["unfounded"]
     asked_again = counts["satisfied"] + counts["dissatisfied"]
@@ -36,7 +35,7 @@ def row_view(row: Row[Any], columns: Sequence[str], hiding: Suppression) -> dict
         "satisfied_rate": _part(counts["satisfied"], asked_again, hiding),
     }
     return {
-        **{name: _key(getattr(row, name)) for name in columns},
+        **{name: _key(row[name]) for name in columns},
         "rated": hiding.shown(good + bad),
         "scores": {score.removeprefix("score_"): hiding.shown(counts[score]) for score in SCORES},
         "bad": hiding.shown(bad),
@@ -66,7 +65,7 @@ def released_view(statistics: ItemStatistics, hiding: Suppression) -> dict[str, 
     }
 
 
-def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Suppression) -> list[dict[str, Any]]:
+def ranked(rows: Iterable[Counts], columns: Sequence[str], hiding: Suppression) -> list[dict[str, Any]]:
     """Return the statistics of each row as plain JSON, the best one first. Equally good rows have the same `rank`.
 
     Rows whose ratings are hidden come last and have no rank. Windows whose ratings are hidden are left out, because
@@ -74,8 +73,8 @@ def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Suppression
     """
     found = []
     for row in rows:
-        codes = [getattr(row, name) for name in columns]
-        good, bad = _good_and_bad(row._mapping)
+        codes = [row[name] for name in columns]
+        good, bad = _good_and_bad(row)
         # ratings without a hall, or without a service item, have an empty code
         if codes[-1] not in ("", UNNAMED) and ("window" not in columns or hiding.shown(good + bad)):
             found.append((hiding.ranking_score(good, bad), codes, row))

@@ -52,7 +52,7 @@ def group_due(open_transaction: Open, offload: Offload) -> None:
 def group_month(open_transaction: Open, offload: Offload, month: date, day: date) -> None:
     """Group what people have said in a month. `day` is the day for which this is done."""
     with open_transaction() as tx:
-        feedback = store.list_feedback(tx.session, month)
+        feedback = store.list_feedback(tx.session, month, tx.places.successors)
         min_people = max(MIN_PEOPLE, tx.settings.figures_smallest_count)
     # outside of a transaction, because it starts a process and waits for it
     written = [index for index, each in enumerate(feedback) if each.text]

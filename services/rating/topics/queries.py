@@ -40,10 +40,14 @@ def get_said(tx: Transaction, month: str | None = None, department: str | None =
     # operators may not read single ratings, so they get no more of them than the public statistics show
     hiding = None if is_own else Suppression(max(MIN_PEOPLE, tx.settings.figures_smallest_count))
     day = store.get_day(tx.session, requested)
+    groups = [_group_view(row, hiding) for row in rows]
+    if tx.actor.township:
+        # groups are those of the whole county, so their sentences may be from a neighbour's cases
+        groups = [group | {"sentences": []} for group in groups]
     return {
         "month": f"{requested:%Y-%m}",
         "as_of": day.isoformat() if day else None,
-        "groups": [_group_view(row, hiding) for row in rows],
+        "groups": groups,
     }
 
 

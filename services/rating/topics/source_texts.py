@@ -15,20 +15,21 @@ from services.rating.domain import may_see
 from services.rating.feedback_tickets.domain import Ticket, parties_of
 from services.rating.feedback_tickets.store import load_all
 from services.rating.topics.grouping import MESSAGES
+from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 
 _RATINGS: Final = text(
     """
     SELECT number AS id, number, department, region, applicant, item, score, reasons, comment, rated_at,
-        CAST(NULL AS date) AS month
+        CAST(NULL AS date) AS month, township
     FROM ratings WHERE number = ANY (:ids) AND score IS NOT NULL
     UNION ALL
     SELECT number || '-' || encounter, number, department, region, applicant, item, score, reasons, comment, rated_at,
-        NULL
+        NULL, township
     FROM encounter_ratings JOIN encounters USING (number)
     WHERE encounter = encounters.sequence AND number = ANY (:numbers) AND number || '-' || encounter = ANY (:ids)
     UNION ALL
-    SELECT id, NULL, department, region, NULL, item, score, reasons, comment, NULL, month
+    SELECT id, NULL, department, region, NULL, item, score, reasons, comment, NULL, month, NULL
     FROM anonymous_ratings WHERE id = ANY (:ids)
     """
 )
@@ -47,7 +48,7 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
     rows = [
         row
         for row in tx.session.execute(_RATINGS, {"ids": list(ids), "numbers": numbers})
-        if is_competent(tx.actor, row.department, row.region, row.item)
+        if is_competent(tx.actor, row.department, row.region, row.item, find_township(row.region, row.township))
         and (row.applicant is None or may_see(tx.actor, row.department, row.region, Target(row.applicant, row.item)))
     ]
     access_log.log_ratings_access(tx, [(row.number, row.applicant) for row in rows if row.applicant is not None])

@@ -10,6 +10,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.domain.working_days import start_of
+from onehall.contracts.successors import NO_SUCCESSORS, Successors
 from services.rating.messages.domain import WITHDRAWN
 from services.rating.statistics.validation import before
 from services.rating.topics.grouping import MESSAGES, RATINGS, Feedback, Group, Scope
@@ -22,20 +23,20 @@ use the same words."""
 _FEEDBACK = text(
     f"""
     SELECT number AS id, '{RATINGS}' AS about, department, region, applicant AS person, reasons, comment AS text,
-        rated_at AS at
+        rated_at AS at, item
     FROM ratings WHERE score <= {_MIDDLE} AND rated_at >= :since AND rated_at < :until
         AND (comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
-    SELECT number || '-' || encounter, '{RATINGS}', department, region, applicant, reasons, comment, rated_at
+    SELECT number || '-' || encounter, '{RATINGS}', department, region, applicant, reasons, comment, rated_at, item
     FROM encounter_ratings JOIN encounters USING (number)
     WHERE encounter = encounters.sequence AND score <= {_MIDDLE} AND rated_at >= :since AND rated_at < :until
         AND (comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
-    SELECT id, '{RATINGS}', department, region, NULL, reasons, comment, NULL
+    SELECT id, '{RATINGS}', department, region, NULL, reasons, comment, NULL, item
     FROM anonymous_ratings WHERE score <= {_MIDDLE} AND month = :month AND is_detached
         AND (comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
-    SELECT id, '{MESSAGES}', matters.department, region, asker, '{{}}', text, created_at
+    SELECT id, '{MESSAGES}', matters.department, region, asker, '{{}}', text, created_at, item
     FROM matters JOIN matter_entries ON matter = id AND matter_entries.sequence = 1
     WHERE kind = 'message' AND topic <> 'praise' AND outcome IS DISTINCT FROM '{WITHDRAWN}'
         AND matters.department IS NOT NULL AND created_at >= :since AND created_at < :until
@@ -76,13 +77,15 @@ _MEMBERS = text(
 )
 
 
-def list_feedback(session: Session, month: date) -> list[Feedback]:
-    """Return what people have said in a month, in ratings that are not good and in messages, the latest first."""
+def list_feedback(session: Session, month: date, successors: Successors = NO_SUCCESSORS) -> list[Feedback]:
+    """Return what people have said in a month, in ratings that are not good and in messages, the latest first.
+    Each is for the department that has the work today, because only that one may read it."""
     period = {"month": month, "since": start_of(month), "until": start_of(before(month, -1))}
-    return [
-        Feedback(row.id, row.about, row.department, row.region, row.person, tuple(row.reasons), row.text)
-        for row in session.execute(_FEEDBACK, period)
-    ]
+    found = []
+    for row in session.execute(_FEEDBACK, period):
+        department = successors.current(row.department, row.region, row.item)
+        found.append(Feedback(row.id, row.about, department, row.region, row.person, tuple(row.reasons), row.text))
+    return found
 
 
 def list_months(session: Session, since: date) -> dict[date, date]:

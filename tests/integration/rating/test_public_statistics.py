@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from onehall.contracts.errors import InvalidInput
 from services.rating.rating_record import Opinion
-from services.rating.statistics import counters, queries, snapshots
+from services.rating.statistics import counters, queries, report, snapshots
 from services.rating.statistics.counters import SCORES
 from tests.support.rating.transactions import rating_transaction
 
@@ -94,6 +94,64 @@ def test_statistics_cover_one_month_or_twelve(give, ask, publish_snapshot):
     give(4, 1, hall="north", window="the rude one")
     publish_snapshot()
     assert [row["window"] for row in ask()["figures"]["windows"]] == ["3"]
+
+
+def test_townships_add_up_to_their_district_and_districts_to_the_city(give, ask, publish_snapshot):
+    for count, region in enumerate(("511600", "511602", "511602201", "511602201000", "511603202001"), 1):
+        give(count, 5, region=region)
+    publish_snapshot()
+
+    def rows(region):
+        figures = ask(smallest=1, region=region)["figures"]
+        return figures["total"]["rated"], {row["district"]: row["rated"] for row in figures["districts"]}
+
+    assert rows("511600") == (15, {"511600": 1, "511602": 9, "511603": 5})
+    assert rows("511602") == (9, {"511602": 2, "511602201": 7})
+    assert rows("511603") == (5, {"511603202": 5})
+    assert rows("511602201") == (7, {"511602201": 7})
+
+
+def test_small_townships_count_in_their_district_but_not_as_its_own_services(give, ask, publish_snapshot):
+    for region in ("511602201", "511602202", "511603", "511621"):
+        give(3, 5, region=region, month=MAY)
+    publish_snapshot(smallest=5)
+    city, district = (ask(region=region)["figures"] for region in ("511600", "511602"))
+    assert (city["total"]["rated"], district["total"]["rated"]) == (10, 5)
+    assert [(row["district"], row["rated"]) for row in city["districts"]] == [("511602", 5)]
+    assert district["districts"] == city["regions"] == city["halls"] == []
+
+
+def test_steps_that_a_successor_takes_over_are_published_five_at_once(
+    rating_database, department, ask, publish_snapshot
+):
+    key = counters.Dimensions(JUNE, department, "511602", "card")
+    rates = []
+    for changes in ([(key, "opened", 20), (key, "answered", 10)], [(key, "opened", -4)], [(key, "opened", -1)]):
+        with rating_database.transaction() as session:
+            counters.count(session, changes)
+        publish_snapshot(smallest=5)
+        rates.append(ask(smallest=1)["figures"]["total"]["answered_rate"])
+    assert rates == [0.5, 0.5, 0.67]
+
+
+def test_the_leaders_report_has_the_public_figures_of_two_months(rating_database, department, give, publish_snapshot):
+    def load(month, region):
+        with rating_database.transaction() as session:
+            return report.get_rating_report(rating_transaction(session, now=NOW), month, region)
+
+    give(12, 5, region="650102001")
+    give(6, 1, region="650103", month=MAY)
+    publish_snapshot(smallest=5)
+    give(20, 1, region="650102001")
+    found = load("2026-06", "650100")
+    assert {code: row["rated"] for code, row in found["current"]["regions"].items()} == {"650102": 10}
+    assert found["current"]["departments"] == {department: found["current"]["total"]}
+    assert (found["previous"]["month"], found["previous"]["total"]["bad"]) == ("2026-05", 5)
+    assert list(load("2026-06", "650102")["current"]["regions"]) == ["650102001"]
+    assert load("2001-01", "650100")["current"]["total"]["rated"] is None
+    for wrong in (("June", None), ("2026-06", "65")):
+        with pytest.raises(InvalidInput):
+            load(*wrong)
 
 
 def test_response_and_rectification_rates(rating_database, department, ask, give, publish_snapshot):

@@ -46,6 +46,8 @@ class Case:
                 "at": "2026-03-01T02:00:00Z",
                 "channel": "hall" if sequence in self.at_counter else "web",
                 "hall": HALL if sequence in self.at_counter else None,
+                "responsible": self.facts.get("responsible", self.facts["department"]),
+                "region": self.facts["region"],
             }
             for sequence, event in enumerate(self.events, 1)
         ]

@@ -8,6 +8,8 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import IntegrityError
 
+from chassis.domain.city_replica import COPY
+from chassis.domain.places import Places
 from onehall.contracts.actors import Actor
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import (
@@ -19,6 +21,7 @@ from onehall.contracts.errors import (
     NotPermitted,
 )
 from onehall.contracts.events import ItemChanged
+from onehall.contracts.successors import Handover, HandoverHistory, HandoverPeriod, Successors
 from services.notify.bulletins import commands, queries, search_index
 from services.notify.bulletins.public_search import Filters
 from tests.support.notify.bulletins import NAMES, NOW, office, officer
@@ -43,6 +46,20 @@ def test_a_bulletin_is_public_when_a_second_person_has_approved_it_and_its_time_
     assert shown["published_at"] == "2026-03-05T05:06:07Z"
     assert shown["items"] == [{"code": "elderly-card", "name": NAMES["elderly-card"]}]
     assert shown["corrected_at"] is None
+
+
+def test_the_successor_signs_what_is_published_after_a_merger_and_its_filter_finds_all(office, monkeypatch):
+    corrected, drafted = office.write(), office.write()
+    office.publish(corrected)
+    merger = Handover(office.name, "", "", f"{office.name}-successor")
+    monkeypatch.setattr(COPY, "places", Places(successors=Successors([merger])))
+    monkeypatch.setattr(COPY, "handover_history", HandoverHistory([HandoverPeriod(merger, LATER, None)]))
+    office.act(corrected, "correct")
+    for bulletin in (corrected, drafted):
+        office.publish(bulletin, LATER)
+        assert office.read(bulletin)["department"] == merger.successor
+    assert office.read(corrected, 1)["department"] == office.name
+    assert set(office.listed(department=merger.successor)) == {corrected, drafted}
 
 
 def test_nobody_approves_what_they_have_written_themselves(office):

@@ -32,6 +32,7 @@ STATISTICS: dict[str, Any] = {
     "months": [FEW | {"month": "2026-11"}],
     "departments": [FEW | {"department": "civil-affairs", "rank": 1}, TOTAL | {"department": "=1+1", "rank": 2}],
     "regions": [FEW | {"region": "511602", "rank": 1}],
+    "districts": [FEW | {"district": "511602", "rank": 1}],
     "items": [FEW | {"item": "card", "rank": 1}],
     "halls": [],
     "windows": [],
@@ -48,6 +49,18 @@ def answers(**changes: Any) -> dict[str, Any]:
         "cases.get_names": NAMES,
         "cases.get_document_figures": documents,
     }
+
+
+def test_a_districts_own_services_are_named_apart_from_its_townships() -> None:
+    districts = [FEW | {"district": "511602"}, FEW | {"district": "511602201"}]
+    client = make_gateway_client(FakeRpc(answers(districts=districts)))
+    assert client.get("/figures/?region=511602&lang=en").text.count(f"{NAME['en']} (own services)") == 1
+
+
+def test_a_rating_service_of_the_previous_release_has_regions_in_place_of_districts() -> None:
+    former = {name: value for name, value in STATISTICS.items() if name != "districts"}
+    client = make_gateway_client(FakeRpc(answers() | {"rating.get_figures": former}))
+    assert f'<th scope="row">{NAME["en"]}' in client.get("/figures/?lang=en").text.partition("By region")[2]
 
 
 def test_tables_contain_what_the_bars_show() -> None:

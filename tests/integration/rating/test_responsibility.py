@@ -1,0 +1,194 @@
+"""Ratings count for whoever has served, what follows them for whoever must answer, and a township's are its own."""
+
+import uuid
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import text
+
+from chassis.domain.places import Places
+from onehall.contracts.actors import SYSTEM, Actor
+from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.successors import Handover, HandoverHistory, HandoverPeriod, Successors
+from services.rating import queries as ratings
+from services.rating.encounters import anonymization, case_rating_commands
+from services.rating.encounters.queries import list_anonymous_ratings
+from services.rating.encounters.responsibility_backfill import fill_responsible
+from services.rating.feedback_tickets.queries import count_work
+from services.rating.messages import actions, submission
+from services.rating.messages import queries as messages
+from services.rating.rectifications import commands, counters, queries
+from services.rating.statistics.snapshots import count_served
+from tests.support.rating.encounters import MORNING, Case
+from tests.support.rating.nightly_jobs import COUNTED, NIGHT, serve
+from tests.support.rating.transactions import rating_transaction
+
+COUNTY, TOWNSHIP, NEIGHBOUR = "511602", "511602201", "511602202"
+CLOSING = 3
+
+
+class City:
+    def __init__(self, database):
+        self.database = database
+        self.former, self.successor = f"former-{uuid.uuid4()}", f"successor-{uuid.uuid4()}"
+        self.periods = []
+
+    @property
+    def successors(self):
+        return Successors(period.handover for period in self.periods)
+
+    def hand_over(self, item="", since=MORNING):
+        self.periods.append(HandoverPeriod(Handover(self.former, "", item, self.successor), since, None))
+
+    def officer(self, department, **place):
+        return Actor(str(uuid.uuid4()), "web", roles=("officer",), department=department, **place)
+
+    def call(self, actor, use_case, *arguments, now=MORNING, **settings):
+        with self.database.transaction() as session:
+            tx = rating_transaction(session, replace(actor, successors=self.successors), now, **settings)
+            tx = replace(tx, places=Places(successors=self.successors), handovers=HandoverHistory(self.periods))
+            return use_case(tx, *arguments)
+
+    def listed(self, actor, use_case, *arguments):
+        return self.call(actor, use_case, *arguments, None, None)["items"]
+
+    def complain(self, case, **fields):
+        message = {"kind": "complaint", "text": "Nobody was there."} | fields
+        return self.call(case.citizen, submission.write_message, message, None, case.facts, None)["id"]
+
+    def counts(self, *facts):
+        """Return the sums of these facts for the former department, and those for the successor."""
+        sums = ", ".join(f"coalesce(sum({fact}), 0)" for fact in facts)
+        query = text(f"SELECT {sums} FROM {COUNTED} WHERE department = :code")  # noqa: S608
+        with self.database.transaction() as session:
+            return [tuple(session.execute(query, {"code": code}).one()) for code in (self.former, self.successor)]
+
+
+@pytest.fixture
+def city(rating_database):
+    return City(rating_database)
+
+
+def test_each_encounter_counts_for_whoever_served_and_the_successor_must_answer_all(city):
+    city.hand_over("elderly-card")
+    case = Case(city.database, department=city.former, responsible=city.former)
+    case.rate(1, 2)
+    case.facts["responsible"] = city.successor
+    case.rate(CLOSING, 1)
+    case.change(1, 1)
+    city.call(SYSTEM, counters.follow_handovers)
+    assert city.counts("score_1", "score_2", "opened") == [(1, 0, 0), (1, 0, 2)]
+    work = city.listed(city.officer(city.successor), queries.list_rectifications, None)
+    assert [row["department"] for row in work] == [city.successor] * 2
+    assert city.call(case.citizen, queries.get_rectification, work[0]["id"])["department"] == city.successor
+
+
+def test_an_open_rectification_moves_with_its_steps_and_a_settled_one_stays(city):
+    def follow_up(*steps):
+        case = Case(city.database, department=city.former)
+        case.rate(CLOSING, 1)
+        ticket = city.call(case.citizen, queries.get_rectification_of_case, case.number)["id"]
+        for step in steps:
+            city.call(city.officer(city.former), commands.act, ticket, step, "Done.", None)
+        return ticket
+
+    answered = follow_up("verify", "answer")
+    follow_up("verify", "answer", "settle")
+    follow_up()
+    city.hand_over()
+    city.call(city.officer(city.successor), commands.act, answered, "settle", "Done.", None)
+    for _ in range(2):
+        city.call(SYSTEM, counters.follow_handovers)
+        assert city.counts("score_1", "opened", "answered", "settled") == [(3, 1, 1, 1), (0, 2, 1, 1)]
+
+
+def test_the_history_of_handovers_dates_the_encounters_of_older_releases(city):
+    merger = MORNING + timedelta(hours=1)
+    (earlier,) = serve(city.database, 1, entries=[CLOSING], department=city.former)
+    later, _ = serve(city.database, 2, entries=[CLOSING], department=city.former, now=merger)
+    city.hand_over(since=merger)
+    # the route of release 0.1 passes the case with the department that has it today
+    for case, score in ((earlier, 4), (later, 5)):
+        shown = case.facts | {"status": "closed", "department": city.successor}
+        city.call(case.citizen, case_rating_commands.rate_case, shown, score, None, now=merger)
+    city.call(SYSTEM, fill_responsible, now=MORNING + NIGHT)
+    with city.database.transaction() as session:
+        count_served(rating_transaction(session, now=MORNING + NIGHT), "-infinity")
+    assert city.counts("served", "score_4", "score_5") == [(1, 1, 0), (2, 0, 1)]
+
+
+def test_an_anonymous_rating_hides_only_among_those_whom_the_same_department_served(city):
+    city.hand_over("elderly-card")
+    serve(city.database, 5, department=city.former, responsible=city.former)
+    inherited = {"department": city.former, "responsible": city.successor}
+    serve(city.database, 1, **inherited)[0].rate(CLOSING, 1, is_anonymous=True)
+    city.call(SYSTEM, anonymization.detach, now=MORNING + NIGHT)
+    assert city.counts("score_1", "opened") == [(0, 0), (0, 0)]
+    serve(city.database, 4, **inherited)
+    city.call(SYSTEM, anonymization.detach, now=MORNING + NIGHT)
+    assert city.counts("score_1", "opened") == [(0, 0), (1, 1)]
+
+
+def test_the_last_anonymous_rating_of_a_closed_department_is_answered_by_its_successor(city):
+    serve(city.database, 1, department=city.former)[0].rate(CLOSING, 1, is_anonymous=True)
+    city.hand_over()
+    serve(city.database, 5, department=city.successor)
+    city.call(SYSTEM, anonymization.detach, now=MORNING + NIGHT)
+    assert city.counts("score_1", "opened") == [(0, 0), (0, 1)]
+
+
+def test_an_answer_bears_its_writers_name_and_the_successors_filter_finds_inherited_ones(city):
+    def answer_and_publish(message, department):
+        for action in ("answer", "publish"):
+            done = city.call(city.officer(department), actions.act_on_message, message, action, "Sorry.", {})
+        return done
+
+    first, second, third = (
+        city.complain(Case(city.database, department=city.former), is_public=True) for _ in range(3)
+    )
+    answer_and_publish(first, city.former)
+    city.hand_over()
+    assert answer_and_publish(second, city.successor)["department"] == city.successor
+    answer_and_publish(third, city.former)
+    found = city.listed(SYSTEM, messages.list_published, None, None, city.successor)
+    signed = {row["id"]: row["department"] for row in found}
+    assert signed == {first: city.former, second: city.successor, third: city.successor}
+
+
+@pytest.mark.parametrize("known", [{"township": TOWNSHIP}, {}], ids=["recorded", "unknown"])
+def test_a_neighbouring_township_neither_reads_nor_takes_a_rating_or_a_complaint(city, known):
+    case = Case(city.database, department=city.former, region=TOWNSHIP, **known)
+    case.rate(CLOSING, 1)
+    case.rate(1, 1, is_anonymous=True)
+    city.call(SYSTEM, anonymization.detach, now=MORNING + NIGHT, figures_smallest_count=1)
+    complaint = city.complain(case)
+    own, county, neighbour = (
+        city.officer(city.former, region=COUNTY, township=township) for township in (TOWNSHIP, None, NEIGHBOUR)
+    )
+    for officer in (own, county):
+        assert city.call(officer, count_work) == {"message": 1, "rectification": 2}
+        assert city.call(officer, ratings.get_rating, case.number)["score"] == 1
+        assert len(city.listed(officer, list_anonymous_ratings)) == 1
+    assert city.call(neighbour, count_work) == {"message": 0, "rectification": 0}
+    assert city.listed(neighbour, queries.list_rectifications, None) == []
+    assert city.listed(neighbour, list_anonymous_ratings) == []
+    assert case.listed(neighbour)[2]["rating"] is None
+    with pytest.raises(NotFound):
+        city.call(neighbour, ratings.get_rating, case.number)
+    with pytest.raises(NotPermitted):
+        city.call(neighbour, messages.get_message, complaint)
+    for ticket in city.listed(own, queries.list_rectifications, None):
+        with pytest.raises(NotFound):
+            city.call(neighbour, commands.act, ticket["id"], "verify", None, None)
+
+
+def test_every_township_works_on_what_belongs_to_the_county(city):
+    case = Case(city.database, department=city.former, region=TOWNSHIP, township=None)
+    case.rate(CLOSING, 1)
+    city.complain(case)
+    resembled = {"department": city.former, "region": TOWNSHIP}
+    city.call(case.citizen, submission.write_message, {"kind": "question", "text": "Where?"}, resembled, None, None)
+    neighbour = city.officer(city.former, region=COUNTY, township=NEIGHBOUR)
+    assert city.call(neighbour, count_work) == {"message": 2, "rectification": 1}
+    assert city.call(neighbour, ratings.get_rating, case.number)["score"] == 1
