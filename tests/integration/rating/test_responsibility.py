@@ -144,9 +144,7 @@ def test_an_answer_bears_its_writers_name_and_the_successors_filter_finds_inheri
             done = city.call(city.officer(department), actions.act_on_message, message, action, "Sorry.", {})
         return done
 
-    first, second, third = (
-        city.complain(Case(city.database, department=city.former), is_public=True) for _ in range(3)
-    )
+    first, second, third = (city.complain(Case(city.database, department=city.former), public=True) for _ in range(3))
     answer_and_publish(first, city.former)
     city.hand_over()
     assert answer_and_publish(second, city.successor)["department"] == city.successor

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.listing import Filter, list_items
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.code_labels import get_names
@@ -20,6 +20,17 @@ def test_codes_have_names_and_unknown_ones_are_left_out() -> None:
     assert list(names["items"]) == ["residence-permit"]
     assert names["halls"]["civic-centre"]["en"] == "Civic Centre hall"
     assert list(names["halls"]) == ["civic-centre"]
+
+
+def test_services_of_one_name_are_told_apart_by_their_regions() -> None:
+    card = shipped().get("elderly-card")
+    townships = {"511602201": "东岳乡", "511602202": "龙安乡"}
+    items = [ServiceItem(card.description | {"code": f"card-{code}", "region": code}) for code in townships]
+    places = Places(names={code: dict.fromkeys(card.name, name) for code, name in townships.items()})
+    names = get_names(Catalogue(items), places, items=[item.code for item in items])["items"]
+    assert [name["zh-Hans"] for name in names.values()] == [
+        f"{card.name['zh-Hans']} · {township}" for township in townships.values()
+    ]
 
 
 def catalogue_with(name: dict[str, str]) -> Catalogue:
