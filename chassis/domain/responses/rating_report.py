@@ -1,4 +1,4 @@
-"""The ratings in the leaders' report (`rating.get_rating_report`).
+"""The ratings in the leaders' report, from the RPC `get_rating_report`.
 
 They come from the public snapshot, so counts are rounded and rows do not add up exactly. Ratings that the snapshot has
 without a department or a region are in a total, but in no row.

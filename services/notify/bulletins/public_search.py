@@ -45,7 +45,7 @@ _GET = text(
 _VERSIONS = text(
     "SELECT version, published_at FROM bulletin_versions WHERE bulletin = :id AND status = 'published' ORDER BY version"
 )
-_DEPARTMENTS = text(f"SELECT DISTINCT b.department {_PUBLIC}")
+_DEPARTMENTS = text(f"SELECT DISTINCT b.department {_PUBLIC} ORDER BY 1")
 _TOPICS = text(
     f"""
     WITH used AS (SELECT jsonb_array_elements_text(v.content -> 'topics') AS topic {_PUBLIC})
