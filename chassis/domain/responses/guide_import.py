@@ -10,9 +10,11 @@ from onehall.contracts.responses.guide_import import ImportOptions, ImportReport
 
 
 class UploadOptions(ImportOptions, total=False):
-    """`choices` answer the doubts of the reviews. Release 0.6 asks nothing, and sends none."""
+    """`choices` answer the doubts of the reviews. Release 0.6 asks nothing, and sends none. `cases` adds
+    the `list_name`."""
 
     choices: dict[str, str]
+    list_name: str
 
 
 class Remark(TypedDict):
@@ -75,6 +77,7 @@ class ServiceDifference(WordedDifference):
 class UploadedImport(TypedDict):
     status: Status
     files: list[str]
+    list_name: NotRequired[str]
     done: int
     total: int
     report: UploadReport

@@ -23,6 +23,7 @@ from services.cases.catalogue import cache
 from services.cases.catalogue.data_import.columns import read_mapping
 from services.cases.catalogue.data_import.report import BrokenList, Report
 from services.cases.item_editing.importing.checked_list import CheckedList, check_list
+from services.cases.item_editing.importing.named_list import require_list_name
 from services.cases.item_editing.importing.warnings import add_warnings
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -46,10 +47,17 @@ _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
     "--changes", type=click.Path(dir_okay=False, path_type=Path), help="Write every difference to this .xlsx workbook."
 )
 @click.option(
+    "--list",
+    "list_name",
+    default="",
+    metavar="NAME",
+    help="The name of this list, if services come from several. Imports without a name are one list.",
+)
+@click.option(
     "--withdraw-missing",
     "withdraws",
     is_flag=True,
-    help="Withdraw imported, unedited services that the list cancels, or lacks for its departments and regions.",
+    help="Withdraw this list's unedited services that it cancels, or lacks for its departments and regions.",
 )
 @skip_hidden
 def import_list(
@@ -58,6 +66,7 @@ def import_list(
     columns: Path | None,
     always: dict[str, str],
     changes: Path | None,
+    list_name: str,
     withdraws: bool,
     skips_marked: bool,
 ) -> None:
@@ -75,6 +84,8 @@ def import_list(
     printer, names = ImportPrinter(report, is_dry=is_dry), ", ".join(each.name for each in file)
     if changes and (changes.suffix.lower() != ".xlsx" or changes.resolve() in map(Path.resolve, file)):
         raise click.BadParameter(translate("name an .xlsx file that is not the list"), param_hint="--changes")
+    with database.transaction() as session:
+        list_name = require_list_name(session, list_name)
     try:
         mapping = replace(read_mapping(columns, always, report), skips_marked=skips_marked)
         with Progress(translate("reading {files}").format(files=names)) as progress:
@@ -82,7 +93,7 @@ def import_list(
             def show(done: int, count: int) -> None:
                 progress.text = translate("checking service {done:,} of {count:,}").format(done=done, count=count)
 
-            checked = check_list(database, cache.published(database), _contents(file), mapping, report, show)
+            checked = check_list(database, cache.published(database), _contents(file), mapping, report, show, list_name)
     except BrokenList as broken:
         printer.print_readings()
         refuse(printer.grouped(broken.errors))

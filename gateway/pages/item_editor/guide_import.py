@@ -62,10 +62,15 @@ async def upload_list(page: ThisPage) -> Response:
         columns=text_in(posted.fields, "columns"),
         choices={},
     )
+    # Version skew with 0.6: it takes no name, and must not import a named list as the unnamed one.
+    named = [name] if (name := text_in(posted.fields, "list")) else []
     try:
-        upload = await page.call(cases.begin_guide_import, options, content)
+        upload = await page.call(cases.begin_guide_import, options, content, *named)
     except InvalidInput as error:
-        return _render_form(page, posted.fields, describe_error(error.faults[0], page.translate))
+        fault = error.faults[0]
+        return _render_form(page, posted.fields, describe_error(fault, page.translate), fault["pointer"].strip("/"))
+    except UnknownMethod:
+        return _render_form(page, posted.fields, page.translate("rule.listAfterUpgrade"), "list")
     return RedirectResponse(f"{HERE}/{upload}", 303)
 
 
@@ -125,9 +130,9 @@ async def _receive(posted: FileForm) -> dict[str, bytes]:
     return files
 
 
-def _render_form(page: Page, typed: FormData, fault: str = "") -> Response:
+def _render_form(page: Page, typed: FormData, fault: str = "", field: str = "files") -> Response:
     return page.render(
-        "item_editor/import_form.html", 422 if fault else 200, supplied=_SUPPLIED, typed=typed, fault=fault
+        "item_editor/import_form.html", 422 if fault else 200, supplied=_SUPPLIED, typed=typed, fault=fault, field=field
     )
 
 

@@ -6,7 +6,7 @@ What identifies a service must be right in every row, or nothing is imported. Th
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from typing import Final
@@ -58,6 +58,7 @@ class ListReader:
         files: Iterable[tuple[str, Content]],
         published: Iterable[Description] = (),
         former_departments: Mapping[str, str] | None = None,
+        foreign_codes: Collection[str] = (),
     ) -> ReadList:
         """Read the files, each with its name, as one list. Raise `BrokenList` with all errors."""
         reader = TableReader(self._words.mapping, self._report)
@@ -70,7 +71,7 @@ class ListReader:
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
-        recognise_moved(listed, by_code, former_departments or {}, self._report)
+        recognise_moved(listed, by_code, former_departments or {}, foreign_codes, self._report)
         lines: dict[str, Line] = {}
         for head, source in listed:
             if (first := lines.setdefault(source["code"], head.line)) != head.line:

@@ -7,7 +7,7 @@ counts only if the list also speaks for the previous department.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from services.cases.catalogue.data_import.item_codes import Names, names_of
 from services.cases.catalogue.data_import.report import Report
@@ -20,10 +20,11 @@ def recognise_moved(
     listed: Sequence[tuple[Row, Source]],
     published: Mapping[str, Description],
     former_departments: Mapping[str, str],
+    foreign_codes: Collection[str],
     report: Report,
 ) -> None:
     """Give each moved service the code that it is published under. `former_departments` has, by item code, those
-    that have handed an item over, and that lists may still name."""
+    that have handed an item over, and that lists may still name. `foreign_codes` belong to other lists."""
     codes = {source["code"] for _, source in listed}
     new: dict[Names, list[tuple[Row, Source]]] = defaultdict(list)
     for head, source in listed:
@@ -47,6 +48,7 @@ def recognise_moved(
             for item in items
             if _office(item) in covered or (former_departments.get(item["code"]), item["region"]) in covered
         ]
+        candidates = [item for item in candidates if item["code"] not in foreign_codes]
         if len(candidates) == len(new[names]) == 1:
             if head["item_code"] or head["variant_code"]:
                 source["official_code"] = source["code"]

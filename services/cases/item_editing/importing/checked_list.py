@@ -12,6 +12,7 @@ from functools import cached_property
 from chassis.db import change_log
 from chassis.db.database import Database, Session
 from chassis.domain.responses.guide_import import ServiceDifference
+from services.cases.catalogue import listed_item_store
 from services.cases.catalogue.data_import.columns import ColumnMapping
 from services.cases.catalogue.data_import.importer import ListReader, ReadList
 from services.cases.catalogue.data_import.report import BrokenList, Line, Report
@@ -20,7 +21,8 @@ from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.source import publishing
 from services.cases.city.current_directory import read_directory
-from services.cases.item_editing.importing.differences import Difference, list_differences, withdraw_gone
+from services.cases.item_editing.importing.differences import Difference, list_differences, remember_list, withdraw_gone
+from services.cases.item_editing.importing.named_list import NamedList
 
 
 @dataclass(frozen=True)
@@ -29,6 +31,7 @@ class CheckedList:
     read: ReadList
     plan: publishing.Plan
     differences: list[Difference]
+    own: NamedList
 
     @cached_property
     def digest(self) -> str:
@@ -51,7 +54,8 @@ class CheckedList:
                 change_log.record(
                     session, "item", name, f"imported: {done.new:,} new, {done.changed:,} changed", author
                 )
-            return withdraw_gone(session, self.catalogue, self.differences, author, now) if withdraws else 0
+            own = remember_list(session, self.own.name, self.read, self.differences)
+            return withdraw_gone(session, self.catalogue, self.differences, own, author, now) if withdraws else 0
         except BrokenCatalogue as broken:
             raise _locate_errors(broken, self.read) from broken
 
@@ -63,18 +67,21 @@ def check_list(
     mapping: ColumnMapping,
     report: Report,
     progress: publishing.Progress,
+    list_name: str,
 ) -> CheckedList:
-    """Raise `BrokenList`."""
+    """`list_name` comes from `require_list_name`. Raise `BrokenList`."""
+    with database.transaction() as session:
+        own = NamedList(list_name, listed_item_store.load(session))
     directory, is_declared = read_directory(database)
     reader = ListReader(mapping, report, directory if is_declared else None)
     former_departments = {item.code: item.stored["department"] for item in catalogue.all() if item.stored}
-    read = reader.read(files, [item.description for item in catalogue.all()], former_departments)
+    read = reader.read(files, [item.description for item in catalogue.all()], former_departments, own.foreign_codes)
     try:
         plan = publishing.plan_import(database, read.sources, progress)
     except BrokenCatalogue as broken:
         raise _locate_errors(broken, read) from broken
     with database.transaction() as session:
-        return CheckedList(catalogue, read, plan, list_differences(session, catalogue, read, plan))
+        return CheckedList(catalogue, read, plan, list_differences(session, catalogue, read, plan, own), own)
 
 
 def _locate_errors(broken: BrokenCatalogue, read: ReadList) -> BrokenList:

@@ -12,7 +12,7 @@ from chassis.db import change_log
 from chassis.db.database import Session
 from chassis.domain.responses.guide_import import ServiceDifference, Versions, name_department
 from onehall.contracts.responses.guide_import import Kind
-from services.cases.catalogue import store, withdrawal
+from services.cases.catalogue import listed_item_store, store, withdrawal
 from services.cases.catalogue.data_import.importer import ReadList
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.publishing import IMPORT
@@ -21,6 +21,7 @@ from services.cases.catalogue.source.publishing import Plan
 from services.cases.city.store import count_bookings_of
 from services.cases.filing.drafts.commands import notify_of_withdrawal
 from services.cases.item_editing import store as drafts
+from services.cases.item_editing.importing.named_list import NamedList
 
 GONE: Final = ("cancelled", "unlisted")
 
@@ -54,32 +55,34 @@ class Difference:
         return view
 
 
-def list_differences(session: Session, catalogue: Catalogue, read: ReadList, plan: Plan) -> list[Difference]:
+def list_differences(
+    session: Session, catalogue: Catalogue, read: ReadList, plan: Plan, own: NamedList
+) -> list[Difference]:
     """Return the differences, those with the gravest effect first."""
     versions = plan.versions
     differences = [Difference("new", {}, versions[code].description) for code in plan.new]
-    offices = {(source["department"], source["region"]) for source in read.sources}
     for before in store.load_versions(session, [(code, plan.current[code].version) for code in plan.changed]):
         after = versions[before["code"]].description
         if before["department"] == after["department"]:
             differences.append(Difference("changed", before, after))
         else:
             differences.append(Difference("moved", before, after))
-    differences += _list_gone(session, catalogue, read, plan, offices)
+    differences += _list_gone(session, catalogue, read, plan, own)
     return sorted(differences, key=lambda one: (get_args(Kind).index(one.kind), (one.before or one.after)["code"]))
 
 
 def _list_gone(
-    session: Session, catalogue: Catalogue, read: ReadList, plan: Plan, offices: set[tuple[str, str]]
+    session: Session, catalogue: Catalogue, read: ReadList, plan: Plan, own: NamedList
 ) -> Iterator[Difference]:
-    """A list speaks only for its own departments in its own regions. Those of the stored versions count, because the
-    list of a successor need not have the services that it has inherited."""
+    """A service is missing only if this list had it, and still has others of its department and region. Those of the
+    stored versions count, because the list of a successor need not have the services that it has inherited."""
+    offices = {(source["department"], source["region"]) for source in read.sources}
     # a service that a filter hides is not gone
     regions = set() if read.report.is_partial else {region for _, region in offices}
     unlisted = [
         item.code
         for item in catalogue.all()
-        if item.code not in read.lines and (item.region in regions or item.code in read.cancelled)
+        if item.code not in read.lines and item.region in regions and own.has(item.code)
     ]
     codes = store.list_ever_imported(session, unlisted) | read.cancelled
     published = [(code, plan.current[code].version) for code in codes if not plan.current[code].is_withdrawn]
@@ -94,19 +97,33 @@ def _list_gone(
     bookings = count_bookings_of(session, [item["code"] for item in gone])
     for item in gone:
         code = item["code"]
-        if plan.current[code].origin != IMPORT or code in drafted or catalogue.bundle_of(catalogue.get(code)):
+        is_edited = plan.current[code].origin != IMPORT or code in drafted
+        if is_edited or own.is_in_another(code) or catalogue.bundle_of(catalogue.get(code)):
             yield Difference("kept", item, {})
         else:
             yield Difference("cancelled" if code in read.cancelled else "unlisted", item, {}, bookings[code])
 
 
+def remember_list(session: Session, name: str, read: ReadList, differences: Sequence[Difference]) -> NamedList:
+    """Record which services the list has now, and return it as it then is."""
+    store.lock(session)
+    listed_item_store.add(session, name, read.lines.keys())
+    listed_item_store.leave(session, name, [gone.before["code"] for gone in differences if not gone.after])
+    return NamedList(name, listed_item_store.load(session))
+
+
 def withdraw_gone(
-    session: Session, catalogue: Catalogue, differences: Sequence[Difference], author: str, now: datetime
+    session: Session,
+    catalogue: Catalogue,
+    differences: Sequence[Difference],
+    own: NamedList,
+    author: str,
+    now: datetime,
 ) -> int:
     """Withdraw what is gone and has not changed since it was named. Return how many. Raise `BrokenCatalogue`."""
     store.lock(session)
     named = {(gone.before["code"], gone.before["version"]) for gone in differences if gone.kind in GONE}
-    codes = sorted(code for code, _ in named.intersection(store.list_published(session)))
+    codes = sorted(code for code, _ in named.intersection(store.list_published(session)) if not own.is_in_another(code))
     if codes:
         withdrawal.withdraw(session, codes, None, now, catalogue)
     for code in codes:

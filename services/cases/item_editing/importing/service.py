@@ -23,6 +23,7 @@ from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.responses.guide_import import Status
 from services.cases.core.base import CasesBase
 from services.cases.item_editing.importing import store
+from services.cases.item_editing.importing.named_list import require_list_name
 from services.cases.rules.validation import field_error
 
 _ROOT: Final = Path(__file__).parents[4]
@@ -31,13 +32,14 @@ _MAX_LIMIT: Final = 500
 
 class ImportingEntrypoints(CasesBase):
     @rpc
-    def begin_guide_import(self, options: UploadOptions, content: str) -> str:
+    def begin_guide_import(self, options: UploadOptions, content: str, list_name: str = "") -> str:
         """Begin the dry run, and return the import's id. `content` is as `gateway.files.list_upload` packs it."""
         author = _require_operator(self.actor)
         upload = str(uuid.uuid4())
         with self.database.transaction() as session:
             store.lock(session)
             _require_idle(session)
+            options["list_name"] = require_list_name(session, list_name)
             store.insert(session, upload, author, options, base64.b64decode(content))
         _start_process(upload, self.database.url)
         return upload
@@ -101,6 +103,7 @@ def _load(session: Session, actor: Actor, upload: str, offset: int, limit: int) 
     return {
         "status": row.status,
         "files": row.options["files"],
+        "list_name": row.options.get("list_name", ""),
         "done": row.done,
         "total": row.total,
         "report": row.report or UploadReport(),

@@ -62,7 +62,9 @@ class UploadProcess:
         mapping = read_mapping(columns, options["always"], report, options["columns"].encode())
         mapping = replace(mapping, choices=options.get("choices"))
         files = zip(options["files"], _unpack(job.content), strict=True)
-        checked = check_list(self._database, catalogue, files, mapping, report, self._note_progress)
+        checked = check_list(
+            self._database, catalogue, files, mapping, report, self._note_progress, options.get("list_name", "")
+        )
         add_warnings(self._database, checked, is_preview=True)
         stored = _begin_report(describe_findings(report))
         stored["counts"] = Counter(difference.kind for difference in checked.differences)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from chassis.db.database import Database
 from onehall.contracts.city import Directory
@@ -14,6 +14,7 @@ from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import Description, Source, missing_to_open
 from services.cases.city.current_directory import read_directory
 from services.cases.item_editing.importing.checked_list import CheckedList
+from services.cases.item_editing.importing.named_list import NamedList
 
 
 def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) -> None:
@@ -28,6 +29,7 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         # until a city declares its directory, its departments are those of its items
         implied, _ = read_directory(database, checked.catalogue)
         _warn_of_departments(report, read.sources, implied)
+    _warn_of_new_list(report, checked.own, read.lines)
     if report.is_partial:
         report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")
     for code, reason in checked.plan.skipped.items():
@@ -39,6 +41,21 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
     for source in read.sources:
         if source["code"] not in checked.plan.skipped:
             _warn_of_gaps(report, read.lines[source["code"]], source, before.get(source["code"], {}))
+
+
+def _warn_of_new_list(report: Report, own: NamedList, codes: Iterable[str]) -> None:
+    """A mistyped or forgotten name would make a second list, whose services the first no longer withdraws."""
+    known = own.known_names
+    if known and own.name and own.name not in known:
+        report.warn_of_directory(
+            "the list {name} is new; so far there are: {names}", name=own.name, names=", ".join(known)
+        )
+    if known and not own.name and (count := len(own.foreign_codes.intersection(codes))):
+        report.warn_of_directory(
+            "this import names no list, but {count:,} of its services are in one of: {names}",
+            count=count,
+            names=", ".join(known),
+        )
 
 
 def _warn_of_regions(report: Report, sources: Sequence[Source], directory: Directory) -> None:

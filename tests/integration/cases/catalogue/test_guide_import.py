@@ -114,6 +114,36 @@ def test_a_second_import_names_what_differs_and_withdraws_only_its_own(cases_dat
     assert withdrawn() == codes[1:3]
 
 
+def test_an_import_withdraws_only_what_no_other_list_has(cases_database, run):
+    monthly, gone, own, dropped, shared = records = [row | {"实施主体": "区渔政办"} for row in guides(5)]
+
+    def withdrawn():
+        current = versions(cases_database)
+        return [row for row in records if current[row["实施编码"]].is_withdrawn]
+
+    run(records)
+    run([own, dropped, shared], "--list", "City ", "--withdraw-missing")
+    assert withdrawn() == []
+    assert "1 of its services are in one of: city" in run([monthly, shared], "--withdraw-missing")[1]
+    assert withdrawn() == [gone]
+    assert "the list ctiy is new" in run([own], "--list", "ctiy", "--dry-run")[0]
+    run([own], "--list", "city")
+    run([own], "--list", "city", "--withdraw-missing")
+    assert withdrawn() == [gone, dropped]
+    run([monthly], "--withdraw-missing")
+    assert withdrawn() == [gone, dropped, shared]
+
+
+def test_a_list_neither_cancels_nor_moves_the_services_of_another(cases_database, run):
+    place = {"区划": "广安区", "实施主体": "区林场办", "事项状态": "在用"}
+    felling, planting, grazing = (place | {"事项名称": name} for name in ("林木采伐", "植树登记", "林地放牧"))
+    run([felling, planting], "--list", "province")
+    before = versions(cases_database)
+    own = [grazing, felling | {"实施主体": "区苗圃办"}, planting | {"事项状态": "取消"}]
+    assert "2 new, 0 changed" in run(own, "--list", "county", "--withdraw-missing")[0]
+    assert before.items() <= versions(cases_database).items()
+
+
 @pytest.mark.long
 def test_an_import_that_is_killed_and_repeated_gives_the_same_catalogue(cases_database, environment, run, tmp_path):
     records, path, before = guides(300), tmp_path / "killed.csv", versions(cases_database)

@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
+from chassis.db import feature_gates
 from gateway.files import list_upload
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor.import_differences import describe_differences
@@ -122,6 +123,25 @@ def test_the_page_asks_about_hidden_rows_and_their_services_are_not_gone(uploads
         assert (report["counts"], report["unchanged"]) == (counts, 2)
     with pytest.raises(NotPermitted):
         uploads.replica.call("decide_guide_import", upload_id, {}, actor=replace(OPERATOR, roles=("officer",)))
+
+
+def test_the_page_names_a_list_once_the_upgrade_is_finished(uploads, monkeypatch):
+    pages = staff_client(uploads.replica, None, ("operator",))
+
+    def upload(name, content=LIST):
+        files = {"files": ("list.csv", content)}
+        return pages.post("/operator/imports", data=uploads.always | {"list": name}, files=files, headers=HEADERS)
+
+    url = upload("省级目录").headers["location"]
+    assert "省级目录 · list.csv" in pages.get(url, headers=HEADERS).text
+    first = url.rpartition("/")[2]
+    assert uploads.confirm(first, uploads.read(first)["report"]["digest"]) == "saved"
+    for name, counts in (("省级目录", {"new": 1, "unlisted": 1}), ("", {"new": 1})):
+        url = upload(name, "事项名称,区划\n犬只年检,511602\n".encode()).headers["location"]
+        assert uploads.read(url.rpartition("/")[2])["report"]["counts"] == counts
+    assert "最多填写 64 个字符" in upload("长" * 65).text
+    monkeypatch.setattr(feature_gates, "is_finished", lambda session, version: version != "0.7")
+    assert 'href="#list"' in upload("省级目录").text
 
 
 def test_a_preview_of_release_0_6_is_checked_again_before_it_is_saved(uploads, cases_database):
