@@ -9,9 +9,10 @@ from __future__ import annotations
 import asyncio
 import itertools
 import logging
+from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
-from chassis.domain import shared_option_lists
+from chassis.domain import national_regions, shared_option_lists
 from chassis.util.poll_intervals import scaled
 from gateway.rpc_methods import cases
 from onehall.contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
@@ -99,7 +100,15 @@ class CurrentCity:
         return self._halls.get(code or "")
 
     def region_name(self, code: str | None) -> Text | None:
-        return found["name"] if (found := self.region(code)) else None
+        if found := self.region(code):
+            return found["name"]
+        return self.unlisted_cities.get(code) if code and code.endswith("00") else None
+
+    @cached_property
+    def unlisted_cities(self) -> dict[str, Text]:
+        """The cities in which the regions lie, if the directory has only their districts."""
+        names = national_regions.name_unlisted_cities(self._regions)
+        return {code: {"zh-Hans": name} for code, name in names.items()}
 
     def department_name(self, code: str | None) -> Text | None:
         """Until a city has saved its directory, this lacks the departments that only staff or old cases use. Common

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection
 from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -68,3 +69,15 @@ def _rows_by_spelling() -> dict[str, list[Row]]:
         for prefix in {"", *parents, "".join(parents)}:
             found.setdefault(prefix + row.name, []).append(row)
     return found
+
+
+def name_unlisted_cities(regions: Collection[str]) -> dict[str, str]:
+    """Return the names of the cities that contain these regions and are not among them, by code."""
+    names = {code: name for code, name in current_names().items() if code.endswith("00") and not is_heading(name)}
+    cities = {}
+    for region in regions:
+        # the districts of a municipality, such as Chongqing, lie in no city below it
+        city = next((code for code in (f"{region[:4]}00", f"{region[:2]}0000") if code in names), None)
+        if city is not None and city not in regions:
+            cities[city] = names[city]
+    return cities

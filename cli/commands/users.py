@@ -58,6 +58,7 @@ user.add_command(print_invitations)
 @click.option("--role", "roles", type=_ROLE, multiple=True, help="May be repeated. Without it, a citizen.")
 @click.option("--department", help="The department that the person works for.")
 @click.option("--hall", help="The hall where the person works. Officers of a hall see the cases of its region.")
+@click.option("--region", help="For a leader: the six digits of the city or district whose report they read.")
 def add(
     username: str,
     password_stdin: bool,
@@ -67,23 +68,24 @@ def add(
     roles: tuple[str, ...],
     department: str | None,
     hall: str | None,
+    region: str | None,
 ) -> None:
     """Register the account USERNAME and print it as JSON."""
     if is_invited and password_stdin:
         raise click.UsageError("somebody who is invited chooses their own password: leave out --password-stdin")
-    warn_of_unlisted([department], [hall])
+    warn_of_unlisted([department], [hall], regions=[region])
     if is_invited:
         form = {"username": username, "name": name or username, "email": email, "roles": roles}
-        new = onboarding.require_new_member(form | {"department": department, "hall": hall})
+        new = onboarding.require_new_member(form | {"department": department, "hall": hall, "region": region})
         invited = {"email": new.particulars.email, "invitation": link_of(onboarding.open_account(identity_call(), new))}
         click.echo(json.dumps(dataclasses.asdict(new.account) | invited, ensure_ascii=False, indent=2))
         return
     if not email and operator_settings().environment == "production":
         raise click.UsageError("--email is missing")
     password = _read_password() if password_stdin else _ask_password()
-    account = Account("", username, name or username, roles=roles, department=department, hall=hall)
+    account = Account("", username, name or username, roles=roles, department=department, hall=hall, region=region)
     particulars = Particulars(email=email or f"{username}@example.org")
-    post = Post(roles, department, hall)
+    post = Post(roles, department, hall, region)
     registered = account_creation.register_account(
         *(identity_call(), account, particulars, password),
         confirm=lambda tx, subject: staff.record_change(tx, subject, f"added {post.words}"),
@@ -130,6 +132,7 @@ _COLUMNS = (
     Column("ROLES", "roles", wraps=True),
     Column("DEPARTMENT", "department"),
     Column("HALL", "hall", is_optional=True),
+    Column("REGION", "region", is_optional=True),
     Column("STATE", _describe_state, wraps=True),
 )
 
@@ -171,15 +174,17 @@ def show(username: str) -> None:
 @click.option("--role", "roles", type=_ROLE, multiple=True, help="May be repeated.")
 @click.option("--department", help="The department. If it is another one than before, the old roles end.")
 @click.option("--hall", help="The hall where the person works. Officers of a hall see the cases of its region.")
-def grant(username: str, roles: tuple[str, ...], department: str | None, hall: str | None) -> None:
-    """Give USERNAME one more role, or another department or hall.
+@click.option("--region", help="For a leader: the six digits of the city or district whose report they read.")
+def grant(username: str, roles: tuple[str, ...], department: str | None, hall: str | None, region: str | None) -> None:
+    """Give USERNAME one more role, or another department, hall or region.
 
     The next token has the change. If the person moves to another department, all old roles, sessions and tokens end at
-    once. Operators and auditors cannot have another role.
+    once. Operators, auditors and leaders cannot have another role.
     """
-    warn_of_unlisted([department], [hall])
+    warn_of_unlisted([department], [hall], regions=[region])
     with identity_call().transaction() as tx:
-        post = staff.grant(tx, user_name_of(tx.session, username), roles, department=department, hall=hall)
+        name = user_name_of(tx.session, username)
+        post = staff.grant(tx, name, roles, department=department, hall=hall, region=region)
     _print_post(username, post)
 
 
@@ -247,6 +252,6 @@ def reset_factors(username: str) -> None:
 
 
 def _print_post(username: str, post: Post) -> None:
-    units = {"department": post.department, "hall": post.hall}
+    units = {"department": post.department, "hall": post.hall, "region": post.region}
     where = "".join(f", {kind} {name}" for kind, name in units.items() if name)
     click.echo(f"{username}: {', '.join(post.roles) or 'no role'}{where}")

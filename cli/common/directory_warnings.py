@@ -1,5 +1,5 @@
-"""Warns when a command names a department or a hall that the city's directory does not have. Scripts rely on these
-commands, so they go on, also if the directory cannot be read."""
+"""Warns when a command names a department, hall or region that the city's directory does not have. Scripts rely on
+these commands, so they go on, also if the directory cannot be read."""
 
 from __future__ import annotations
 
@@ -10,16 +10,19 @@ from typing import Any
 import click
 
 from onehall.contracts.fuzzy_lookup import Spellings
+from onehall.contracts.regions import is_within
 
 log = logging.getLogger(__name__)
 
 Codes = Iterable[str | None]
 
 
-def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes = ()) -> None:
+def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes = (), regions: Codes = ()) -> None:
     """Print a warning for each code that is unknown or closed. One of the `owners` may also be an organisation, so it
     is named only if it resembles a department."""
-    named = [sorted({code for code in codes if code and code != "*"}) for codes in (departments, halls, owners)]
+    named = [
+        sorted({code for code in codes if code and code != "*"}) for codes in (departments, halls, owners, regions)
+    ]
     try:
         warnings = list(_warnings(*named)) if any(named) else []
     except (Exception, SystemExit) as error:  # these commands need no `cases`, whose missing setting would exit
@@ -29,7 +32,9 @@ def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes =
         click.echo(f"warning: {warning}", err=True)
 
 
-def _warnings(departments: Sequence[str], halls: Sequence[str], owners: Sequence[str]) -> Iterator[str]:
+def _warnings(
+    departments: Sequence[str], halls: Sequence[str], owners: Sequence[str], regions: Sequence[str]
+) -> Iterator[str]:
     # imported here, because most commands would wait for it in vain
     from cli.common import city_context
 
@@ -44,6 +49,9 @@ def _warnings(departments: Sequence[str], halls: Sequence[str], owners: Sequence
         yield from _check("department", code, known, in_use["departments"])
     for code in halls:
         yield from _check("hall", code, Spellings(city["directory"]["halls"]), in_use["halls"])
+    for code in regions:
+        if not any(is_within(entry["code"], code) for entry in city["directory"]["regions"]):
+            yield f"the city's directory has no region within {code}. Add it at /operator/city."
 
 
 def _check(kind: str, code: str, known: Spellings[Any], accepted: Sequence[str]) -> Iterator[str]:

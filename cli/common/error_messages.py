@@ -38,6 +38,8 @@ _RULES = {
     "matchesNothing": "no service item has all these values together; each of them alone exists",
     "future": "{value} is in the past",
     "alone": "nobody can have the role {value} and another role",
+    "roleAfterUpgrade": "the role {value} can be given only after `onehall upgrade finish`",
+    "listAfterUpgrade": "a list can be named only after `onehall upgrade finish`",
     "needsRole": "this needs one of these roles: {value}",
     "has": "the account does not have the role {value}",
     "required": "this is missing",

@@ -29,6 +29,7 @@ Demo accounts (local runs only), password onehall-demo:
   supervisor           for the officers of civil-affairs; is told about overdue cases
   editor               changes the services of civil-affairs
   operator, auditor    run and check the platform
+  leader, leader2      read the report on the city, and on one district
 """
 
 

@@ -19,6 +19,7 @@ ROLES: Final = {
     "officer": ("审批人员", "审批", "审批员", "审核", "审核员", "审核人员"),
     "supervisor": ("主管人员", "主管"),
     "editor": ("文书人员", "文书"),
+    "leader": ("领导", "市领导", "区领导", "县领导", "区县领导"),
     # `identity` refuses these two, and says why
     "operator": ("运维人员", "运维", "管理员", "系统管理员"),
     "auditor": ("审计人员", "审计", "审计员"),
@@ -146,12 +147,12 @@ STAFF: Final = Layout(
         Column(
             "roles",
             "角色 人员角色 岗位 权限 role",
-            "窗口人员接件，审批人员办理。主管人员、文书人员须同时是审批人员。多个角色用顿号隔开。",
+            "窗口人员接件，审批人员办理。主管人员、文书人员须同时是审批人员。多个角色用顿号隔开。领导只看报告，不兼其他角色。",
             "审批人员",
             32,
             is_required=True,
             is_invented=False,
-            choices=("窗口人员", "审批人员", "窗口人员、审批人员", "审批人员、主管人员", "审批人员、文书人员"),
+            choices=("窗口人员", "审批人员", "窗口人员、审批人员", "审批人员、主管人员", "审批人员、文书人员", "领导"),
         ),
         Column(
             "department",
@@ -184,6 +185,8 @@ STAFF: Final = Layout(
         ),
         Column("staff_number", "工号 员工编号 人员编号", "可留空。", width=14),
         Column("username", "用户名 登录名 账号 登录账号", "可留空，由工号或姓名拼音生成。", width=20),
+        # not 区划 alone, which many lists of staff have for everybody
+        Column("region", "负责区划 分管区划", "只有领导填写：看哪个市或区县的报告。", width=22, choices="regions"),
     ),
 )
 LAYOUTS: Final = (REGIONS, DEPARTMENTS, HALLS, STAFF)

@@ -28,7 +28,7 @@ LIMITS: Final = {
 _KINDS: Final = ("regions", "departments", "offices", "halls", "staff")
 _CHANGES: Final = ("disabled", "changed", "added")
 _CELL: Final = re.compile("([A-Z]*)([0-9]*)")
-_STAFF_FIELDS: Final = ("username", "roles", "department", "hall")
+_STAFF_FIELDS: Final = ("username", "roles", "department", "hall", "region")
 
 
 @dataclass(frozen=True, slots=True)

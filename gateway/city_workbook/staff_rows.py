@@ -1,9 +1,10 @@
-"""Turns the rows of staff into what `identity` imports: roles, departments and halls as codes."""
+"""Turns the rows of staff into what `identity` imports: roles, departments, halls and regions as codes."""
 
 from __future__ import annotations
 
 from typing import Any, Final
 
+from chassis.domain import national_regions
 from chassis.util.spreadsheets.cells import word
 from gateway.city_workbook import cell_values
 from gateway.city_workbook.import_plan import Plan
@@ -23,6 +24,9 @@ def add(plan: Plan, rows: list[Row], names: Names, in_use: InUse) -> None:
         plan["names"] |= {f"{kind}/{code}": name_of(entry) for code, entry in entries.items()}
         closed = [code for code, entry in entries.items() if entry.get("closed")]
         plan["unavailable"] += [f"{kind}/{code}" for code in (*closed, *sorted(codes - entries.keys()))]
+    regions = {code: name_of(entry) for code, entry in names.of["regions"].entries.items()}
+    cities = national_regions.name_unlisted_cities(regions) if any(row["region"] for row in rows) else {}
+    plan["names"] |= {f"regions/{code}": name for code, name in (regions | cities).items()}
     for row in rows:
         person: Any = {"row": len(plan["staff"]), "name": cell_values.plain_name(row["name"]), "roles": _roles(row)}
         texts = {key: cell_values.code_in(row, key) for key in ("username", "staff_number", "phone") if row[key]}
@@ -31,10 +35,20 @@ def add(plan: Plan, rows: list[Row], names: Names, in_use: InUse) -> None:
             typed = row[key]
             if typed and not cell_values.is_nothing(typed):
                 texts[key] = typed if typed in used[kind] else cell_values.resolve(row, key, kind, typed, names) or ""
-        if absent := [key for key in _KINDS if key not in plan["columns"][row.origin["sheet"]]]:
+        texts["region"] = _region(row, names, cities)
+        if absent := [key for key in (*_KINDS, "region") if key not in plan["columns"][row.origin["sheet"]]]:
             person["keeps"] = absent
         plan["staff"].append(person | {key: text for key, text in texts.items() if text})
         plan["staff_origins"].append(row.origin)
+
+
+def _region(row: Row, names: Names, cities: dict[str, str]) -> str:
+    """`cities` are those of which the directory has only the districts."""
+    typed = row["region"]
+    if not typed or cell_values.is_nothing(typed):
+        return ""
+    city = next((code for code, name in cities.items() if typed in (code, name)), None)
+    return city or cell_values.resolve(row, "region", "regions", typed, names) or ""
 
 
 def _roles(row: Row) -> list[str]:

@@ -85,6 +85,7 @@ def _person(person: ListedStaff, names: Names) -> Cells:
         "roles": "、".join(layout.ROLES[role][0] for role in person["roles"]),
         "department": names.of["departments"].label(person["department"] or ""),
         "hall": names.of["halls"].label(person["hall"] or ""),
+        "region": names.of["regions"].label(person.get("region") or ""),
     }
 
 

@@ -28,6 +28,7 @@ LOCAL_PATHS = (
         "/kiosk/",
         "/operator/",
         "/auditor/",
+        "/report",
     ),
     *("/oauth/authorize?", "/login/start", "/register/done"),
 )

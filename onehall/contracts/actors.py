@@ -216,6 +216,11 @@ class Actor:
         return self.has_role("operator") and not self.is_for_another and self.subject != self.client
 
     @property
+    def works_on_cases(self) -> bool:
+        """Whether the actor is a clerk or an officer. Other staff see only the cases that they see as citizens."""
+        return self.has_role("clerk") or self.has_role("officer")
+
+    @property
     def is_leader(self) -> bool:
         """Whether this is a leader in person. Without a `leader_region` the role gives no right."""
         is_in_person = not self.is_for_another and self.subject != self.client

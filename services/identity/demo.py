@@ -6,7 +6,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from chassis.config import demo_mode
-from onehall.contracts.actors import FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE
+from onehall.contracts.actors import FILE_SCOPE, LEADER, TICKETS_SCOPE, WORK_SCOPE
 from onehall.contracts.evidence import ANSWER_SCOPE
 from onehall.contracts.id_numbers import with_check_digit
 from services.identity.core import platform_clients
@@ -56,6 +56,8 @@ ACCOUNTS = (
     _account("supervisor", "黄慧", "officer", "supervisor", department="civil-affairs"),
     _account("editor", "刘洋", "officer", "editor", department="civil-affairs"),
     _account("owner", "唐建华"),
+    Account("", "leader", "高志远", roles=(LEADER,), region="511600"),
+    Account("", "leader2", "许文清", roles=(LEADER,), region="511602"),
 )
 
 COMPANY_OWNER = "owner"

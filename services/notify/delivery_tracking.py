@@ -154,12 +154,13 @@ def list_of_case(session: Session, actor: Actor, number: str, case: CaseView | N
     """List the messages about a case, the newest first.
 
     `case` is the case as the service `cases` has just shown it to this actor. For operators it is None, because they
-    may not see cases. Citizens see only what was sent to themselves. Somebody who acts for a citizen does not see
-    messages about ratings, because opinions are personal.
+    may not see cases. Applicants see only what was sent to themselves, even if they are staff. Somebody who acts for a
+    citizen does not see messages about ratings, because opinions are personal.
     """
     if not actor.has_role("operator") and (case is None or case.get("number") != number):
         raise NotPermitted("list_deliveries")
-    recipient = None if actor.roles else actor.subject
+    is_at_work = actor.works_on_cases and case is not None and case.get("applicant") != actor.subject
+    recipient = None if is_at_work or actor.has_role("operator") else actor.subject
     sent = find(session, Filters(number, recipient))
     if actor.is_for_another:
         sent = [row for row in sent if not row.event.startswith(_ABOUT_RATINGS)]

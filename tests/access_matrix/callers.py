@@ -35,6 +35,7 @@ PEOPLE = {
     "supervisor": "supervisor",
     "operator": "operator",
     "auditor": "auditor",
+    "leader": "leader",
 }
 """Maps the people in the table `routes.yaml` to accounts of the demo. People with `elsewhere` in their name work in
 another region, and those with `other` in another department."""

@@ -23,7 +23,7 @@ groups:
   officers: officer supervisor
   department: officer supervisor program system
   office: officer supervisor officer-elsewhere
-  signed-in: citizen agent stranger clerk clerk-elsewhere officer supervisor officer-elsewhere other-officer operator auditor
+  signed-in: citizen agent stranger clerk clerk-elsewhere officer supervisor officer-elsewhere other-officer operator auditor leader
 
 # Who may know that there is such an object. For everybody else the answer is the same as for one that does not exist.
 # How each is made: `personal_objects.py` and `department_objects.py`.

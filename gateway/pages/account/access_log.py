@@ -89,7 +89,7 @@ def describe_change(translate: Catalogue, detail: str | None) -> str:
     if detail is None:
         return ""
     done, *post = detail.split(" ")
-    families = ("actor", "department", "hall")
+    families = ("actor", "department", "hall", "region")
     words = [
         translate.word(family, code)
         for family, codes in zip(families, post, strict=False)

@@ -98,7 +98,7 @@ def _page(page: Page, preferences: dict[str, Any], errors: dict[str, str] | None
     used = {
         topic: [channel for channel in topics.get(topic, CHANNELS) if _is_on(channel, preferences["channels"])]
         for topic in TOPICS
-        if topic != WORK or page.signed_in.actor.roles
+        if topic != WORK or page.signed_in.actor.works_on_cases or page.signed_in.actor.is_operator
     }
     zone = preferences["time_zone"]
     zones = ZONES if zone in ZONES else (*ZONES, zone)

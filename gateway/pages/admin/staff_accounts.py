@@ -20,7 +20,7 @@ from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_invitations import invited_page
 from gateway.pages.admin.staff_workplaces import Choices, choices, office_hint, unknown
 from gateway.problems import describe_error
-from gateway.rpc.calls import P
+from gateway.rpc.calls import P, UnknownMethod
 from gateway.rpc_methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
@@ -32,7 +32,7 @@ router = APIRouter(prefix="/operator")
 
 STAFF = "/operator/staff"
 MAX_FIELD = 300
-NEW_FIELDS = ("username", "name", "email", "phone", "department", "hall")
+NEW_FIELDS = ("username", "name", "email", "phone", "department", "hall", "region")
 PLAIN = {
     "disable": identity.disable_account,
     "enable": identity.enable_account,
@@ -125,13 +125,18 @@ async def show_member(page: ThisPage, subject: UUID) -> Response:
 @router.post("/staff/{subject:uuid}/grant")
 async def grant(page: ThisPage, subject: UUID) -> Response:
     posted = await page.form()
-    where = {name: _field(posted, name) or None for name in ("department", "hall")}
+    where = {name: _field(posted, name) or None for name in ("department", "hall", "region")}
     if any(where.values()) and unknown(await choices(page), where):
         member = await Owner(page, f"{STAFF}/{subject}").call(identity.get_staff_member, str(subject))
         if wrong := unknown(await choices(page, member), where):
             errors = {f"grant-{name}": page.translate("operator.not-listed") for name in wrong}
             return await _member_page(page, subject, errors, 422)
-    return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *where.values())
+    # Version skew with 0.6: its `grant_role` takes no region.
+    arguments = list(where.values()) if where["region"] else [where["department"], where["hall"]]
+    try:
+        return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *arguments)
+    except UnknownMethod:
+        return await _member_page(page, subject, {"grant-region": page.translate("rule.roleAfterUpgrade")}, 422)
 
 
 @router.post("/staff/{subject:uuid}/revoke")

@@ -1,4 +1,4 @@
-"""The departments and halls that an operator can give to staff."""
+"""The departments, halls and regions that an operator can give to staff."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from gateway.rpc_methods import identity
 from gateway.web.page import Page
 
 Choices = dict[str, dict[str, str]]
-"""The names of the `department`s and of the `hall`s, by their codes."""
+"""The names of the `department`s, the `hall`s and a leader's `region`s, by their codes."""
 
 
 async def choices(page: Page, member: Mapping[str, Any] | None = None) -> Choices:
@@ -19,6 +19,7 @@ async def choices(page: Page, member: Mapping[str, Any] | None = None) -> Choice
     known = city.current()
     departments = [each["code"] for each in known.open_departments]
     halls = [*(each["code"] for each in known.open_halls), *known.city.get("undeclared_halls", [])]
+    regions = [*known.unlisted_cities, *(entry["code"] for entry in known.open_regions if len(entry["code"]) == 6)]
     if not known.city["is_declared"] or known.city["source"] == "file":
         in_use = await page.call(identity.get_in_use)
         departments += [code for code in in_use["departments"] if known.department(code) is None]
@@ -26,10 +27,12 @@ async def choices(page: Page, member: Mapping[str, Any] | None = None) -> Choice
     if member is not None:
         departments.append(member["department"])
         halls.append(member["hall"])
+        regions.append(member.get("region") or "")
     pick = page.translate.pick
     return {
         "department": {code: pick(known.department_name(code)) or code for code in departments if code},
         "hall": {code: pick(known.hall_name(code)) or code for code in halls if code},
+        "region": {code: pick(known.region_name(code)) or code for code in sorted(regions) if code},
     }
 
 

@@ -20,6 +20,7 @@ class DemoAccount:
     role: str
     department: str | None = None
     hall: str | None = None
+    region: str | None = None
 
 
 ACCOUNTS: Final = (
@@ -31,12 +32,14 @@ ACCOUNTS: Final = (
     DemoAccount("editor", "editor", "civil-affairs"),
     DemoAccount("operator", "operator"),
     DemoAccount("auditor", "auditor"),
+    DemoAccount("leader", "leader", region="511600"),
     DemoAccount("citizen2", "citizen"),
     DemoAccount("officer2", "officer", "market-regulation"),
     DemoAccount("officer3", "officer", "medical-insurance"),
     DemoAccount("officer4", "officer", "human-resources"),
     DemoAccount("clerk2", "clerk", hall="chengdu-centre"),
     DemoAccount("officer5", "officer", "civil-affairs", "chengdu-centre"),
+    DemoAccount("leader2", "leader", region="511602"),
 )
 """The accounts that `identity` seeds. The page folds away all but the first of each role."""
 

@@ -17,6 +17,7 @@ _AT_WORK: Final = {
     "editor": "standard-texts",
     "operator": "operator",
     "auditor": "auditor",
+    "leader": "leader",
 }
 """What the scope `cases` opens for each role of staff."""
 

@@ -160,7 +160,7 @@ def documents_context(
 
 def _is_mine(page: Page, case: CaseView) -> bool:
     """Return whether the visitor is the applicant. Staff can also file cases for themselves, as citizens."""
-    return not page.actor.roles or case["applicant"] == page.actor.subject
+    return not page.actor.works_on_cases or case["applicant"] == page.actor.subject
 
 
 async def _rating(page: Page, file: CaseFile) -> dict[str, Any]:

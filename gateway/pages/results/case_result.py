@@ -49,7 +49,10 @@ async def _show(
         headers={"Cache-Control": "no-store"},
         result=result,
         granted_fields=granted_in_words(result, page.translate),
-        is_card=can_be_shown and page.channel.is_own_device and not page.actor.roles and not page.acts_for_person,
+        is_card=can_be_shown
+        and page.channel.is_own_device
+        and not page.actor.works_on_cases
+        and not page.acts_for_person,
         is_holder=not page.holder.mandate,
         stated=stated_in_words(result, page.translate),
         checked=describe_checked(result, page.translate),
@@ -57,7 +60,7 @@ async def _show(
         case=number,
         qr=inline_svg(base_url + path),
         verify_page=f"{base_url}/verify",
-        unprinted=_with_numbers(await unprinted_in(result)) if page.actor.roles else "",
+        unprinted=_with_numbers(await unprinted_in(result)) if page.actor.works_on_cases else "",
         fault=error,
         reason=reason or ("ground-gone" if waiting else ""),
         note=note,

@@ -14,6 +14,7 @@ from onehall.contracts.city import Hall
 COUNTER: Final = "/hall/"
 QUEUE: Final = "/hall/queue"
 PLATFORM: Final = "/operator/platform"
+REPORT: Final = "/report"
 SETUP: Final = "/department/setup"
 SUBSCRIPTIONS: Final = "/department/"
 GUIDE: Final = "/help/staff"
@@ -51,6 +52,7 @@ _WORK: Final = (
     ({"operator"}, Link("platform", "/department/document-links", "links.title", "certificate")),
     ({"operator"}, Link("platform", "/operator/texts", "texts.title", "send")),
     ({"operator"}, Link("platform", "/operator/checklist", "checklist.title", "list-check")),
+    ({"leader"}, Link("results", REPORT, "navigation.report", "chart-bar")),
     ({"auditor"}, Link("platform", "/auditor/", "auditor.title", "eye")),
     ({"auditor"}, Link("platform", "/auditor/ratings", "marks.title", "star")),
 )

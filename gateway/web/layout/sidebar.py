@@ -12,7 +12,17 @@ from markupsafe import Markup
 from gateway.web.layout.navigation import COUNTER, GUIDE, SETUP, SETUP_PATHS, Link
 from gateway.web.templates import TEMPLATES
 
-_WORK_AREAS: Final = ("/work/", "/department/", "/operator/", "/auditor/", "/hall/", "/inbox/", "/account/", GUIDE)
+_WORK_AREAS: Final = (
+    "/work/",
+    "/department/",
+    "/operator/",
+    "/auditor/",
+    "/hall/",
+    "/inbox/",
+    "/account/",
+    "/report/",
+    GUIDE,
+)
 _CASE_AREAS: Final = ("/cases/", "/documents/")
 _AS_APPLICANT: Final = ("cases/case.html", "cases/my_cases.html", "cases/correct.html", "cases/correct_row.html")
 """The templates of what staff have applied for themselves. These pages have the same paths as the cases of others."""

@@ -9,7 +9,7 @@ from onehall.contracts.identity_verification import Requirement
 
 
 class StaffReadiness(TypedDict):
-    """`people` counts the staff without operators and auditors, and `officers` those of each department who decide
+    """`people` counts the staff who work on cases, and `officers` those of each department who decide
     cases. `email_confirmed_at` is when an operator has last entered a code that was sent by email. `verifies_online`
     says that a register or an external login can verify people."""
 

@@ -6,14 +6,14 @@ from typing import Final, Literal, NotRequired, TypedDict
 from onehall.contracts.city import PostCount
 
 MAX_ROWS: Final = 20_000
-SHEET_ROLES: Final = ("clerk", "officer", "supervisor", "editor")
+SHEET_ROLES: Final = ("clerk", "officer", "supervisor", "editor", "leader")
 """Operators and auditors never come from a sheet."""
 
 
 class StaffRow(TypedDict):
     """A person as the sheet has them. `row` is the number of their row, by which errors and differences name them.
 
-    `department` and `hall` are codes, which the caller has checked against the directory. Without them the person has
+    `department`, `hall` and a leader's `region` are codes, which the caller has checked. Without them the person has
     none. Without `phone` or `email`, they keep theirs. Without `username`, they are recognised by their
     name together with `staff_number`, `phone`, `email` or department, and a new one gets a user name from the staff
     number or the pinyin of the name.
@@ -28,17 +28,22 @@ class StaffRow(TypedDict):
     email: NotRequired[str]
     department: NotRequired[str]
     hall: NotRequired[str]
-    keeps: NotRequired[list[Literal["department", "hall"]]]
+    region: NotRequired[str]
+    keeps: NotRequired[list[Literal["department", "hall", "region"]]]
     """The columns that the sheet does not have at all. An account keeps what it has there."""
 
 
-StaffField = Literal["name", "username", "staff_number", "phone", "email", "roles", "department", "hall"]
+StaffField = Literal["name", "username", "staff_number", "phone", "email", "roles", "department", "hall", "region"]
 StaffRule = Literal[
     "required",  # also the department of an officer
     "format",  # no phone number, email address, user name or code; a name that is too long
     "unknown_role",  # `role`
     "protected_role",  # `role`: operator or auditor
     "needs_officer",  # a supervisor or an editor who is no officer
+    "leader_alone",  # a leader with another role, a department or a hall
+    "leader_region",  # a leader without a city or a district
+    "needs_leader",  # somebody else with a region
+    "after_upgrade",  # a leader before `onehall upgrade finish`
     "duplicate",  # `row` is the same person, or has the same user name
     "ambiguous",  # several accounts could be this person (`usernames`), so the row needs a user name
     "protected_account",  # the user name is that of an operator or an auditor
@@ -109,3 +114,4 @@ class ListedStaff(TypedDict):
     roles: list[str]
     department: str | None
     hall: str | None
+    region: NotRequired[str | None]

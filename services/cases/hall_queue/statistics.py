@@ -66,7 +66,7 @@ def get_hall_waits(tx: Transaction, hall: str) -> HallWaits:
 def get_hall_figures(tx: Transaction, hall: str, days: int) -> HallFigures:
     """Return the figures of the last `days`, for the hall's own staff and for operators."""
     actor = tx.actor
-    if actor.is_for_another or not (actor.has_role("operator") or (actor.roles and actor.hall == hall)):
+    if actor.is_for_another or not (actor.has_role("operator") or (actor.works_on_cases and actor.hall == hall)):
         raise NotPermitted("get_hall_figures")
     if not 1 <= days <= MAX_DAYS:
         rule, limit = ("minimum", 1) if days < 1 else ("maximum", MAX_DAYS)

@@ -316,6 +316,8 @@ def _personal_claims(issuer: Issuer, client: Client, grantee: Grantee) -> dict[s
     }
     if is_for_staff and grantee.account.hall is not None:
         claims["hall"] = grantee.account.hall
+    if is_for_staff and grantee.account.region is not None:
+        claims["region"] = grantee.account.region
     # the API must ask this service which account the token belongs to. The token does not say it, because the client
     # can read the token and must not know the permanent id
     return claims | ({"subject_type": PAIRWISE} if client.subject_type == PAIRWISE else {})

@@ -33,19 +33,14 @@ from gateway.rpc.client import Rpc
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 from onehall.contracts.errors import ServiceError
-from services.cases.service import CasesService
-from services.identity.service import IdentityService
-from services.notify.service import NotifyService
-from services.rating.service import RatingService
 from tests.support.checks.sql_counter import counting
 from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor
+from tests.support.e2e.service_settings import SERVICES, load_service_settings
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.servers.command_line import run_command, standard_input
 from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
-
-SERVICES: tuple[type[Service], ...] = (CasesService, IdentityService, NotifyService, RatingService)
 
 COSTS = {
     ("citizen", "/"): (1, 1),
@@ -107,11 +102,7 @@ class InThisProcess(HttpTransport):
 def _dependencies(platform: Platform, service: type[Service]) -> tuple[Any, Database]:
     """Return the settings that a service has in the running platform, and a database pool with a single connection.
     With a second connection, some statements would be prepared again, and the number would change."""
-    program = next(each for each in platform.programs if each.process == service.name)
-    with pytest.MonkeyPatch.context() as environment:
-        for name, value in program.environment.items():
-            environment.setenv(name, value)
-        settings: Any = load(service.settings_class)
+    settings = load_service_settings(platform, service)
     return settings, Database(platform.environment[f"ONEHALL_{service.name.upper()}_DATABASE_URL"], 1)
 
 

@@ -1,5 +1,6 @@
 """`onehall city template` and `onehall city import` on real databases."""
 
+import re
 from functools import partial
 
 import pytest
@@ -68,6 +69,23 @@ def test_errors_save_nothing_and_repeating_finishes_an_import(city, tmp_path, ca
         "  林涛: user name lintao; department 数据局",
     ]
     assert count(identity_database, "accounts WHERE disabled_at IS NULL") == 2
+
+
+def test_leaders_come_from_the_sheet_with_their_region(city, tmp_path, identity_database):
+    file = tmp_path / "city.xlsx"
+
+    def run(*people):
+        file.write_bytes(workbook(**SHEETS | {"人员": [["姓名", "角色", "部门", "负责区划"], *people]}))
+        return city("import", str(file))[1]
+
+    wrong = [["高远", "领导"], ["许清", "领导", "数据局", "临江区"], ["何川", "审批人员", "数据局", "临江区"]]
+    assert re.findall(r"人员!\w+", run(*wrong)) == ["人员!D2", "人员!C3", "人员!D4"]
+    leaders = [["高远", "市领导", "", "杭州市"], ["许清", "领导", "", "临江区"]]
+    assert "Staff: 2 added" in run(*leaders)
+    assert count(identity_database, "accounts WHERE roles = '{leader}' AND region = '330100'") == 1
+    assert "already has everything" in run(*leaders)
+    assert city("template", str(tmp_path / "filled.xlsx"), "--filled")[0] == 0
+    assert "already has everything" in city("import", str(tmp_path / "filled.xlsx"))[1]
 
 
 @pytest.mark.long

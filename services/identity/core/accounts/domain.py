@@ -29,8 +29,8 @@ class Account:
     """An account, as other services and clients know it. Citizens have no roles.
 
     `subject` is the account's permanent id. It is random and never the user name. An officer decides the cases of their
-    `department`, and a clerk works at their `hall` (`accounts.roles`). `assurance` says how well the person's identity
-    was checked (see the module `assurance`).
+    `department`, a clerk works at their `hall`, and a leader reads the report on their `region` (`accounts.roles`).
+    `assurance` says how well the person's identity was checked (see the module `assurance`).
 
     `paused_roles` come from an external login that no longer accepts the person's token (`staff.role_sync`). They grant
     nothing, but the person is still staff, so the stricter rules for signing in apply.
@@ -48,6 +48,7 @@ class Account:
     assurance: int = 1
     hall: str | None = None
     paused_roles: tuple[str, ...] = ()
+    region: str | None = None
 
     @property
     def usable_roles(self) -> tuple[str, ...]:
@@ -84,7 +85,7 @@ def require_valid_account(account: Account, known_errors: Sequence[Fault] = ()) 
     with the `known_errors` that the caller has already found."""
     errors = [Fault(pointer="/username", rule="format", value="username")] if not account.username else []
     errors += [Fault(pointer="/name", rule="characters", value="text")] if UNSTORABLE.search(account.name) else []
-    errors += [*known_errors, *staff_errors(account.roles, account.department, account.hall)]
+    errors += [*known_errors, *staff_errors(account.roles, account.department, account.hall, account.region)]
     if account.locale not in LOCALES:
         errors.append(Fault(pointer="/locale", rule="enum", value=account.locale))
     if errors:

@@ -3,6 +3,7 @@ person keeps after a change."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
@@ -12,11 +13,14 @@ from onehall.contracts.filters import is_part
 
 CLERK, OFFICER, SUPERVISOR, EDITOR, OPERATOR, AUDITOR, LEADER = STAFF_ROLES
 
-EXCLUSIVE_ROLES = (OPERATOR, AUDITOR)
-"""Roles that a person can only have without any other role. Somebody who runs or audits the platform must not work on
-cases."""
+EXCLUSIVE_ROLES = (OPERATOR, AUDITOR, LEADER)
+"""Roles that a person can only have without any other role. Somebody who runs or audits the platform, or judges the
+work of departments, must not work on cases."""
+PROTECTED_ROLES = (OPERATOR, AUDITOR)
+"""Roles that no sheet gives, and whose accounts no sheet changes."""
 OFFICER_ONLY_ROLES = (SUPERVISOR, EDITOR)
 """Roles that only an officer can have."""
+_CITY_OR_DISTRICT = re.compile("[1-9][0-9]{5}")
 
 
 def in_order(roles: Iterable[str]) -> tuple[str, ...]:
@@ -32,18 +36,24 @@ def usable(roles: Iterable[str], paused: Collection[str]) -> tuple[str, ...]:
 @dataclass(frozen=True, slots=True)
 class Post:
     """The roles of a member of staff, and the department and the hall where the person works. A citizen's post has no
-    roles."""
+    roles. Only a leader has a `region`: that of other staff follows from their hall."""
 
     roles: tuple[str, ...] = ()
     department: str | None = None
     hall: str | None = None
+    region: str | None = None
 
-    def granted(self, roles: Iterable[str], department: str | None, hall: str | None) -> Post:
+    def granted(
+        self, roles: Iterable[str], department: str | None, hall: str | None, region: str | None = None
+    ) -> Post:
         """Return the post (roles, department and hall) that a member of staff has after getting more roles, or another
         department or hall. If the department changes, the roles in the old department are lost."""
         retained = () if self._leaves(department) else self.roles
         return Post(
-            in_order((*retained, *roles)), department or self.department, hall or (self.hall if retained else None)
+            in_order((*retained, *roles)),
+            department or self.department,
+            hall or (self.hall if retained else None),
+            region or self.region,
         )
 
     def revoked(self, roles: Collection[str]) -> Post:
@@ -52,7 +62,8 @@ class Post:
         supervisor or an editor, so these roles are removed, too."""
         gone = {*roles, *OFFICER_ONLY_ROLES} if OFFICER in roles else {*roles}
         left = tuple(role for role in self.roles if role not in gone)
-        return Post(left, self.department if left else None, self.hall if {CLERK, OFFICER} & set(left) else None)
+        hall = self.hall if {CLERK, OFFICER} & set(left) else None
+        return Post(left, self.department if left else None, hall, self.region if LEADER in left else None)
 
     def has_left(self, before: Post) -> bool:
         """Return whether the person has lost all roles or changed the department since the post `before`. In this case
@@ -71,12 +82,15 @@ class Post:
     @property
     def words(self) -> str:
         """The roles, department and hall of a member of staff as a text for the access log, such as `clerk,officer
-        civil-affairs civic-centre`. A missing part is written as `-`."""
-        return " ".join((",".join(self.roles) or "-", self.department or "-", self.hall or "-"))
+        civil-affairs civic-centre`. A missing part is written as `-`. A leader's region comes last."""
+        words = " ".join((",".join(self.roles) or "-", self.department or "-", self.hall or "-"))
+        return f"{words} {self.region}" if self.region else words
 
 
-def staff_errors(roles: tuple[str, ...], department: str | None, hall: str | None) -> list[Fault]:
-    """Return everything that is wrong with this combination of roles, department and hall."""
+def staff_errors(
+    roles: tuple[str, ...], department: str | None, hall: str | None, region: str | None = None
+) -> list[Fault]:
+    """Return everything that is wrong with this combination of roles, department, hall and region."""
     errors = [Fault(pointer="/roles", rule="enum", value=role) for role in roles if role not in STAFF_ROLES]
     errors += [
         Fault(pointer="/roles", rule="alone", value=role)
@@ -89,7 +103,17 @@ def staff_errors(roles: tuple[str, ...], department: str | None, hall: str | Non
         errors.append(Fault(pointer="/department", rule="required", value=None))
     for pointer, name, needed in (("/department", department, (CLERK, OFFICER)), ("/hall", hall, (CLERK, OFFICER))):
         errors += _name_errors(pointer, name, roles, needed)
-    return errors
+    return errors + _region_errors(region, roles)
+
+
+def _region_errors(region: str | None, roles: tuple[str, ...]) -> list[Fault]:
+    if region is None:
+        return [Fault(pointer="/region", rule="required", value=None)] if LEADER in roles else []
+    if LEADER not in roles:
+        return [Fault(pointer="/region", rule="needsRole", value=[LEADER])]
+    if not _CITY_OR_DISTRICT.fullmatch(region):
+        return [Fault(pointer="/region", rule="format", value="the six digits of a city or a district")]
+    return []
 
 
 def _name_errors(pointer: str, name: str | None, roles: tuple[str, ...], needed: tuple[str, ...]) -> list[Fault]:

@@ -9,7 +9,7 @@ from sqlalchemy import Column, Row, Table, Text, delete, exists, func, insert, o
 
 from chassis.db.database import Session
 from services.identity.core import tables
-from services.identity.core.accounts.roles import AUDITOR, OFFICER, OPERATOR
+from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, OFFICER, OPERATOR
 from services.identity.core.identifiers.domain import EMAIL
 from services.identity.core.identifiers.tables import identifiers
 
@@ -62,7 +62,7 @@ def count_staff(session: Session) -> list[Row[Any]]:
     """Return for each `department` how many `people` work there, and how many of them are `officers`."""
     officers = func.count().filter(_ACCOUNT.roles.contains([OFFICER]))
     found = select(_ACCOUNT.department, func.count().label("people"), officers.label("officers")).where(
-        *_IS_STAFF, _ACCOUNT.disabled_at.is_(None), ~_ACCOUNT.roles.overlap([OPERATOR, AUDITOR])
+        *_IS_STAFF, _ACCOUNT.disabled_at.is_(None), ~_ACCOUNT.roles.overlap(list(EXCLUSIVE_ROLES))
     )
     return list(session.execute(found.group_by(_ACCOUNT.department)))
 

@@ -47,6 +47,7 @@ def erase(tx: Transaction, subject: str) -> None:
         "email": None,
         "roles": (),
         "department": None,
+        "region": None,
         "staff_number": None,
         "assurance": 1,
         "closed_at": tx.now,

@@ -103,6 +103,7 @@ def get_personal_data(tx: Transaction) -> dict[str, Any]:
             "locale": account.locale,
             "roles": list(account.roles),
             "department": account.department,
+            "region": account.region,
             "registered_at": row.registered_at.isoformat(),
         },
         "identifiers": {

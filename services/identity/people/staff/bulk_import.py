@@ -28,8 +28,9 @@ from onehall.contracts.responses.staff_import import (
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import store as identity_store
+from services.identity.core.account_creation import can_grant
 from services.identity.core.accounts.domain import Account
-from services.identity.core.accounts.roles import Post, in_order
+from services.identity.core.accounts.roles import LEADER, Post, in_order
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.staff import bulk_store, commands, import_validation, invitations, onboarding
@@ -40,7 +41,7 @@ BATCH = 4_000
 """How many differences one call saves, so that it ends well within the timeout of an RPC."""
 
 _ADDRESSES: tuple[StaffField, ...] = ("phone", "email")
-_POST: tuple[StaffField, ...] = ("roles", "department", "hall")
+_POST: tuple[StaffField, ...] = ("roles", "department", "hall", "region")
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +108,7 @@ def import_staff(
             identity_store.lock_owners(tx.session)
         matching = call.offload(Matching, people, _load(tx.session), tx.keys.vault)
         plan = _Plan([*errors, *matching.errors, *_organisation_errors(tx.session, people)])
+        plan.errors += _upgrade_errors(tx.session, people)
         _plan_additions(call, tx.session, plan, people, matching)
         call.offload(_plan_changes, plan, matching)
         plan.steps.sort(key=lambda step: step.person.row if step.person else 0)
@@ -151,14 +153,21 @@ def _count_post_changes(steps: Sequence[_Step]) -> list[PostCount]:
 
 def _load(session: Session, subjects: Collection[str] | None = None) -> list[Known]:
     return [
-        Known(subject, username, name, Post(tuple(roles), department, hall), *more)
-        for subject, username, name, roles, department, hall, *more in bulk_store.list_staff(session, subjects)
+        Known(subject, username, name, Post(tuple(roles), department, hall, region), *more)
+        for subject, username, name, roles, department, hall, region, *more in bulk_store.list_staff(session, subjects)
     ]
 
 
 def _organisation_errors(session: Session, people: Sequence[Person]) -> list[StaffError]:
     names = {client.organisation for client in identity_store.list_owned_clients(session)} - {None}
     return [error(each.row, "department", "organisation") for each in people if each.post.department in names]
+
+
+def _upgrade_errors(session: Session, people: Sequence[Person]) -> list[StaffError]:
+    leaders = [person for person in people if LEADER in person.post.roles]
+    if not leaders or can_grant(session, [LEADER]):
+        return []
+    return [error(leader.row, "roles", "after_upgrade") for leader in leaders]
 
 
 def _plan_additions(call: Call, session: Session, plan: _Plan, people: Sequence[Person], matching: Matching) -> None:
@@ -206,7 +215,7 @@ def _differing(plan: _Plan, person: Person, known: Known, matching: Matching) ->
         else:
             # whoever can change the addresses of an account that is in use can take it over
             plan.notes.append({"row": person.row, "field": kind, "rule": "keeps_confirmed"})
-    has = Post(in_order(known.post.roles), known.post.department, known.post.hall)
+    has = replace(known.post, roles=in_order(known.post.roles))
     return fields + [each for each in _POST if getattr(person.post, each) != getattr(has, each)]
 
 
@@ -223,6 +232,7 @@ def _save(tx: Transaction, steps: Sequence[_Step]) -> int:
                 roles=person.post.roles,
                 department=person.post.department,
                 hall=person.post.hall,
+                region=person.post.region,
             ),
             Particulars(phone=person.phone, email=person.email),
             person.staff_number,

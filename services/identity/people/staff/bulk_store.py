@@ -19,7 +19,7 @@ from services.identity.people.account_recovery.tables import recoveries
 Rows = Sequence[Mapping[str, Any]]
 
 _STAFF = f"""
-    SELECT accounts.subject, username, name, roles, department, hall, staff_number, assurance,
+    SELECT accounts.subject, username, name, roles, department, hall, region, staff_number, assurance,
         disabled_at IS NOT NULL AS is_disabled, {IS_INVITED} AS is_invited,
         EXISTS (SELECT FROM office_posts WHERE office_posts.subject = accounts.subject) AS is_external,
         encode(phone.blind_index, 'hex') AS phone, encode(email.blind_index, 'hex') AS email
@@ -34,7 +34,7 @@ _TAKEN = text("SELECT username FROM accounts WHERE rtrim(username, '0123456789')
 _CHANGE = text(
     """
     UPDATE accounts SET name = new.name, staff_number = new.staff_number, roles = new.roles,
-        department = new.department, hall = new.hall, disabled_at = new.disabled_at,
+        department = new.department, hall = new.hall, region = new.region, disabled_at = new.disabled_at,
         paused_roles = ARRAY(SELECT unnest(accounts.paused_roles) INTERSECT SELECT unnest(new.roles))
     FROM json_populate_recordset(CAST(NULL AS accounts), :rows) AS new WHERE accounts.subject = new.subject
     """

@@ -22,7 +22,7 @@ from services.identity.authentication.security_notices import commands as notice
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import store as identity_store
-from services.identity.core.account_creation import require_own_name
+from services.identity.core.account_creation import require_grantable, require_own_name
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OPERATOR, Post, staff_errors
 from services.identity.core.audit_log.commands import record_actions
@@ -54,9 +54,10 @@ def grant(
     *,
     department: str | None = None,
     hall: str | None = None,
+    region: str | None = None,
     by_office: bool = False,
 ) -> Post:
-    """Give an account more roles, or another department or hall. Return its new post, which is all three together.
+    """Give an account more roles, or another department, hall or region. Return its new post, which is all of these.
 
     If the person moves to another department, they lose the roles that they had before, and all their sessions and
     tokens end. With a new role, third-party clients must ask the person again whether they may use the account. An
@@ -64,13 +65,14 @@ def grant(
     Raise `InvalidInput`, `NotFound`, or `NotPermitted` for the caller's own account.
     """
     member = require_member(tx, username)
-    post = member.post.granted(roles, department, hall)
-    errors = staff_errors(post.roles, post.department, post.hall)
+    post = member.post.granted(roles, department, hall, region)
+    errors = staff_errors(post.roles, post.department, post.hall, post.region)
     if not post.roles:
         errors.append(Fault(pointer="/roles", rule="minItems", value=1))
     if errors:
         raise InvalidInput(errors)
     require_own_name(tx.session, post.department, None)
+    require_grantable(tx.session, post.roles)
     _change(tx, member, post, "granted")
     if not by_office:
         _overrule_office(tx, member, post, roles)
@@ -90,7 +92,7 @@ def revoke(tx: Transaction, username: str, roles: Collection[str], *, by_office:
     if missing:
         raise InvalidInput([Fault(pointer="/roles", rule="has", value=role) for role in missing])
     post = member.post.revoked(roles or member.post.roles)
-    errors = staff_errors(post.roles, post.department, post.hall)
+    errors = staff_errors(post.roles, post.department, post.hall, post.region)
     if errors:
         raise InvalidInput(errors)
     _change(tx, member, post, "revoked")

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from chassis.domain.name_comparison import is_same_name, name_key
 from onehall.contracts.responses.staff_import import StaffError
-from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post
+from services.identity.core.accounts.roles import PROTECTED_ROLES, Post
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.identifiers.vault import Vault
 from services.identity.people.staff.import_validation import Person, error, is_usable, workplace
@@ -49,7 +49,7 @@ class Known:
 
     @property
     def is_protected(self) -> bool:
-        return not set(self.post.roles).isdisjoint(EXCLUSIVE_ROLES)
+        return not set(self.post.roles).isdisjoint(PROTECTED_ROLES)
 
 
 class Matching:
@@ -58,7 +58,9 @@ class Matching:
 
     def __init__(self, people: Sequence[Person], staff: Sequence[Known], vault: Vault) -> None:
         self._vault = vault
-        self._places = {place for person in people for place in (person.post.department, person.post.hall)}
+        self._places = {
+            place for person in people for place in (person.post.department, person.post.hall, person.post.region)
+        }
         by_username = {known.username: known for known in staff}
         self.accounts = {person: by_username[person.username] for person in people if person.username in by_username}
         named = {known.subject for known in self.accounts.values()}

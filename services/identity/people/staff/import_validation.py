@@ -10,7 +10,7 @@ from chassis.domain.name_comparison import is_same_name, name_key
 from onehall.contracts import typed
 from onehall.contracts.responses.staff_import import StaffError, StaffField, StaffRow, StaffRule
 from services.identity.core.accounts.domain import MAX_USERNAME, normalize_username
-from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post, in_order, staff_errors
+from services.identity.core.accounts.roles import LEADER, PROTECTED_ROLES, Post, in_order, staff_errors
 from services.identity.core.identifiers.domain import EMAIL, PHONE, Particulars, index_key, normalize
 from services.identity.core.identifiers.lookup import username_errors
 from services.identity.core.text_validation import is_name, is_text
@@ -18,7 +18,7 @@ from services.identity.core.text_validation import is_name, is_text
 MAX_NAME = 100
 _IDENTIFIERS = ("staff_number", PHONE, EMAIL)
 _RULES: dict[str, StaffRule] = {"enum": "unknown_role", "needsRole": "needs_officer", "required": "required"}
-_FIELDS: dict[str, StaffField] = {"/roles": "roles", "/department": "department", "/hall": "hall"}
+_FIELDS: dict[str, StaffField] = {"/roles": "roles", "/department": "department", "/hall": "hall", "/region": "region"}
 _SPACED = re.compile(r"(?<=[\u3400-\u9fff])\s+(?=[\u3400-\u9fff])")
 """Offices pad a name of two characters with a blank, to align it with those of three."""
 
@@ -43,7 +43,7 @@ def error(row: int, field: StaffField, rule: StaffRule, /, **values: str) -> Sta
 
 
 def workplace(post: Post) -> str | None:
-    return post.department or post.hall
+    return post.department or post.hall or post.region
 
 
 def read(rows: Sequence[StaffRow]) -> tuple[list[Person], list[StaffError]]:
@@ -69,8 +69,12 @@ def _read(row: StaffRow, errors: list[StaffError]) -> Person:
     plain = typed.compact(number).casefold() if number else ""
     number = stored("staff_number", number, plain if is_text(plain) and len(plain) <= MAX_USERNAME else None)
     username = stored("username", username, username and normalize_username(typed.text(username)))
-    post = Post(in_order(row["roles"]), row.get("department") or None, row.get("hall") or None)
-    keeps = tuple(kind for kind in ("department", "hall") if kind in row.get("keeps", ()))
+    post = Post(
+        in_order(row["roles"]), row.get("department") or None, row.get("hall") or None, row.get("region") or None
+    )
+    # whoever becomes a leader, or ceases to be one, keeps nothing of their previous post
+    kinds = ("region",) if LEADER in post.roles else ("department", "hall")
+    keeps = tuple(kind for kind in kinds if kind in row.get("keeps", ()))
     return Person(row["row"], name, name_key(name), post, username, number, phone, email, keeps)
 
 
@@ -82,9 +86,14 @@ def is_usable(username: str, person: Person) -> bool:
 def post_errors(row: int, post: Post) -> list[StaffError]:
     if not post.roles:
         return [error(row, "roles", "required")]
-    if protected := [role for role in post.roles if role in EXCLUSIVE_ROLES]:
+    if protected := [role for role in post.roles if role in PROTECTED_ROLES]:
         return [error(row, "roles", "protected_role", role=role) for role in protected]
-    faults = staff_errors(post.roles, post.department, post.hall)
+    faults = staff_errors(post.roles, post.department, post.hall, post.region)
+    if LEADER in post.roles:
+        fields = dict.fromkeys(_FIELDS[fault["pointer"]] for fault in faults)
+        return [error(row, field, "leader_region" if field == "region" else "leader_alone") for field in fields]
+    if post.region is not None:
+        return [error(row, "region", "needs_leader")]
     # a department without a clerk or an officer is a consequence of the wrong role
     return [
         error(row, _FIELDS[each["pointer"]], _RULES.get(each["rule"], "format"), role=str(each["value"]))

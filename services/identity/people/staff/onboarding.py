@@ -10,7 +10,7 @@ from typing import Any
 
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, UsernameTaken
-from services.identity.core.account_creation import require_own_name
+from services.identity.core.account_creation import require_grantable, require_own_name
 from services.identity.core.accounts.domain import LOCALES, Account, normalize_username, require_valid_account
 from services.identity.core.accounts.roles import Post, in_order
 from services.identity.core.identifiers.domain import Particulars, normalize_all
@@ -21,7 +21,7 @@ from services.identity.people.staff import bulk_store, invitations
 from services.identity.people.staff.commands import record_changes
 from services.identity.people.staff.import_validation import MAX_NAME
 
-_TEXTS = ("username", "name", "email", "phone", "department", "hall", "locale")
+_TEXTS = ("username", "name", "email", "phone", "department", "hall", "region", "locale")
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +33,7 @@ class NewMember:
 
 def require_new_member(form: dict[str, Any]) -> NewMember:
     """Read the form for a new member of staff: `username`, `name`, `roles`, and perhaps `email`, `phone`, `department`,
-    `hall` and the `locale` of the invitation. Raise `InvalidInput` with everything that is wrong."""
+    `hall`, `region` and the `locale` of the invitation. Raise `InvalidInput` with everything that is wrong."""
     texts = {name: typed.text(str(form.get(name) or "")) for name in _TEXTS}
     roles = in_order(str(role) for role in form.get("roles") or ())
     particulars, errors = normalize_all(Particulars(phone=texts["phone"], email=texts["email"]))
@@ -45,6 +45,7 @@ def require_new_member(form: dict[str, Any]) -> NewMember:
         *(str(uuid.uuid4()), username, texts["name"], texts["locale"] or LOCALES[0], roles),
         department=texts["department"] or None,
         hall=texts["hall"] or None,
+        region=texts["region"] or None,
     )
     require_valid_account(account, [*errors, *username_errors(username, particulars)])
     return NewMember(account, particulars)
@@ -55,6 +56,7 @@ def open_account(call: Call, new: NewMember) -> str:
     `InvalidInput`."""
     with call.transaction() as tx:
         require_own_name(tx.session, new.account.department, None)
+        require_grantable(tx.session, new.account.roles)
         codes = open_accounts(tx, [new])
     if not codes:
         raise UsernameTaken(new.account.username)
@@ -65,7 +67,7 @@ def open_accounts(tx: Transaction, members: Sequence[NewMember]) -> dict[str, st
     """Open accounts and invite their owners. Return the codes by subject, without those whose user name is taken."""
     # the first event of such an account has the number 1: it is registered when the invitation is accepted
     unused = {"password_hash": INVITED_HASH, "sequence": 0, "registered_at": tx.now}
-    columns = ("subject", "username", "name", "locale", "roles", "department", "hall")
+    columns = ("subject", "username", "name", "locale", "roles", "department", "hall", "region")
     rows = [
         {name: getattr(new.account, name) for name in columns} | unused | {"staff_number": new.staff_number}
         for new in members
@@ -74,7 +76,8 @@ def open_accounts(tx: Transaction, members: Sequence[NewMember]) -> dict[str, st
     added = {new.account.subject: new for new in members if new.account.subject in subjects}
     save_addresses(tx, {subject: new.particulars for subject, new in added.items()})
     posts = {
-        subject: Post(new.account.roles, new.account.department, new.account.hall) for subject, new in added.items()
+        subject: Post(new.account.roles, new.account.department, new.account.hall, new.account.region)
+        for subject, new in added.items()
     }
     record_changes(tx, {subject: f"added {post.words}" for subject, post in posts.items()})
     return invitations.invite(tx, added)

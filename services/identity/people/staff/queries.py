@@ -71,6 +71,7 @@ def list_for_sheet(session: Session) -> list[ListedStaff]:
             roles=member["roles"],
             department=member["department"],
             hall=member["hall"],
+            region=member["region"],
         )
         for member in list_members(session, batch=MAX_LISTED)
         if member["disabled_at"] is None and set(member["roles"]) <= set(SHEET_ROLES)

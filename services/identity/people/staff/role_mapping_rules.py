@@ -4,7 +4,7 @@ as a file."""
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Any
 
 from services.identity.core.accounts.roles import EXCLUSIVE_ROLES, Post, in_order, staff_errors
@@ -57,12 +57,17 @@ class Rules:
         return (*groups, *covering)
 
     def pack(self) -> dict[str, Any]:
-        return {"posts": [[group, asdict(post)] for group, post in self.posts], "vouches": self.vouches}
+        return {"posts": [[group, pack_post(post)] for group, post in self.posts], "vouches": self.vouches}
 
     @classmethod
     def unpack(cls, packed: Mapping[str, Any]) -> Rules:
         posts = tuple((group, Post(**given | {"roles": tuple(given["roles"])})) for group, given in packed["posts"])
         return cls(posts, packed["vouches"])
+
+
+def pack_post(post: Post) -> dict[str, Any]:
+    """Return a post as it is stored for an office. It has no region, because no group makes a leader."""
+    return {"roles": list(post.roles), "department": post.department, "hall": post.hall}
 
 
 def without_parents(groups: Iterable[str]) -> set[str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
@@ -15,7 +15,7 @@ from chassis.db.database import Session
 from services.identity.authentication.upstreams.tables import upstream_links
 from services.identity.core.accounts.roles import Post
 from services.identity.core.tables import accounts
-from services.identity.people.staff.role_mapping_rules import Person, Rules
+from services.identity.people.staff.role_mapping_rules import Person, Rules, pack_post
 from services.identity.people.staff.tables import office_posts, offices
 
 _OFFICE, _POST, _ACCOUNT, _LINK = offices.c, office_posts.c, accounts.c, upstream_links.c
@@ -113,8 +113,7 @@ def _given_of(row: Any) -> Given:
 
 
 def save_given(session: Session, subject: str, given: Given) -> None:
-    values = asdict(given.post) | {"upstream": given.upstream, "groups": list(given.groups)}
-    values["roles"] = list(given.post.roles)
+    values = pack_post(given.post) | {"upstream": given.upstream, "groups": list(given.groups)}
     added = upsert(office_posts).values(values | {"subject": subject})
     session.execute(added.on_conflict_do_update(index_elements=["subject"], set_=values))
 

@@ -123,9 +123,10 @@ class StaffEntrypoints(IdentityBase):
         roles: list[str],
         department: str | None = None,
         hall: str | None = None,
+        region: str | None = None,
     ) -> None:
         with self._change(session, subject) as (tx, username):
-            commands.grant(tx, username, roles, department=department, hall=hall)
+            commands.grant(tx, username, roles, department=department, hall=hall, region=region)
 
     @rpc
     def revoke_role(self, session: str, subject: str, roles: list[str]) -> None:

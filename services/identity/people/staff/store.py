@@ -16,7 +16,7 @@ from services.identity.core.accounts.roles import CLERK, OFFICER, OFFICER_ONLY_R
 from services.identity.core.store import IS_INVITED, IS_OPEN
 
 _ACCOUNT = tables.accounts.c
-_POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall)
+_POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall, _ACCOUNT.region)
 # written exactly as in the index, because otherwise PostgreSQL does not use the index
 _IS_LISTED = or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None))
 _IS_AT_CASES = _ACCOUNT.roles.overlap([CLERK, OFFICER])
@@ -58,7 +58,7 @@ def lock_member(session: Session, username: str) -> Member | None:
     row = session.execute(found.with_for_update(key_share=True)).first()
     if row is None:
         return None
-    post = Post(tuple(row.roles), row.department, row.hall)
+    post = Post(tuple(row.roles), row.department, row.hall, row.region)
     return Member(row.subject, row.username, post, row.disabled_at, tuple(row.paused_roles))
 
 
@@ -111,7 +111,7 @@ def list_invited(
     session: Session, department: str | None, subject: str | None, offset: int, limit: int
 ) -> list[Row[Any]]:
     """Return one invited person, or those of a department (`""`: of none) or of all, in the order of their slips. An
-    operator's or an auditor's slip is never in a pile with those of others."""
+    operator's, auditor's or leader's slip is never in a pile with those of others."""
     found = select(_ACCOUNT.subject, _ACCOUNT.username, _ACCOUNT.name, *_POST).where(_IS_LISTED, *_WAITS)
     found = found.where(_ACCOUNT.subject == subject if subject else _IS_AT_CASES)
     if department is not None:

@@ -176,7 +176,7 @@ def test_merged_cells_hidden_rows_and_csv(first, city):
     text = "\r\n".join(";".join(row) for row in SHEETS["人员"])
     assert plan_of(text.encode("gb18030"), city)["staff"] == first["staff"]
     assert plan_of("姓名,角色\nئالىم توختى,窗口".encode(), city)["staff"][0]["name"] == "ئالىم توختى"
-    assert plan_of("姓名,角色\n王五,窗口".encode(), city)["staff"][0]["keeps"] == ["department", "hall"]
+    assert plan_of("姓名,角色\n王五,窗口".encode(), city)["staff"][0]["keeps"] == ["department", "hall", "region"]
 
 
 def test_the_page_asks_only_about_columns_that_are_ambiguous(first):

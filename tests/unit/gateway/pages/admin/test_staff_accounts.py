@@ -13,6 +13,7 @@ from pypdf import PdfReader
 from gateway import city
 from gateway.i18n import CATALOGUES
 from gateway.pages.account.access_log import describe_change
+from gateway.rpc import UnknownMethod
 from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
@@ -68,7 +69,7 @@ def options(gateway, address):
 
 def test_departments_and_halls_are_chosen_from_the_open_entries_or_kept():
     closed = {"code": "civil-affairs", "name": named("民政局"), "closed": True}
-    set_city(departments=[closed, {"code": "x-1", "name": named("档案馆")}], halls=[])
+    set_city(departments=[closed, {"code": "x-1", "name": named("档案馆")}], halls=[], regions=[])
     rpc, gateway = at("operator")
     assert options(gateway, "/operator/staff/new") == {"x-1": "档案馆"}
     assert set(options(gateway, f"/operator/staff/{ID}")) == {"x-1", "civil-affairs", "civic-centre"}
@@ -83,8 +84,21 @@ def test_departments_and_halls_are_chosen_from_the_open_entries_or_kept():
 
 
 def test_a_platform_without_a_directory_offers_what_it_has_in_use():
-    city.use(make_city(departments=[], halls=[]) | {"is_declared": False})
+    city.use(make_city(departments=[], halls=[], regions=[]) | {"is_declared": False})
     assert set(options(at("operator")[1], "/operator/staff/new")) == {"archives", "annex"}
+
+
+def test_a_leader_gets_a_district_or_the_city_that_contains_it():
+    regions = [{"code": code, "name": named(code)} for code in ("511602", "511602001", "500103")]
+    set_city(departments=[], halls=[], regions=regions)
+    rpc, gateway = at("operator", grant_role=UnknownMethod("IncorrectSignature"))
+    offered = {"500000": "重庆市", "500103": "500103", "511600": "广安市", "511602": "511602"}
+    assert options(gateway, "/operator/staff/new") == offered
+    for region, message in (("511602001", "Choose one from the list"), ("511600", "onehall upgrade finish")):
+        form = {"roles": ["leader"], "region": region}
+        refused = gateway.post(f"/operator/staff/{ID}/grant", data=form, headers=POSTED)
+        assert (refused.status_code, message in refused.text) == (422, True)
+    assert len(rpc.of("identity.grant_role")) == 1
 
 
 def test_an_officer_in_a_region_without_an_office_gets_a_hint():
@@ -145,6 +159,7 @@ def test_accepting_an_invitation_signs_in(address, signed_in, location):
     ("address", "form", "call", "arguments"),
     [
         ("grant", {"roles": ["clerk"], "hall": " civic-centre "}, "grant_role", (["clerk"], None, "civic-centre")),
+        ("grant", {"roles": ["leader"], "region": "511600"}, "grant_role", (["leader"], None, None, "511600")),
         ("revoke", {"roles": ["officer"]}, "revoke_role", (["officer"],)),
         ("disable", {}, "disable_account", ()),
         ("enable", {}, "enable_account", ()),
@@ -196,7 +211,9 @@ def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
     response = gateway.post("/operator/staff/new", data=form, headers=POSTED)
     assert response.status_code == 200
     assert f"{BASE}/join/the-code" in response.text
-    assert rpc.of("identity.add_staff_member") == [("s-1", form | {"department": "", "phone": "", "locale": "en"})]
+    assert rpc.of("identity.add_staff_member") == [
+        ("s-1", form | {"department": "", "region": "", "phone": "", "locale": "en"})
+    ]
 
 
 @pytest.mark.parametrize(
