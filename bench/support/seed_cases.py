@@ -82,7 +82,7 @@ WHERE status IN ('submitted', 'accepted')
 ON CONFLICT DO NOTHING
 """
 _EVENT_STATISTICS = """
-INSERT INTO event_figures (department, month, region, item, channel, event, count)
+INSERT INTO event_counts (department, month, region, item, channel, event, count)
 SELECT department, date_trunc('month', submitted_at)::date, region, item, channel, event, count(*)
 FROM cases CROSS JOIN LATERAL (
     SELECT 'case.submitted' AS event UNION ALL SELECT 'case.' || decision WHERE decision IS NOT NULL
@@ -91,7 +91,7 @@ GROUP BY 1, 2, 3, 4, 5, 6
 ON CONFLICT (department, month, region, item, channel, event) DO UPDATE SET count = excluded.count
 """
 _DECISION_STATISTICS = """
-INSERT INTO decision_figures (department, month, region, item, days, kept, count)
+INSERT INTO decision_counts (department, month, region, item, days, kept, count)
 SELECT department, date_trunc('month', submitted_at)::date, region, item,
     1 + ascii(right(number, 1)) * ascii(substr(number, 16, 1)) % 40, 0, count(*)
 FROM cases WHERE decision IS NOT NULL GROUP BY 1, 2, 3, 4, 5, 6
@@ -160,7 +160,7 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
             f"ALTER TABLE case_history ADD CONSTRAINT {_FOREIGN_KEY} FOREIGN KEY (number) REFERENCES cases NOT VALID"
         )
         cursor.execute(
-            "VACUUM ANALYZE cases, case_history, schedule, event_figures, decision_figures, findings, finding_figures"
+            "VACUUM ANALYZE cases, case_history, schedule, event_counts, decision_counts, findings, finding_figures"
         )
 
 

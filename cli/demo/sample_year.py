@@ -51,7 +51,7 @@ _IS_COUNTED: Final = text(
     """
     SELECT NOT EXISTS (SELECT FROM outbox WHERE position IS NULL)
         AND (SELECT max(position) FROM outbox) <= least(f.position, m.position)
-    FROM figures_counted AS f, findings_counted AS m
+    FROM counting_position AS f, findings_counted AS m
     """
 )
 

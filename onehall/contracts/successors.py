@@ -120,20 +120,15 @@ class HandoverHistory:
 
     def __init__(self, periods: Iterable[HandoverPeriod] = ()) -> None:
         self.periods: Final = tuple(periods)
-        self._changes: Final = sorted({at for period in self.periods for at in (period.since, period.until) if at})
+        self.changes: Final = sorted({at for period in self.periods for at in (period.since, period.until) if at})
         self._in_force: Final[dict[int, Successors]] = {}
 
     def __bool__(self) -> bool:
         return bool(self.periods)
 
-    @property
-    def departments(self) -> list[str]:
-        """The departments that have ever handed work over."""
-        return sorted({period.handover.department for period in self.periods})
-
     def responsible(self, department: str, region: str | None, item: str | None, at: datetime) -> str:
         """Return the department that was responsible at that time for work that is stored under `department`."""
-        changes = bisect_right(self._changes, at)
+        changes = bisect_right(self.changes, at)
         if changes not in self._in_force:
             self._in_force[changes] = Successors(period.handover for period in self.periods if period.includes(at))
         return self._in_force[changes].current(department, region, item)

@@ -36,7 +36,8 @@ async def get_case_statistics(
     region: Region = None,
 ) -> Response:
     """Get the statistics of a department's cases. They are for its officers and API clients. Operators get those of any
-    department, or of all together. Officers of a region's hall only get the statistics of this hall's region.
+    department, or of all together. Officers of a region's hall only get the statistics of this hall's region. A
+    successor also gets those of the closed department, if it names it.
 
     `now` is counted every 15 seconds. The statistics of a month include each event within seconds.
     """

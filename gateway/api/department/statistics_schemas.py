@@ -11,7 +11,7 @@ from chassis.domain.responses import LanguageText
 
 class Counts(BaseModel):
     """The number of cases that were filed, approved and so on. A decision that was revoked by reopening the case is not
-    counted."""
+    counted. What was done counts for the department that was responsible then."""
 
     filed: int
     approved: int
@@ -21,6 +21,10 @@ class Counts(BaseModel):
     lapsed: int
     corrections: int = Field(description="how many corrections were requested")
     overdue: int = Field(description="how many limits have passed, both promised and statutory ones")
+    # Version skew with 0.6: its services respond without the optional fields of this module
+    late_cases: int | None = Field(
+        default=None, description="how many cases have passed a limit. Each counts once, in the month of its first"
+    )
     reopened: int
 
 
@@ -43,6 +47,19 @@ class RegionCounts(Counts):
     region_name: LanguageText
 
 
+class SubregionCounts(Counts):
+    """A district with its townships, or a township if the statistics are those of one district."""
+
+    region: str
+    region_name: LanguageText
+    is_own: bool = Field(description="whether the row has only the services of the city or district itself")
+
+
+class DepartmentTimes(Times):
+    department: str
+    department_name: LanguageText | None
+
+
 class ChannelCounts(Counts):
     channel: str
 
@@ -50,10 +67,11 @@ class ChannelCounts(Counts):
 class ItemTimes(Times):
     item: str
     item_name: LanguageText
+    region_name: LanguageText | None = Field(default=None, description="the region that offers the service")
 
 
 class OpenCases(BaseModel):
-    """The cases that the department handles now, including those that were passed to it."""
+    """The cases that the department handles now, including those that were passed to it or that it has inherited."""
 
     open: int
     status: dict[str, int]
@@ -91,10 +109,15 @@ class CaseStatistics(BaseModel):
     since: str = Field(alias="from")
     until: str
     as_of: datetime
+    is_counting: bool = Field(
+        default=False, description="whether earlier events are still being counted, so that the counts are too low"
+    )
     now: OpenCases
     total: Times
     months: list[MonthCounts]
     regions: list[RegionCounts]
+    subregions: list[SubregionCounts] | None = None
+    departments: list[DepartmentTimes] | None = None
     channels: list[ChannelCounts]
     items: list[ItemTimes]
     evidence: EvidenceFigures | None = None

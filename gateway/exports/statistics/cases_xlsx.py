@@ -10,10 +10,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from gateway.exports.statistics import row_names
 from gateway.files.xlsx.workbooks import Cell, Row, Share, Sheet, workbook
 from gateway.i18n import Catalogue
 
-_COUNTS: Final = ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "overdue")
+_COUNTS: Final = ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "late_cases")
 _SHARES: Final = ("within_promised", "within_statutory")
 _DAYS: Final = ("median_days", "p90_days")
 _REQUESTS: Final = ("asked", "in_time", "late", "unanswered", "waiting")
@@ -25,13 +26,19 @@ async def to_xlsx(statistics: Mapping[str, Any], translate: Catalogue) -> bytes:
     timed = ("figures.decided", "figures.within-promised", "figures.within-statutory", "figures.median", "figures.p90")
     headings = [translate(name) for name in (*named, *(f"figures.{name}" for name in _COUNTS), *timed)]
     period = f"{translate.month(statistics['from'])} – {translate.month(statistics['until'])}"
+    items = row_names.name_items(statistics["items"], translate)
+    departments = [] if statistics["department"] else statistics.get("departments", [])
     rows: list[Row] = [
         _cells(translate("figures.total"), period, statistics["total"]),
         *(_cells(translate("figures.by-month"), translate.month(row["month"]), row) for row in statistics["months"]),
-        *(_cells(translate("figures.by-item"), translate.pick(row["item_name"]), row) for row in statistics["items"]),
         *(
-            _cells(translate("figures.by-region"), translate.pick(row["region_name"]), row)
-            for row in statistics.get("regions", ())
+            _cells(translate("figures.by-department"), row_names.name_department(row, translate), row)
+            for row in departments
+        ),
+        *(_cells(translate("figures.by-item"), items[row["item"]], row) for row in statistics["items"]),
+        *(
+            _cells(translate("figures.by-region"), row_names.name_region(row, translate), row)
+            for row in row_names.list_regions(statistics)
         ),
         *(
             _cells(translate("figures.by-channel"), translate.word("channel", row["channel"]), row)
@@ -67,7 +74,7 @@ def _evidence(evidence: Mapping[str, Any], translate: Catalogue) -> Sheet:
 
 
 def _cells(table: str, name: str, row: Mapping[str, Any]) -> Row:
-    """Return the cells of a row. Only the rows of the total and of the services have percentages and numbers of
-    days."""
+    """Return the cells of a row. Only the rows of the total, of departments and of services have percentages and
+    numbers of days."""
     shares: list[Cell] = [None if row.get(share) is None else Share(row[share]) for share in _SHARES]
-    return [table, name, *(row[count] for count in _COUNTS), row.get("decided"), *shares, *map(row.get, _DAYS)]
+    return [table, name, *map(row.get, _COUNTS), row.get("decided"), *shares, *map(row.get, _DAYS)]

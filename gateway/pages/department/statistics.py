@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Query
 from starlette.responses import Response
 
-from gateway.exports.statistics import cases_xlsx
+from gateway.exports.statistics import cases_xlsx, row_names
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.pages.cases.case_lists import is_staff
@@ -62,6 +62,11 @@ async def show_statistics(
         region=region,
         everywhere=_url(department, period_params) if region else "",
         region_url=lambda code: _url(department, period_params, code),
+        department_url=lambda code: _url(code, period_params, region or ""),
+        regions=row_names.list_regions(stats),
+        item_names=row_names.name_items(stats["items"], page.translate),
+        name_region=partial(row_names.name_region, translate=page.translate),
+        name_department=partial(row_names.name_department, translate=page.translate),
         cases_of=partial(_cases_of, stats["region"]) if is_staff(page) else None,
         workbook=_url(department, {name: stats[name] for name in period_params}, region or "", ".xlsx"),
         percent=_percent,

@@ -31,7 +31,7 @@ TTL_SECONDS: Final = 600.0
 
 # count the monthly statistics, because they have no personal data
 _FILED = text(
-    "SELECT item, sum(count) AS filed FROM event_figures WHERE event = 'case.submitted' AND month >= :since"
+    "SELECT item, sum(count) AS filed FROM event_counts WHERE event = 'case.submitted' AND month >= :since"
     " GROUP BY item ORDER BY sum(count) DESC, item LIMIT :most"
 )
 _MAX_COUNTED: Final = 500

@@ -2,14 +2,25 @@
 
 from __future__ import annotations
 
+from chassis.runtime.timer import timer
+from services.cases.reports import recount
 from services.cases.reports.document_figures.service import DocumentFigureEntrypoints
 from services.cases.reports.failed_searches.service import FailedSearchEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
 from services.cases.reports.findings.service import FindingsEntrypoints
+from services.cases.reports.leaders.service import LeaderEntrypoints
 from services.cases.reports.statistics.service import StatisticsEntrypoints
 
 
 class ReportEntrypoints(
-    DocumentFigureEntrypoints, FailedSearchEntrypoints, FairnessEntrypoints, FindingsEntrypoints, StatisticsEntrypoints
+    DocumentFigureEntrypoints,
+    FailedSearchEntrypoints,
+    FairnessEntrypoints,
+    FindingsEntrypoints,
+    LeaderEntrypoints,
+    StatisticsEntrypoints,
 ):
-    pass
+    @timer(interval=300)
+    def restart_reports(self) -> None:
+        with self.transaction() as tx:
+            recount.restart_reports(tx.session)

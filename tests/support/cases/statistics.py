@@ -34,7 +34,7 @@ class CountedDepartment:
         self.citizen = Actor(subject=str(uuid.uuid4()), client="app", channel="app")
         self.item = "elderly-card"
         start = session.execute(text("SELECT coalesce(max(position), 0) + 1000000 FROM outbox")).scalar_one()
-        session.execute(text("UPDATE figures_counted SET position = :start"), {"start": start})
+        session.execute(text("UPDATE counting_position SET position = :start"), {"start": start})
         self.session.execute(text("UPDATE open_figures_counted SET at = '-infinity'"))
         self.position = start
 

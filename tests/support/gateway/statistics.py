@@ -8,7 +8,7 @@ from tests.support.gateway.fakes import NAME
 
 COUNTS = dict.fromkeys(
     ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "overdue", "reopened"), 7
-)
+) | {"late_cases": 4}
 TIMES = {"decided": 7, "within_promised": 0.975, "within_statutory": 1.0, "median_days": 3, "p90_days": 9}
 ASKED = {"asked": 9, "in_time": 5, "late": 3, "unanswered": 2, "waiting": 1, "median_seconds": 7_000}
 STATISTICS: dict[str, Any] = {

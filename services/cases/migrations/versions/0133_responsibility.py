@@ -86,6 +86,7 @@ def _add_counts() -> None:
             LIKE decision_figures, PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count)
         );
         CREATE INDEX decision_counts_by_month ON decision_counts (month);
+        CREATE INDEX document_figures_by_month ON document_figures (month);
         CREATE TABLE counting_position (
             id boolean PRIMARY KEY DEFAULT true CHECK (id),
             position bigint NOT NULL DEFAULT 0,

@@ -11,6 +11,7 @@ from typing import Final
 from chassis.domain.working_days import day_of
 from onehall.contracts.errors import NotFound
 from onehall.contracts.events import CaseReopened
+from services.cases.catalogue import handovers
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.requirements.checklist import Line
@@ -49,16 +50,19 @@ def count_batch(tx: Transaction) -> bool:
 
 
 def _list_documents(tx: Transaction, numbers: Sequence[str]) -> Iterator[CountedDocument]:
-    decided_at = store.load_decision_times(tx.session, numbers)
-    decided = [case for case in cases.load_cases(tx.session, list(decided_at)).values() if _is_countable(tx, case)]
+    decisions = store.load_decisions(tx.session, numbers)
+    history = handovers.load_history(tx.session)
+    decided = [case for case in cases.load_cases(tx.session, list(decisions)).values() if _is_countable(tx, case)]
     checklists = load_for_cases(tx, decided)
     for case in decided:
         checklist = checklists[case.number]
-        month = day_of(decided_at[case.number]).replace(day=1)
+        decision = decisions[case.number]
+        month = day_of(decision.at).replace(day=1)
+        department = decision.responsible or history.responsible(case.department, case.region, case.item, decision.at)
         for line in (*checklist.lines, *checklist.replaced):
             if line.is_required:
                 outcome = _find_outcome(case, line)
-                yield CountedDocument(case.number, month, case.department, case.region, case.item, line.code, outcome)
+                yield CountedDocument(case.number, month, department, case.region, case.item, line.code, outcome)
 
 
 def _is_countable(tx: Transaction, case: Case) -> bool:

@@ -7,6 +7,7 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.domain.small_count_suppression import Suppression
+from onehall.contracts.regions import code_prefix
 from onehall.contracts.responses.document_figures import DocumentCounts, DocumentFigures
 from services.cases.city.code_labels import get_names
 from services.cases.core.transaction import Transaction
@@ -20,7 +21,7 @@ _TOTALS: Final = text(
     FROM document_figures
     WHERE month BETWEEN to_date(:since, 'YYYY-MM') AND to_date(:until, 'YYYY-MM')
         AND (CAST(:department AS text) IS NULL OR department = :department)
-        AND (CAST(:region AS text) IS NULL OR region = :region)
+        AND starts_with(region, :area)
     GROUP BY GROUPING SETS ((), (month), (department))
     """
 )
@@ -32,7 +33,8 @@ def get_figures(
     """`filters` and the `smallest` count to show are those of the ratings on the same page, so `rating` has checked
     them. The names of their `codes` come along, which spares the page a third call."""
     hiding = Suppression(smallest)
-    values = {name: filters.get(name) for name in ("since", "until", "department", "region")}
+    values = {name: filters.get(name) for name in ("since", "until", "department")}
+    values["area"] = code_prefix(filters.get("region") or "")
     rows = tx.session.execute(_TOTALS, values).all()
     total = next(row for row in rows if not row.month and not row.department)
     shown = [row for row in rows if hiding.shown(row.needed or 0)]

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import date
 from enum import StrEnum
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
-from sqlalchemy import text
+from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from onehall.contracts.events import CaseApproved, CaseRefused
@@ -43,8 +43,9 @@ _POSITION: Final = text("SELECT coalesce(max(position), 0) FROM document_figures
 _MOVE: Final = text(
     "INSERT INTO document_figures_counted VALUES (true, :position) ON CONFLICT (id) DO UPDATE SET position = :position"
 )
-_DECIDED_AT: Final = text(
-    "SELECT number, max(at) FROM case_history WHERE number = ANY (:numbers) AND event = ANY (:events) GROUP BY number"
+_LAST_DECISIONS: Final = text(
+    "SELECT DISTINCT ON (number) number, at, responsible FROM case_history"
+    " WHERE number = ANY (:numbers) AND event = ANY (:events) ORDER BY number, sequence DESC"
 )
 _KEY: Final = ", ".join(CountedDocument._fields[1:])
 # the documents of all rows of a repeating group share one total
@@ -78,9 +79,10 @@ def save_position(session: Session, position: int) -> None:
     session.execute(_MOVE, {"position": position})
 
 
-def load_decision_times(session: Session, numbers: Sequence[str]) -> dict[str, datetime]:
-    rows = session.execute(_DECIDED_AT, {"numbers": numbers, "events": list(DECISIONS)})
-    return {row.number: row.max for row in rows}
+def load_decisions(session: Session, numbers: Sequence[str]) -> dict[str, Row[Any]]:
+    """Map each decided case to the history entry of its last decision, with `at` and `responsible`."""
+    rows = session.execute(_LAST_DECISIONS, {"numbers": numbers, "events": list(DECISIONS)})
+    return {row.number: row for row in rows}
 
 
 def replace_outcomes(session: Session, numbers: Sequence[str], documents: Sequence[CountedDocument]) -> None:

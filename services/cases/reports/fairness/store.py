@@ -21,6 +21,7 @@ from chassis.domain.working_days import day_of
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import NotFound
 from onehall.contracts.events import CaseApproved, CaseRefused
+from services.cases.catalogue import handovers
 from services.cases.core.transaction import Transaction
 from services.cases.reports.fairness.domain import Sums, groups_of
 from services.cases.rules.workflow import states
@@ -45,7 +46,10 @@ _DECIDED = text(
     SELECT decided.*, item, item_version, channel, submitted_at, applicant, form, EXISTS (
         SELECT FROM case_history former WHERE former.number = decided.number AND former.sequence < decided.sequence
             AND former.event = 'case.correction-requested'
-    ) AS is_corrected
+    ) AS is_corrected, (
+        SELECT responsible FROM case_history AS entry
+        WHERE entry.number = decided.number AND entry.sequence = decided.sequence
+    ) AS responsible
     FROM decided JOIN cases USING (number)
     WHERE event = ANY (CAST(:decisions AS text[])) AND NOT EXISTS (
         SELECT FROM case_history former WHERE former.number = decided.number AND former.sequence < decided.sequence
@@ -64,6 +68,7 @@ _ADD = text(
     """  # noqa: S608 - the names are our own
 )
 _FORGET = (text("DELETE FROM fairness_figures"), text("UPDATE fairness_counted SET position = 0 WHERE position > 0"))
+_LOCK_IF_COMPLETE = text("SELECT FROM fairness_counted, history WHERE dropped = 0 FOR UPDATE OF fairness_counted")
 _LOAD: Final = f"""
     SELECT item, trait, value, {", ".join(f"CAST(sum({name}) AS bigint) AS {name}" for name in _SUMS)}
     FROM fairness_figures WHERE month BETWEEN :since AND :until AND month < :present{{of}} GROUP BY item, trait, value
@@ -82,10 +87,12 @@ def count_batch(tx: Transaction) -> bool:
     if end is None:
         return False
     sums: dict[tuple[Any, ...], Sums] = defaultdict(Sums)
+    history = handovers.load_history(tx.session)
     for row in tx.session.execute(_DECIDED, {"begin": begin, "end": end, "decisions": list(_DECISIONS)}):
         day = day_of(row.at)
+        department = row.responsible or history.responsible(row.department, row.region, row.item, row.at)
         for trait, value in _groups_of(tx, row):
-            sums[row.department, day.replace(day=1), row.region, row.item, trait, value] += _sums_of(row, day)
+            sums[department, day.replace(day=1), row.region, row.item, trait, value] += _sums_of(row, day)
     if sums:
         names = _KEY.split(", ")
         rows = [dict(zip(names, key, strict=True)) | asdict(each) for key, each in sums.items()]
@@ -98,6 +105,12 @@ def forget(session: Session) -> None:
     """Delete the sums. If they are switched on again later, all decisions are counted again."""
     for statement in _FORGET:
         session.execute(statement)
+
+
+def restart(session: Session) -> None:
+    """Count all decisions again, unless some of their events are gone."""
+    if session.execute(_LOCK_IF_COMPLETE).first() is not None:
+        forget(session)
 
 
 def load(session: Session, values: Mapping[str, Any], present: date) -> list[tuple[str, str, str, Sums]]:

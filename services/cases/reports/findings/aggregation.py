@@ -19,9 +19,12 @@ from onehall.contracts.events import (
     CaseReopened,
     CaseStepFinished,
     CaseSubmitted,
+    CaseTransferred,
     StepChanged,
     StepReturned,
 )
+from onehall.contracts.successors import HandoverHistory
+from services.cases.catalogue import handovers
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
@@ -69,11 +72,12 @@ def _count(tx: Transaction, numbers: Sequence[str]) -> None:
     cases, histories = store.load_cases(tx.session, numbers), store.load_histories(tx.session, numbers)
     with_requests = [number for number in numbers if any(entry.event in REQUEST_EVENTS for entry in histories[number])]
     files = store.load_files(tx.session, with_requests)
+    periods = handovers.load_history(tx.session)
     # the same may have happened to a case twice in a month. It is one row, with the longer time
     found = {
         (finding.number, finding.kind, finding.what, finding.month): finding
         for case in cases
-        for finding in sorted(findings_of(tx, case, histories[case.number], files[case.number]), key=_days)
+        for finding in sorted(findings_of(tx, case, histories[case.number], files[case.number], periods), key=_days)
     }
     store.save_findings(tx.session, numbers, found.values())
 
@@ -82,7 +86,9 @@ def _days(finding: Finding) -> int:
     return finding.days
 
 
-def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: Sequence[File]) -> Iterator[Finding]:
+def findings_of(
+    tx: Transaction, case: Counted, history: Sequence[Any], files: Sequence[File], periods: HandoverHistory
+) -> Iterator[Finding]:
     """Yield everything that went wrong with a case, and how it was filed."""
     item = _item(tx, case)
 
@@ -92,7 +98,7 @@ def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: S
             kind=kind,
             what=what,
             month=on.replace(day=1),
-            department=case.department,
+            department=_find_responsible(case, history, on, periods),
             region=case.region,
             item=case.item,
             version=case.item_version,
@@ -109,6 +115,14 @@ def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: S
         yield finding(SLOW, slow.what, slow.ended_on, slow.days)
     for requested in requested_documents(history, files):
         yield finding(DOCUMENT, f"{requested.document}.{requested.why}", requested.on)
+
+
+def _find_responsible(case: Counted, history: Sequence[Any], on: date, periods: HandoverHistory) -> str:
+    """Return who was responsible at the last entry up to this day, or at a later transfer. A finding has only a day."""
+    entries = [entry for entry in history if day_of(entry.at) <= on or entry.event == CaseTransferred.type]
+    if not entries:
+        return case.department
+    return entries[-1].responsible or periods.responsible(case.department, case.region, case.item, entries[-1].at)
 
 
 def _item(tx: Transaction, case: Counted) -> ServiceItem | None:

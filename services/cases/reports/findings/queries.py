@@ -47,7 +47,9 @@ def get_findings(tx: Transaction, month: object = None, department: object = Non
         "region": region,
         "region_name": tx.places.name_of(region) if region else None,
         "as_of": time_view(tx.now),
-        "findings": [_view(tx, row, first_day) for row in totals.load_findings(tx.session, scope, first_day)],
+        "findings": [
+            describe_finding(tx, row, first_day) for row in totals.load_findings(tx.session, scope, first_day)
+        ],
         "waits": long_waits(tx, whose, region, first_day),
         "searches": searches.list_failed(tx, whose, region, first_day),
     }
@@ -63,7 +65,7 @@ def _department(actor: Actor, requested: str | None) -> str | None:
     raise NotPermitted(_ACTION)
 
 
-def _view(tx: Transaction, row: Any, month: date) -> dict[str, Any]:
+def describe_finding(tx: Transaction, row: Any, month: date) -> dict[str, Any]:
     item = tx.item(row.item, row.version)
     of_kind = {SLOW: _slow, DOCUMENT: _document}.get(row.kind)
     return {

@@ -22,8 +22,8 @@ from services.cases.reports.findings.documents import File
 class Finding(NamedTuple):
     """One row: a case, and one thing that went wrong with it.
 
-    `kind` and `what` are those of `domain.Key`. The case belongs to its present department and region. `days` is how
-    long a slow step took, and 0 otherwise.
+    `kind` and `what` are those of `domain.Key`. `department` was responsible on the day on which it happened. A
+    transferred case counts wholly where it went. `days` is how long a slow step took, and 0 otherwise.
     """
 
     number: str
@@ -54,6 +54,7 @@ class Counted(NamedTuple):
 # the process that counts locks the row, and the other replicas skip their turn
 _LOCK = text("SELECT position, older FROM findings_counted FOR UPDATE SKIP LOCKED")
 _MOVE = text("UPDATE findings_counted SET position = :position, older = :older")
+_RESTART = text("UPDATE findings_counted SET older = '99'")
 _NEW = text(
     """
     SELECT max(position) AS position,
@@ -68,7 +69,7 @@ _OLDER = text("SELECT number FROM cases WHERE number < :older ORDER BY number DE
 _CASES = text(f"SELECT {', '.join(Counted._fields)} FROM cases WHERE number = ANY (CAST(:numbers AS text[]))")  # noqa: S608
 _HISTORY = text(
     """
-    SELECT number, sequence, at, event, details, actor, actor_subject FROM case_history
+    SELECT number, sequence, at, event, details, actor, actor_subject, responsible FROM case_history
     WHERE number = ANY (CAST(:numbers AS text[])) ORDER BY number, sequence
     """
 )
@@ -117,6 +118,11 @@ def lock_position(session: Session) -> tuple[int, str] | None:
 
 def save_position(session: Session, position: int, older: str) -> None:
     session.execute(_MOVE, {"position": position, "older": older})
+
+
+def restart(session: Session) -> None:
+    """Count all cases again."""
+    session.execute(_RESTART)
 
 
 def list_new(session: Session, position: int, events: Collection[str], limit: int) -> tuple[int, list[str]]:

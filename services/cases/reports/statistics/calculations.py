@@ -15,6 +15,7 @@ NAMES: Final[Mapping[str, str]] = {
     "case.lapsed": "lapsed",
     "case.correction-requested": "corrections",
     "case.overdue": "overdue",
+    "late": "late_cases",
     "case.reopened": "reopened",
 }
 
@@ -40,11 +41,16 @@ def times_of(decisions: Collection[Any]) -> dict[str, Any]:
         days[row.days] += row.count
     return {
         "decided": total,
-        "within_promised": round(sum(row.count for row in decisions if row.kept % 2 == 0) / total, 4),
+        "within_promised": round(count_on_time(decisions) / total, 4),
         "within_statutory": round(sum(row.count for row in decisions if row.kept < 2) / total, 4),
         "median_days": percentile(days, 50),
         "p90_days": percentile(days, 90),
     }
+
+
+def count_on_time(decisions: Iterable[Any]) -> int:
+    """Return how many decisions were made within the promised time limit."""
+    return sum(row.count for row in decisions if row.kept % 2 == 0)
 
 
 def percentile(counts: Mapping[int, int], share: int) -> int:

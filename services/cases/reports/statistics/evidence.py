@@ -1,17 +1,22 @@
 """Statistics about sources of evidence: how many requests they answer, in time or late, and how fast.
 
-Only the last request for each document is counted, so a repeated request does not count twice.
+Only the last request for each document is counted, so a repeated request does not count twice. An answered request
+counts for the department that had the source's work then, and a waiting one for the one that has it today.
 """
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from datetime import UTC, date, datetime, timedelta
+from itertools import product
 from typing import Any, Final
 
 from sqlalchemy import Row, text
 
 from chassis.domain.working_days import start_of
+from onehall.contracts.successors import ANY_REGION, OFFICE_DIGITS, HandoverHistory
+from services.cases.catalogue import handovers
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence.views import document_kind_name
 
@@ -26,15 +31,30 @@ _COUNTS: Final = """
     percentile_disc(0.5) WITHIN GROUP (ORDER BY answered_at - asked_at) AS median
 """
 _OF: Final = {
-    "department": " AND source = :department",
+    "department": " AND source = ANY (CAST(:stored AS text[])) AND responsible = :department",
     "item": " AND item = :item",
     "area": " AND EXISTS (SELECT FROM cases WHERE cases.number = evidence.number AND starts_with(region, :area))",
 }
+# see `_map_sources` for the keys
+_RESPONSIBLE: Final = f"""
+    CASE WHEN source_kind = 'department' AND source = ANY (CAST(:closed AS text[])) THEN (
+        SELECT coalesce(
+            CAST(:sources AS jsonb) ->> concat_ws('/', source, left(region, {OFFICE_DIGITS}), period),
+            CAST(:sources AS jsonb) ->> concat_ws('/', source, '{ANY_REGION}', period),
+            source
+        )
+        FROM width_bucket(
+            coalesce(answered_at, CASE WHEN evidence.status IN ('asked', 'overdue') THEN 'infinity' ELSE asked_at END),
+            CAST(:changes AS timestamptz[])
+        ) AS period LEFT JOIN cases ON cases.number = evidence.number
+    ) ELSE source END
+"""  # noqa: S608
 # evidence with an `origin` came from a certificate or an earlier response, so no source was asked
 _STATISTICS: Final = """
-    SELECT source, paper, GROUPING(source) = 1 AS is_total, {counts}
-    FROM evidence WHERE asked_at >= :since AND asked_at < :until AND origin IS NULL{of}
-    GROUP BY GROUPING SETS ((), (source, paper))
+    SELECT responsible AS source, paper, GROUPING(responsible) = 1 AS is_total, {counts}
+    FROM evidence, LATERAL (SELECT {responsible} AS responsible) AS found
+    WHERE asked_at >= :since AND asked_at < :until AND origin IS NULL{of}
+    GROUP BY GROUPING SETS ((), (responsible, paper))
     ORDER BY is_total DESC, late DESC, asked DESC, source, paper LIMIT :most
 """
 
@@ -47,9 +67,19 @@ def statistics_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
     responses). `papers` has the same for each source and document type, those with the most late responses first.
     """
     conditions = "".join(condition for name, condition in _OF.items() if values[name] is not None)
-    period = {"since": start_of(values["since"]), "until": _end_of(values["until"]), "most": MAX_ROWS + 1}
-    statement = text(_STATISTICS.format(counts=_COUNTS, of=conditions))
-    total, *rows = tx.session.execute(statement, {**values, **period})
+    months = {"since": start_of(values["since"]), "until": _end_of(values["until"]), "most": MAX_ROWS + 1}
+    statement = text(_STATISTICS.format(counts=_COUNTS, responsible=_RESPONSIBLE, of=conditions))
+    history = HandoverHistory(
+        period for period in handovers.load_history(tx.session).periods if not period.handover.item
+    )
+    closed = sorted({period.handover.department for period in history.periods})
+    inherited = {
+        "closed": closed,
+        "stored": [values["department"], *closed],
+        "changes": history.changes,
+        "sources": json.dumps(_map_sources(history)),
+    }
+    total, *rows = tx.session.execute(statement, {**values, **months, **inherited})
     by_document_type = [
         {
             "source": row.source,
@@ -60,6 +90,18 @@ def statistics_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
         for row in rows
     ]
     return {**_counts(total), "papers": by_document_type}
+
+
+def _map_sources(history: HandoverHistory) -> dict[str, str]:
+    """Map `source/region/period` to the responsible department. Period 1 begins with the first change of handovers."""
+    offices = {(period.handover.department, period.handover.region or ANY_REGION) for period in history.periods}
+    sources = {department for department, _ in offices}
+    regions = {ANY_REGION, *(region for _, region in offices)}
+    return {
+        f"{source}/{region}/{period}": history.responsible(source, region, None, since)
+        for period, since in enumerate(history.changes, 1)
+        for source, region in product(sources, regions)
+    }
 
 
 def _counts(row: Row[Any]) -> dict[str, Any]:

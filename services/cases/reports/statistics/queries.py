@@ -10,12 +10,12 @@ from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
-from onehall.contracts.regions import significant
-from services.cases.catalogue.in_memory import Catalogue
+from onehall.contracts.regions import code_prefix
+from onehall.contracts.successors import ANY_REGION
 from services.cases.core.transaction import Transaction
 from services.cases.reports.fairness import store as fairness
 from services.cases.reports.fairness.comparison import compare
-from services.cases.reports.statistics import evidence, store
+from services.cases.reports.statistics import evidence, store, subregions
 from services.cases.reports.statistics.calculations import counts_of, times_of
 from services.cases.reports.statistics.params import read_month, region_for
 from services.cases.rules.validation import field_error, require_text
@@ -46,19 +46,20 @@ def get_statistics(
     code = require_text(item, "/item", 64)
     begin, end = _period(since, until, day_of(tx.now))
     where = region_for(tx.actor, require_text(region, "/region", 64), "get_statistics")
-    area = significant(where) if where else None
+    area = code_prefix(where) if where else None
     values = {"department": whose, "item": code, "area": area, "since": begin, "until": end}
     rows, decisions = store.load_events(tx.session, values), store.load_decisions(tx.session, values)
     groups = fairness.load(tx.session, values, day_of(tx.now).replace(day=1))
-    by_item = [row for row in rows if not row.by_month and not row.by_region and not row.by_channel]
+    by_item = [row for row in rows if row.item is not None]
     return {
         "department": whose,
         "region": where,
-        "region_name": tx.places.name_of(where) if where else None,
+        "region_name": subregions.name_region(tx.places, where) if where else None,
         "from": f"{begin:%Y-%m}",
         "until": f"{end:%Y-%m}",
         "as_of": time_view(tx.now),
-        "now": _now(store.load_open(tx.session, values)),
+        "is_counting": store.is_counting(tx.session),
+        "now": _now(store.load_open(tx.session, values, tx.places.successors)),
         "total": counts_of(by_item) | times_of(decisions),
         "months": [{"month": f"{month:%Y-%m}", **counts} for month, counts in _grouped(rows, "month", begin, end)],
         "recent_times": {
@@ -69,20 +70,25 @@ def get_statistics(
             {"region": code, "region_name": tx.places.name_of(code), **counts}
             for code, counts in _grouped(rows, "region")
         ],
+        "subregions": _subregions(tx, rows, where),
+        "departments": _departments(tx, by_item, decisions),
         "channels": [{"channel": name, **counts} for name, counts in _grouped(rows, "channel")],
-        "items": _items(by_item, decisions, tx.catalogue),
+        "items": _items(tx, by_item, decisions),
         "evidence": evidence.statistics_of(tx, values),
         "fairness": compare(groups, tx.catalogue),
     }
 
 
 def _department(actor: Actor, requested: str | None) -> str | None:
-    """Return the department whose statistics the actor gets. Operators may choose; others get their own department."""
+    """Return the department whose statistics the actor gets. Operators may choose; others get their own department, or
+    a closed one whose work it has inherited."""
     if actor.act is not None or actor.mandate is not None:
         raise NotPermitted("get_statistics")
     is_officer = actor.has_role(states.OFFICER) or (roles.is_api_client(actor) and actor.has_scope("cases"))
     if is_officer and actor.department and requested in (None, actor.department):
         return actor.department
+    if is_officer and requested and actor.works_for(requested, ANY_REGION):
+        return requested
     if actor.has_role(OPERATOR):
         return requested
     raise NotPermitted("get_statistics")
@@ -103,12 +109,12 @@ def _before(month: date, count: int) -> date:
     return date(max(total // 12, 1), total % 12 + 1, 1)
 
 
-def _now(rows: list[Any]) -> dict[str, Any]:
+def _now(rows: list[store.OpenCount]) -> dict[str, Any]:
     status: dict[str, int] = dict.fromkeys(states.OPEN, 0)
     due: dict[str, int] = dict.fromkeys(("running", "due_soon", "overdue", "escalated", "stopped", "none"), 0)
     for row in rows:
-        status[row.status] += row.count
-        due[row.due] += row.count
+        status[row.status] += row.cases
+        due[row.due] += row.cases
     return {"open": sum(status.values()), "status": status, "due": due}
 
 
@@ -121,22 +127,51 @@ def _grouped(
         groups[begin] = []
         begin = _before(begin, -1)
     for row in rows:
-        if getattr(row, f"by_{column}"):
+        if getattr(row, column) is not None:
             groups[getattr(row, column)].append(row)
     return [(key, counts_of(group)) for key, group in sorted(groups.items())]
 
 
-def _items(rows: list[Any], decisions: list[Any], catalogue: Catalogue) -> list[dict[str, Any]]:
-    counted, timed = _by_item(rows), _by_item(decisions)
+def _subregions(tx: Transaction, rows: list[Any], area: str | None) -> list[dict[str, Any]]:
+    by_region = [row for row in rows if row.region is not None]
+    parts = subregions.divide(area, (row.region for row in by_region))
+    groups: dict[subregions.Subregion, list[Any]] = defaultdict(list)
+    for row in by_region:
+        groups[parts[row.region]].append(row)
+    return [
+        {"region": code, "region_name": subregions.name_region(tx.places, code), "is_own": is_own} | counts_of(group)
+        for (code, is_own), group in sorted(groups.items())
+    ]
+
+
+def _departments(tx: Transaction, rows: list[Any], decisions: list[Any]) -> list[dict[str, Any]]:
+    timed = _group_by(decisions, "department")
+    departments: list[dict[str, Any]] = [
+        {"department": code, "department_name": tx.catalogue.department_name(code)}
+        | counts_of(group)
+        | times_of(timed[code])
+        for code, group in _group_by(rows, "department").items()
+    ]
+    return sorted(departments, key=lambda row: (-row["filed"], row["department"]))
+
+
+def _items(tx: Transaction, rows: list[Any], decisions: list[Any]) -> list[dict[str, Any]]:
+    counted, timed = _group_by(rows, "item"), _group_by(decisions, "item")
     items: list[dict[str, Any]] = [
-        {"item": code, "item_name": catalogue.name_of(code)} | counts_of(group) | times_of(timed[code])
+        {"item": code, "item_name": tx.catalogue.name_of(code), "region_name": _name_item_region(tx, code)}
+        | counts_of(group)
+        | times_of(timed[code])
         for code, group in counted.items()
     ]
     return sorted(items, key=lambda item: (-item["filed"], item["item"]))[:MAX_ITEMS]
 
 
-def _by_item(rows: list[Any]) -> dict[str, list[Any]]:
+def _name_item_region(tx: Transaction, code: str) -> dict[str, str] | None:
+    return subregions.name_region(tx.places, tx.catalogue.get(code).region) if code in tx.catalogue else None
+
+
+def _group_by(rows: list[Any], column: str) -> dict[str, list[Any]]:
     groups: dict[str, list[Any]] = defaultdict(list)
     for row in rows:
-        groups[row.item].append(row)
+        groups[getattr(row, column)].append(row)
     return groups

@@ -1,29 +1,37 @@
-"""Pre-aggregated monthly statistics (the tables `…_figures`), counted from the history of published events, and the
-numbers of open cases.
+"""Pre-aggregated monthly statistics (`event_counts` and `decision_counts`), counted from the history of published
+events, and the numbers of open cases.
 
 All statistics are stored as sums, so reading them takes the same time however many cases there are.
 
 Events are counted after the relay has published them, in the order of their positions. So people who file or handle
 cases never wait for a lock on these statistics. The position is saved in the same transaction as the counts, so a crash
 cannot skip an event or count it twice. Cases that are older than the statistics are counted in the same way.
+
+An event counts for the department that was responsible when it happened. Months whose events were gone at the upgrade
+from release 0.6 were carried over as that release had counted them, under the departments that the cases are stored
+with.
 """
+
+# Version skew with 0.6: it goes on counting in `event_figures`, `decision_figures`, `figures_counted` and `reopenings`.
+# Drop them, and the trigger `note_reopening`.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.messaging.event_history import LAST_POSITION
+from onehall.contracts.successors import HandoverHistory, Successors
+from services.cases.catalogue import handovers
 from services.cases.rules.workflow.deadlines import DUE_SOON, OVERDUE
 from services.cases.rules.workflow.states import OPEN
 
 BATCH_SIZE: Final = 5_000
-REOPENINGS_BATCH_SIZE: Final = 1_000
-"""How many reopenings are subtracted at once. After an upgrade, those of all years wait, and each is looked up in every
-month of the history. A statement may take 30 s."""
 OPEN_COUNT_TTL: Final = timedelta(seconds=10)
 """How long a count of open cases is used before they are counted again.
 
@@ -43,6 +51,9 @@ COUNTED: Final = (
     *("case.correction-requested", "case.overdue", "case.reopened"),
 )
 
+LATE: Final = "late"
+"""Stands for the first `case.overdue` of a case. So a late case counts once, and months add up."""
+
 REVOCABLE: Final = (*DECISIONS, "case.not-accepted", "case.lapsed")
 """The ends of a case that a reopening revokes. From then on, they do not count in their month."""
 
@@ -50,20 +61,58 @@ _TURNS: Final = ("case.submitted", "case.accepted", "case.provisionally-accepted
 """The events that say who is awaited from then on."""
 
 # the process that counts locks the row, and the other replicas skip their turn
-_LOCK = text("SELECT position FROM figures_counted FOR UPDATE SKIP LOCKED")
+_LOCK = text("SELECT position FROM counting_position FOR UPDATE SKIP LOCKED")
 _END = text(
     "SELECT max(position) FROM (SELECT position FROM outbox WHERE position > :begin ORDER BY position LIMIT :most) AS b"
 )
-# A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. The days of a decision are counted from the
-# filing, or from the last reopening before it. `kept` says which deadlines passed in between.
-_ROUTING_KEY_PARTS: Final = """
-    split_part(routing_key, '.', 3) AS department, split_part(routing_key, '.', 4) AS region,
-    split_part(routing_key, '.', 6) AS item
-"""
-_COUNTED: Final = """
-    counted AS (
+# A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. A reopening subtracts the end before it, whose
+# event may be gone. `is_carried` says that release 0.6 has counted an event in a month that was carried over.
+_HAPPENED = text(
+    """
+    WITH batch AS (
+        SELECT * FROM (
+            SELECT subject, sequence, created_at, position, routing_key,
+                split_part(routing_key, '.', 1) || '.' || split_part(routing_key, '.', 2) AS event
+            FROM outbox WHERE position > :begin AND position <= :end
+        ) AS published WHERE event = ANY (CAST(:events AS text[]))
+    ), happened AS (
+        SELECT *, 1 AS change, position AS cause FROM batch
+        UNION ALL
+        SELECT subject, sequence, created_at, position, routing_key, :late, 1, position FROM batch
+        WHERE event = 'case.overdue' AND NOT EXISTS (
+            SELECT FROM case_history AS earlier WHERE earlier.number = batch.subject AND earlier.event = batch.event
+            AND earlier.sequence BETWEEN 1 AND batch.sequence - 1
+        )
+        UNION ALL
+        SELECT batch.subject, ended.sequence, coalesce(told.created_at, ended.at), coalesce(told.position, 0),
+            coalesce(told.routing_key, concat_ws('.', ended.event, department, region, kind, item)), ended.event, -1,
+            batch.position
+        FROM batch JOIN cases ON cases.number = batch.subject CROSS JOIN LATERAL (
+            SELECT sequence, at, event FROM case_history WHERE number = batch.subject
+            AND sequence BETWEEN 1 AND batch.sequence - 1 AND event = ANY (CAST(:revocable AS text[]))
+            ORDER BY sequence DESC LIMIT 1
+        ) AS ended
+        LEFT JOIN outbox AS told ON told.subject = batch.subject AND told.sequence = ended.sequence
+        WHERE batch.event = 'case.reopened'
+    )
+    SELECT subject, sequence, created_at, event, change, month, split_part(routing_key, '.', 3) AS department,
+        split_part(routing_key, '.', 4) AS region, split_part(routing_key, '.', 6) AS item, is_carried,
+        (SELECT responsible FROM case_history WHERE number = subject AND sequence = happened.sequence) AS responsible
+    FROM happened CROSS JOIN counting_position,
+        LATERAL (SELECT date_trunc('month', created_at AT TIME ZONE :zone)::date AS month) AS dated,
+        LATERAL (SELECT month <= carried_month AND happened.position <= carried_position AS is_carried) AS carried
+    WHERE NOT (is_carried AND cause <= carried_position)
+    """
+)
+# The days of a decision are counted from the filing, or from the last reopening before it. `kept` says which deadlines
+# passed in between.
+_COUNT = text(
+    """
+    WITH counted AS (
         SELECT happened.*, c.channel, timed.days, timed.kept
-        FROM happened JOIN cases c ON c.number = happened.subject
+        FROM jsonb_to_recordset(CAST(:happened AS jsonb)) AS happened (subject text, sequence integer,
+            created_at timestamptz, event text, change integer, month date, department text, region text, item text)
+        CROSS JOIN LATERAL (SELECT channel FROM cases WHERE number = happened.subject LIMIT 1) AS c
         LEFT JOIN LATERAL (
             SELECT (happened.created_at AT TIME ZONE :zone)::date - (h.at AT TIME ZONE :zone)::date AS days, (
                 SELECT coalesce(sum(DISTINCT CASE details ->> 'limit' WHEN 'statutory' THEN 2 ELSE 1 END), 0)
@@ -88,91 +137,51 @@ _COUNTED: Final = """
             AND h.event IN ('case.submitted', 'case.reopened')
             ORDER BY h.sequence DESC LIMIT 1
         ) AS timed ON happened.event = ANY (CAST(:decisions AS text[]))
-        WHERE happened.event = ANY (CAST(:events AS text[]))
-)
-"""
-_COUNT = text(
-    f"""
-    WITH happened AS (
-        SELECT subject, sequence, created_at, date_trunc('month', created_at AT TIME ZONE :zone)::date AS month,
-            split_part(routing_key, '.', 1) || '.' || split_part(routing_key, '.', 2) AS event, {_ROUTING_KEY_PARTS}
-        FROM outbox WHERE position > :begin AND position <= :end
-    ), {_COUNTED}, decisions AS (
-        INSERT INTO decision_figures AS known (department, month, region, item, days, kept, count)
-        SELECT department, month, region, item, least(days, 9999), kept, count(*)
+    ), decisions AS (
+        INSERT INTO decision_counts AS known (department, month, region, item, days, kept, count)
+        SELECT department, month, region, item, least(days, 9999), kept, sum(change)
         FROM counted WHERE days IS NOT NULL GROUP BY 1, 2, 3, 4, 5, 6
         ON CONFLICT (department, month, region, item, days, kept) DO UPDATE SET count = known.count + excluded.count
     )
-    INSERT INTO event_figures AS known (department, month, region, item, channel, event, count)
-    SELECT department, month, region, item, channel, event, count(*) FROM counted GROUP BY 1, 2, 3, 4, 5, 6
+    INSERT INTO event_counts AS known (department, month, region, item, channel, event, count)
+    SELECT department, month, region, item, channel, event, sum(change) FROM counted GROUP BY 1, 2, 3, 4, 5, 6
     ON CONFLICT (department, month, region, item, channel, event) DO UPDATE SET count = known.count + excluded.count
-    """  # noqa: S608
+    """
 )
-# A reopening waits in `reopenings` until its event is counted, because then the end before it is counted, too. An event
-# that is no longer in the history was counted long ago.
-_SUBTRACT_REOPENED = text(
-    f"""
-    WITH counted_now AS (
-        DELETE FROM reopenings WHERE (number, sequence) IN (
-            SELECT number, sequence FROM reopenings AS new WHERE NOT EXISTS (
-                SELECT FROM outbox WHERE subject = new.number AND sequence = new.sequence
-                AND (position IS NULL OR position > :end)
-            ) LIMIT :most
-        ) RETURNING number, sequence
-    ), revoked AS (
-        SELECT ended.* FROM counted_now AS new CROSS JOIN LATERAL (
-            SELECT number, sequence, at, event FROM case_history WHERE number = new.number AND sequence < new.sequence
-            AND event = ANY (CAST(:revocable AS text[])) ORDER BY sequence DESC LIMIT 1
-        ) AS ended
-    ), happened AS (
-        SELECT subject, sequence, created_at, date_trunc('month', created_at AT TIME ZONE :zone)::date AS month, event,
-            {_ROUTING_KEY_PARTS}
-        FROM (
-            SELECT ended.number AS subject, ended.sequence, ended.event,
-                coalesce(told.created_at, ended.at) AS created_at,
-                coalesce(told.routing_key, concat_ws('.', ended.event, department, region, kind, item)) AS routing_key
-            FROM revoked AS ended JOIN cases USING (number)
-            LEFT JOIN outbox AS told ON told.subject = ended.number AND told.sequence = ended.sequence
-        ) AS ended
-    ), {_COUNTED}, decisions AS (
-        UPDATE decision_figures AS known SET count = known.count - gone.count FROM (
-            SELECT department, month, region, item, least(days, 9999) AS days, kept, count(*) AS count
-            FROM counted WHERE days IS NOT NULL GROUP BY 1, 2, 3, 4, 5, 6
-        ) AS gone
-        WHERE (known.department, known.month, known.region, known.item, known.days, known.kept)
-            = (gone.department, gone.month, gone.region, gone.item, gone.days, gone.kept)
-    )
-    UPDATE event_figures AS known SET count = known.count - gone.count FROM (
-        SELECT department, month, region, item, channel, event, count(*) AS count FROM counted GROUP BY 1, 2, 3, 4, 5, 6
-    ) AS gone
-    WHERE (known.department, known.month, known.region, known.item, known.channel, known.event)
-        = (gone.department, gone.month, gone.region, gone.item, gone.channel, gone.event)
-    """  # noqa: S608
-)
-_HAS_REOPENINGS = text("SELECT EXISTS (SELECT FROM reopenings)")
-_MOVE = text("UPDATE figures_counted SET position = :end")
+_MOVE = text("UPDATE counting_position SET position = :end")
+_BACKLOG = text(f"SELECT ({LAST_POSITION}) - greatest(position, (SELECT dropped FROM history)) FROM counting_position")  # noqa: S608
 
 
 def count_batch(session: Session) -> int:
-    """Count the next events in the history, and subtract the ends of cases that were reopened since. Return how many
+    """Count the next events in the history, and subtract the ends of the cases that they reopen. Return how many
     positions of the history were passed.
 
     0 means that no events are left, or that another replica is counting.
     """
     begin = session.execute(_LOCK).scalar_one_or_none()
-    if begin is None:
+    end = None if begin is None else session.execute(_END, {"begin": begin, "most": BATCH_SIZE}).scalar_one()
+    if begin is None or end is None:
         return 0
-    end = session.execute(_END, {"begin": begin, "most": BATCH_SIZE}).scalar_one() or begin
-    values = {"begin": begin, "end": end, "zone": "Asia/Shanghai"}
-    listed = {"events": list(COUNTED), "decisions": list(DECISIONS), "turns": list(_TURNS)}
-    if end > begin:
+    values = {"begin": begin, "end": end, "zone": "Asia/Shanghai", "late": LATE}
+    rows = session.execute(_HAPPENED, values | {"events": list(COUNTED), "revocable": list(REVOCABLE)}).all()
+    if rows:
+        history = handovers.load_history(session)
+        happened = [row._asdict() | {"department": _find_responsible(row, history)} for row in rows]
+        listed = {"happened": json.dumps(happened, default=str), "decisions": list(DECISIONS), "turns": list(_TURNS)}
         session.execute(_COUNT, values | listed)
-        session.execute(_MOVE, {"end": end})
-    if session.execute(_HAS_REOPENINGS).scalar_one():
-        session.execute(
-            _SUBTRACT_REOPENED, values | listed | {"revocable": list(REVOCABLE), "most": REOPENINGS_BATCH_SIZE}
-        )
+    session.execute(_MOVE, {"end": end})
     return int(end - begin)
+
+
+def _find_responsible(row: Row[Any], history: HandoverHistory) -> str:
+    if row.is_carried:
+        return str(row.department)
+    return row.responsible or history.responsible(row.department, row.region, row.item, row.created_at)
+
+
+def is_counting(session: Session) -> bool:
+    """Return whether more events wait to be counted than in everyday use, as after an upgrade."""
+    return bool(session.execute(_BACKLOG).scalar_one() > BATCH_SIZE)
 
 
 _STATES: Final = ", ".join(f"'{status}'" for status in OPEN)
@@ -208,7 +217,8 @@ _COUNT_OPEN = text(
 def count_open(session: Session, now: datetime) -> None:
     """Count the open cases of all departments, unless a replica has just counted them or is counting now.
 
-    A case counts for the department that works on it. `due` is the state of its deadline, as in `deadlines.due_state`.
+    A case is counted under the stored department that works on it, and `load_open` applies the handovers.
+    `due` is the state of its deadline, as in `deadlines.due_state`.
     """
     if session.execute(_TURN, {"before": now - OPEN_COUNT_TTL}).first() is not None:
         session.execute(_COUNT_OPEN)
@@ -216,16 +226,21 @@ def count_open(session: Session, now: datetime) -> None:
 
 
 _EVENTS: Final = """
-    SELECT event, month, region, channel, item, sum(count) AS count,
-        GROUPING(month) = 0 AS by_month, GROUPING(region) = 0 AS by_region, GROUPING(channel) = 0 AS by_channel
-    FROM event_figures WHERE month BETWEEN :since AND :until{of}
-    GROUP BY GROUPING SETS ((event, month), (event, region), (event, channel), (event, item))
+    SELECT event, month, region, channel, item, department, sum(count) AS count
+    FROM event_counts WHERE month BETWEEN :since AND :until{of}
+    GROUP BY GROUPING SETS ((event, month), (event, region), (event, channel), (event, item, department))
 """
 _DECISIONS: Final = """
-    SELECT item, days, kept, CASE WHEN month + interval '1 month' >= :until THEN month END AS month, sum(count) AS count
-    FROM decision_figures WHERE month BETWEEN :since AND :until{of} GROUP BY 1, 2, 3, 4
+    SELECT item, department, days, kept, CASE WHEN month + interval '1 month' >= :until THEN month END AS month,
+        sum(count) AS count
+    FROM decision_counts WHERE month BETWEEN :since AND :until{of} GROUP BY 1, 2, 3, 4, 5
 """
-_OPEN: Final = "SELECT status, due, sum(count) AS count FROM open_figures WHERE true{of} GROUP BY status, due"
+_OPEN: Final = """
+    SELECT department, region, CASE WHEN item = ANY (CAST(:moved AS text[])) THEN item END AS item, status, due,
+        sum(count) AS cases
+    FROM open_figures WHERE (CAST(:stored AS text[]) IS NULL OR department = ANY (CAST(:stored AS text[]))){of}
+    GROUP BY 1, 2, 3, 4, 5
+"""
 _OF: Final = {
     "department": " AND department = :department",
     "item": " AND item = :item",
@@ -234,11 +249,11 @@ _OF: Final = {
 
 
 def load_events(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
-    """Load how often each event happened. `since` and `until` in `values` are the first days of the first and last
-    month.
+    """Load how often each event happened. A row has either a `month`, a `region`, a `channel`, or an `item` with its
+    `department`. `since` and `until` in `values` are the first days of the first and last month.
 
     `department`, `item` and `area` may be None. `area` is the beginning of region codes
-    (`contracts.regions.significant`).
+    (`contracts.regions.code_prefix`).
     """
     return _load(session, _EVENTS, values)
 
@@ -252,9 +267,24 @@ def load_decisions(session: Session, values: Mapping[str, Any]) -> list[Row[Any]
     return _load(session, _DECISIONS, values)
 
 
-def load_open(session: Session, values: Mapping[str, Any]) -> list[Row[Any]]:
-    """Load `status`, `due` and `count` of open cases, from the last time that they were counted."""
-    return _load(session, _OPEN, values)
+class OpenCount(NamedTuple):
+    department: str
+    region: str
+    status: str
+    due: str
+    cases: int
+
+
+def load_open(session: Session, values: Mapping[str, Any], successors: Successors) -> list[OpenCount]:
+    """Load the open cases from the last time that they were counted, under the departments that have them today."""
+    department = values["department"]
+    stored = successors.with_predecessors([department]) if department else None
+    moved = [move.item for move in successors.moves]
+    counts = [
+        OpenCount(successors.current(row.department, row.region, row.item), row.region, row.status, row.due, row.cases)
+        for row in _load(session, _OPEN, {**values, "department": None, "stored": stored, "moved": moved})
+    ]
+    return [count for count in counts if department in (None, count.department)]
 
 
 def _load(session: Session, statement: str, values: Mapping[str, Any]) -> list[Row[Any]]:

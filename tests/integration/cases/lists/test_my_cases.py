@@ -223,7 +223,7 @@ def test_api_clients_have_no_overview_and_unknown_items_cannot_be_declined(perso
 
 def test_popular_items_are_cached_for_ten_minutes(person):
     counted = """
-        INSERT INTO event_figures (department, month, region, item, channel, event, count)
+        INSERT INTO event_counts (department, month, region, item, channel, event, count)
         SELECT 'overview', date_trunc('month', now())::date, '511602', :item, channel, 'case.submitted', 900000
         FROM unnest(ARRAY['web', 'hall']) AS channel WHERE :applicant <> ''
     """
@@ -235,7 +235,7 @@ def test_popular_items_are_cached_for_ten_minutes(person):
     assert next(iter(popular.current(person.database))) == "often-filed"
     now[0] = TTL_SECONDS
     assert list(popular.current(person.database))[:2] == ["filed-most", "often-filed"]
-    person.run("DELETE FROM event_figures WHERE department = 'overview' AND :applicant <> ''")
+    person.run("DELETE FROM event_counts WHERE department = 'overview' AND :applicant <> ''")
 
 
 def test_a_clerk_sees_the_next_act_of_each_open_case(person):

@@ -84,19 +84,19 @@ def test_small_batches_count_the_same(office, monkeypatch):
     assert office.figures()["total"]["filed"] == 5
 
 
-def test_the_backlog_of_reopenings_is_subtracted_in_batches(office, monkeypatch):
-    """After an upgrade there are so many that one statement would take too long, and count nothing."""
-    monkeypatch.setattr(store, "REOPENINGS_BATCH_SIZE", 2)
-    for _ in range(5):
+def test_reopenings_are_subtracted_in_the_batch_of_their_event(office, monkeypatch):
+    monkeypatch.setattr(store, "BATCH_SIZE", 2)
+    for _ in range(2):
         number = office.file()
         office.act(number, "not_accept", note="no")
         reopen(office, number)
     office.publish()
-    left = []
-    for _ in range(4):
-        store.count_batch(office.session)
-        left.append(office.figures()["total"]["not_accepted"])
-    assert left == [3, 1, 0, 0]
+    assert office.figures()["is_counting"]
+    counted = []
+    while store.count_batch(office.session):
+        counted.append(office.figures()["total"]["not_accepted"])
+    assert counted == [1, 0, 0]
+    assert not office.figures()["is_counting"]
 
 
 def test_a_missed_deadline_counts_against_the_decision_and_reopening_starts_over(office):
@@ -169,19 +169,17 @@ def test_a_reopening_takes_the_end_of_the_case_out_of_its_month(office, acts, en
     assert counted() == [(1, 0), (0, 1)]
 
 
-def test_reopenings_counted_by_a_previous_release_are_subtracted_too(office):
+def test_what_an_earlier_release_has_counted_is_counted_again(office):
     number = office.file()
     for action in ("accept", "refuse"):
         office.act(number, action, note="no")
     reopen(office, number)
     office.publish()
-    office.session.execute(text("CREATE TEMP TABLE noted ON COMMIT DROP AS SELECT * FROM reopenings"))
+    office.session.execute(text("UPDATE figures_counted SET position = :end"), {"end": office.position})
     office.session.execute(text("DELETE FROM reopenings"))
     office.count()
-    assert office.figures()["total"]["refused"] == 1
-    office.session.execute(text("INSERT INTO reopenings SELECT * FROM noted"))
-    office.count()
-    assert office.figures()["total"]["refused"] == office.figures()["total"]["decided"] == 0
+    total = office.figures()["total"]
+    assert (total["filed"], total["refused"], total["decided"]) == (1, 0, 0)
 
 
 def test_a_punctual_decision_is_not_late_because_the_acceptance_was(office):

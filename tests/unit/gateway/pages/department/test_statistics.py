@@ -134,7 +134,7 @@ def test_the_tables_are_also_a_workbook() -> None:
     cases, documents = load_workbook(io.BytesIO(response.content))
     headings, total, *rows = cases.iter_rows(values_only=True)
     assert (headings[2], total[0]) == ("Submitted", "Total")
-    assert total[2:] == (*[7] * 8, 7, 0.975, 1, 3, 9)
+    assert total[2:] == (*[7] * 7, 4, 7, 0.975, 1, 3, 9)
     assert [row[2] for row in rows] == [0, 7, 7, 7], "two months, a service and a channel"
     assert rows[0][-5:] == (None,) * 5
     assert documents.title == "Requests for documents"
@@ -152,3 +152,30 @@ def test_workbook_omits_fairness_statistics(language: str) -> None:
     book = load_workbook(io.BytesIO(gateway.get("/work/statistics.xlsx", headers=headers).content))
     assert len(book.sheetnames) == 2
     assert not {0.39, 410} & {value for sheet in book for row in sheet.values for value in row}
+
+
+def test_the_page_shows_late_cases_and_not_passed_limits() -> None:
+    page = page_of(channels=[{"channel": "web", **COUNTS, "overdue": 10, "late_cases": 5}])
+    assert '<td class="oh-numeric">5</td>' in page
+    assert '<td class="oh-numeric">10</td>' not in page
+    assert "每件只计一次" in page
+
+
+def test_the_city_has_rows_for_departments_districts_and_its_own_services() -> None:
+    service = {"item_name": {"zh-Hans": "低保"}, **COUNTS, **TIMES}
+    page = page_of(
+        department=None,
+        is_counting=True,
+        departments=[{"department": "health", "department_name": {"zh-Hans": "卫健委"}, **COUNTS, **TIMES}],
+        subregions=[
+            {"region": "511600", "region_name": {"zh-Hans": "广安市"}, "is_own": True, **COUNTS},
+            {"region": "511602", "region_name": {"zh-Hans": "广安区"}, "is_own": False, **COUNTS},
+        ],
+        items=[service | {"item": name, "region_name": {"zh-Hans": name}} for name in ("东镇", "西镇")],
+    )
+    assert '?department=health&amp;from=2025-12&amp;until=2026-11">卫健委</a>' in page
+    assert '<th scope="row">广安市本级</th>' in page
+    assert '?region=511602&amp;from=2025-12&amp;until=2026-11">广安区</a>' in page
+    assert "低保（东镇）" in page
+    assert "低保（西镇）" in page
+    assert "暂时偏低" in page

@@ -1,0 +1,125 @@
+"""The cases in the leaders' report. It has sums only: no case, and nothing about a person."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Sequence
+from datetime import date
+from typing import Any, Final, TypeVar, cast
+
+from chassis.domain.responses.case_report import CaseReport, DepartmentRow, RegionRow, ReportFinding
+from chassis.domain.working_days import day_of
+from chassis.messaging.event_history import after
+from chassis.util.timestamps import time_view
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.region_code import PATTERN, RegionCode
+from onehall.contracts.regions import code_prefix
+from onehall.contracts.successors import ANY_REGION
+from services.cases.core.transaction import Transaction
+from services.cases.reports.findings import totals
+from services.cases.reports.findings.queries import describe_finding
+from services.cases.reports.leaders import store
+from services.cases.reports.leaders.tally import Tally
+from services.cases.reports.statistics import store as statistics
+from services.cases.reports.statistics import subregions
+from services.cases.reports.statistics.params import read_month
+from services.cases.rules.validation import field_error, require_text
+
+_ACTION: Final = "get_case_report"
+
+_Key = TypeVar("_Key", bound=Hashable)
+
+
+def get_report(tx: Transaction, month: object = None, region: object = None) -> CaseReport:
+    """Return a month beside the one before it.
+
+    `month` is one such as `2026-11`; the default is the last whole month. Leaders get their region, or a part of it
+    that they name. Operators get any region, and by default all. Raise `NotPermitted` for anybody else.
+    """
+    where = _choose_region(tx.actor, region)
+    current = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
+    previous = after(current, -1)
+    area = code_prefix(where) if where else None
+    sums = store.load_sums(tx.session, previous, current, area or "")
+    open_cases = statistics.load_open(
+        tx.session, {"department": None, "item": None, "area": area}, tx.places.successors
+    )
+    regions = [row.region for rows in (*sums, open_cases) for row in rows if row.region]
+    parts = subregions.divide(where, regions)
+    total = _group(sums, open_cases, lambda row: "all" if row.department else None)["all"]
+    by_department = _group(sums, open_cases, lambda row: row.department)
+    by_region = _group(sums, open_cases, lambda row: parts.get(row.region))
+    departments = [
+        DepartmentRow(
+            department=code,
+            name=tx.catalogue.department_name(code),
+            successor=_find_successor(tx, code),
+            **tally.compare(current, previous),
+        )
+        for code, tally in by_department.items()
+    ]
+    findings = totals.load_findings(tx.session, totals.Scope(None, area), current, max_outcomes=0)
+    return CaseReport(
+        month=f"{current:%Y-%m}",
+        previous_month=f"{previous:%Y-%m}",
+        region=where,
+        region_name=subregions.name_region(tx.places, where) if where else None,
+        as_of=time_view(tx.now),
+        is_counting=statistics.is_counting(tx.session),
+        total=total.compare(current, previous),
+        departments=sorted(departments, key=lambda row: (-row["current"]["filed"], row["department"])),
+        regions=[
+            RegionRow(
+                region=part.code,
+                name=subregions.name_region(tx.places, part.code),
+                is_own=part.is_own,
+                **by_region[part].compare(current, previous),
+            )
+            for part in sorted(by_region)
+        ],
+        findings=[_describe(tx, row, current) for row in findings],
+    )
+
+
+def _choose_region(actor: Actor, requested: object) -> str | None:
+    if not (actor.is_leader or actor.is_operator):
+        raise NotPermitted(_ACTION)
+    code = require_text(requested, "/region", 64) or None
+    if code and not PATTERN.fullmatch(code):
+        raise InvalidInput([field_error("/region", "pattern", PATTERN.pattern)])
+    own = actor.leader_region if actor.is_leader else None
+    region = code or own
+    if own and region and not region.startswith(code_prefix(own)):
+        raise NotPermitted(_ACTION)
+    return RegionCode(region).short if region else None
+
+
+def _group(
+    sums: store.Sums, open_cases: Sequence[statistics.OpenCount], find_key: Callable[[Any], _Key | None]
+) -> dict[_Key, Tally]:
+    """Rows without a key are left out."""
+    tallies: dict[_Key, Tally] = defaultdict(Tally)
+    for name, rows in (*sums._asdict().items(), ("open", open_cases)):
+        for row in rows:
+            if (key := find_key(row)) is not None:
+                getattr(tallies[key], name).append(row)
+    return tallies
+
+
+def _find_successor(tx: Transaction, department: str) -> str | None:
+    current = tx.places.successors.current(department, ANY_REGION)
+    return None if current == department else current
+
+
+def _describe(tx: Transaction, row: Any, month: date) -> ReportFinding:
+    described = describe_finding(tx, row, month)
+    item = tx.item(row.item, row.version)
+    department = tx.places.successors.current(item.department, item.region, item.code)
+    finding = {name: value for name, value in described.items() if name in ReportFinding.__annotations__} | {
+        "department": department,
+        "department_name": tx.catalogue.department_name(department),
+        "region": item.region,
+        "region_name": subregions.name_region(tx.places, item.region),
+    }
+    return cast("ReportFinding", finding)

@@ -1,0 +1,39 @@
+"""Divides a region into the rows of a table that add up to it: its districts or townships, and its own services."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from onehall.contracts.region_code import RegionCode
+from services.cases.city.cross_region.city_directory import Places
+
+
+class Subregion(NamedTuple):
+    """`is_own` says that it stands only for the services of the city or district itself."""
+
+    code: str
+    is_own: bool
+
+
+def divide(area: str | None, regions: Iterable[str]) -> dict[str, Subregion]:
+    """Map each of the regions in an area to its row. Without an area, they are all regions of the platform."""
+    codes = [RegionCode(region) for region in set(regions)]
+    counties = {code.county for code in codes}
+    if area is None and len(counties) == 1:
+        area = counties.pop()
+    rows = {}
+    for code in codes:
+        part = code.part_of(area)
+        is_above_counties = len(part) == 6 and part.endswith("00")
+        rows[code.written] = Subregion(part, is_above_counties or (area is not None and part == RegionCode(area).short))
+    return rows
+
+
+def name_region(places: Places, region: str) -> dict[str, str]:
+    """A township that the directory lacks has the name of its county, so its code tells it apart."""
+    code = RegionCode(region)
+    name = places.name_of(region)
+    if code.township and not code.find_in(places.names):
+        return {language: f"{text} {code.short}" for language, text in name.items()}
+    return name
