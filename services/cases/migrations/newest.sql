@@ -2062,6 +2062,8 @@ CREATE INDEX declaration_checks_open ON declaration_checks USING btree (departme
 
 CREATE INDEX declaration_checks_untrue ON declaration_checks USING btree (applicant, checked_at) WHERE (outcome = 'untrue'::text);
 
+CREATE INDEX document_figures_by_month ON document_figures USING btree (month);
+
 CREATE INDEX drafts_of_applicant ON drafts USING btree (applicant, updated_at);
 
 CREATE INDEX event_counts_by_month ON event_counts USING btree (month);

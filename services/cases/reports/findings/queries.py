@@ -41,15 +41,14 @@ def get_findings(tx: Transaction, month: object = None, department: object = Non
     first_day = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
     region = region_for(tx.actor, None, _ACTION)
     scope = totals.Scope(whose, significant(region) if region else None)
+    findings = totals.load_findings(tx.session, scope, first_day, totals.MAX_OUTCOMES)
     return {
         "month": f"{first_day:%Y-%m}",
         "department": whose,
         "region": region,
         "region_name": tx.places.name_of(region) if region else None,
         "as_of": time_view(tx.now),
-        "findings": [
-            describe_finding(tx, row, first_day) for row in totals.load_findings(tx.session, scope, first_day)
-        ],
+        "findings": [describe_finding(tx, row, first_day) for row in findings],
         "waits": long_waits(tx, whose, region, first_day),
         "searches": searches.list_failed(tx, whose, region, first_day),
     }

@@ -96,7 +96,7 @@ class Scope(NamedTuple):
         return department + ("" if self.area is None else " AND starts_with(region, :area)")
 
 
-def load_findings(session: Session, scope: Scope, month: date, max_outcomes: int = MAX_OUTCOMES) -> list[Row[Any]]:
+def load_findings(session: Session, scope: Scope, month: date, max_outcomes: int) -> list[Row[Any]]:
     """Load what went wrong with at least `MIN_CASES` cases in a month, most cases first. `month_before` and
     `year_before` are None if there were no cases at all then."""
     year_before = after(month, -MONTHS_COMPARED)

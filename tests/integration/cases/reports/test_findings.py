@@ -16,6 +16,7 @@ from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.successors import HandoverHistory
 from services.cases.casework import case_actions
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import case_creation
@@ -193,7 +194,7 @@ def test_counter_findings_leave_room_for_other_findings(office):
         ),
         {"department": office.name, "month": month},
     )
-    rows = totals.load_findings(office.session, totals.Scope(office.name, None), month)
+    rows = totals.load_findings(office.session, totals.Scope(office.name, None), month, 0)
     assert [(row.kind, row.count) for row in rows] == [*(("counter", n) for n in range(125, 106, -1)), ("slow", 10)]
 
 
@@ -363,11 +364,13 @@ def add_later_columns(session, table):
 def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_database, monkeypatch):
     with old_database.transaction() as session:
         # today's code files the case, and writes columns that came later
-        undo = [drop for table in ("cases", "case_staff", "evidence") for drop in add_later_columns(session, table)]
+        tables = ("cases", "case_history", "case_staff", "evidence")
+        undo = [drop for table in tables for drop in add_later_columns(session, table)]
         office = ExaminedDepartment(session)
         with monkeypatch.context() as previous_release:
             previous_release.setattr(case_creation, "index_holder", lambda *_: None)
             ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
+            previous_release.setattr(aggregation.handovers, "load_history", lambda _: HandoverHistory())
             previous_release.setattr(documents, "ONLY_SEEN", documents.NOT_ACCEPTED)
             # the case has no files, and today's query for them needs a later schema
             previous_release.setattr(aggregation.store, "load_files", lambda _, __: defaultdict(list))

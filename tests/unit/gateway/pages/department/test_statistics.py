@@ -56,7 +56,8 @@ def test_rows_and_columns_of_zeros_are_left_out() -> None:
     empty = {"month": "2026-09", **zeros}
     page = page_of(months=[empty, *STATISTICS["months"]], total=COUNTS | TIMES | {"lapsed": 0})
     assert ">2026年9月<" not in page
-    assert "逾期终止" not in page
+    assert "逾期终止</th>" not in page
+    assert "撤回</th>" in page
     page = page_of(months=[empty], total=zeros | {"decided": 0}, items=[], channels=[])
     assert "这段时间没有办件。" in page
     assert "oh-chart" not in page
