@@ -67,7 +67,9 @@ class ChannelCounts(Counts):
 class ItemTimes(Times):
     item: str
     item_name: LanguageText
-    region_name: LanguageText | None = Field(default=None, description="the region that offers the service")
+    item_label: LanguageText | None = Field(
+        default=None, description="the name, with the region if another row has the same name"
+    )
 
 
 class OpenCases(BaseModel):

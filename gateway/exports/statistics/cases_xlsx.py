@@ -26,7 +26,6 @@ async def to_xlsx(statistics: Mapping[str, Any], translate: Catalogue) -> bytes:
     timed = ("figures.decided", "figures.within-promised", "figures.within-statutory", "figures.median", "figures.p90")
     headings = [translate(name) for name in (*named, *(f"figures.{name}" for name in _COUNTS), *timed)]
     period = f"{translate.month(statistics['from'])} – {translate.month(statistics['until'])}"
-    items = row_names.name_items(statistics["items"], translate)
     departments = [] if statistics["department"] else statistics.get("departments", [])
     rows: list[Row] = [
         _cells(translate("figures.total"), period, statistics["total"]),
@@ -35,7 +34,10 @@ async def to_xlsx(statistics: Mapping[str, Any], translate: Catalogue) -> bytes:
             _cells(translate("figures.by-department"), row_names.name_department(row, translate), row)
             for row in departments
         ),
-        *(_cells(translate("figures.by-item"), items[row["item"]], row) for row in statistics["items"]),
+        *(
+            _cells(translate("figures.by-item"), row_names.name_item(row, translate), row)
+            for row in statistics["items"]
+        ),
         *(
             _cells(translate("figures.by-region"), row_names.name_region(row, translate), row)
             for row in row_names.list_regions(statistics)

@@ -2,23 +2,14 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from gateway.i18n import Catalogue
 
 
-def name_items(rows: Sequence[Mapping[str, Any]], translate: Catalogue) -> dict[str, str]:
-    """Map the code of each service to its name. Services of the same name get their region's, too."""
-    uses = Counter(translate.pick(row["item_name"]) for row in rows)
-    names = {}
-    for row in rows:
-        name = translate.pick(row["item_name"])
-        if uses[name] > 1 and row.get("region_name"):
-            name = translate("figures.item-in-region", item=name, region=translate.pick(row["region_name"]))
-        names[row["item"]] = name
-    return names
+def name_item(row: Mapping[str, Any], translate: Catalogue) -> str:
+    return translate.pick(row.get("item_label") or row["item_name"])
 
 
 def list_regions(statistics: Mapping[str, Any]) -> list[Mapping[str, Any]]:
@@ -28,7 +19,7 @@ def list_regions(statistics: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 def name_region(row: Mapping[str, Any], translate: Catalogue) -> str:
     name = translate.pick(row["region_name"])
-    return translate("figures.own-services", region=name) if row.get("is_own") else name
+    return translate("public-figures.own", region=name) if row.get("is_own") else name
 
 
 def name_department(row: Mapping[str, Any], translate: Catalogue) -> str:

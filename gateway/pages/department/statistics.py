@@ -64,7 +64,7 @@ async def show_statistics(
         region_url=lambda code: _url(department, period_params, code),
         department_url=lambda code: _url(code, period_params, region or ""),
         regions=row_names.list_regions(stats),
-        item_names=row_names.name_items(stats["items"], page.translate),
+        name_item=partial(row_names.name_item, translate=page.translate),
         name_region=partial(row_names.name_region, translate=page.translate),
         name_department=partial(row_names.name_department, translate=page.translate),
         cases_of=partial(_cases_of, stats["region"]) if is_staff(page) else None,

@@ -16,6 +16,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.region_code import PATTERN, RegionCode
 from onehall.contracts.regions import code_prefix
 from onehall.contracts.successors import ANY_REGION
+from services.cases.catalogue.district_selection import short_names
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.queries import describe_finding
@@ -50,6 +51,7 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
     total = _group(sums, open_cases, lambda row: "all" if row.department else None)["all"]
     by_department = _group(sums, open_cases, lambda row: row.department)
     by_region = _group(sums, open_cases, lambda row: parts.get(row.region))
+    names = short_names((part.code for part in by_region), tx.places.name_of)
     departments = [
         DepartmentRow(
             department=code,
@@ -64,7 +66,7 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
         month=f"{current:%Y-%m}",
         previous_month=f"{previous:%Y-%m}",
         region=where,
-        region_name=subregions.name_region(tx.places, where) if where else None,
+        region_name=tx.places.name_of(where) if where else None,
         as_of=time_view(tx.now),
         is_counting=statistics.is_counting(tx.session),
         total=total.compare(current, previous),
@@ -72,7 +74,7 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
         regions=[
             RegionRow(
                 region=part.code,
-                name=subregions.name_region(tx.places, part.code),
+                name=names[part.code],
                 is_own=part.is_own,
                 **by_region[part].compare(current, previous),
             )
@@ -120,6 +122,6 @@ def _describe(tx: Transaction, row: Any, month: date) -> ReportFinding:
         "department": department,
         "department_name": tx.catalogue.department_name(department),
         "region": item.region,
-        "region_name": subregions.name_region(tx.places, item.region),
+        "region_name": tx.places.name_of(item.region),
     }
     return cast("ReportFinding", finding)

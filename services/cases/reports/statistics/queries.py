@@ -12,6 +12,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.regions import code_prefix
 from onehall.contracts.successors import ANY_REGION
+from services.cases.catalogue.district_selection import short_names
+from services.cases.city.code_labels import get_names
 from services.cases.core.transaction import Transaction
 from services.cases.reports.fairness import store as fairness
 from services.cases.reports.fairness.comparison import compare
@@ -54,7 +56,7 @@ def get_statistics(
     return {
         "department": whose,
         "region": where,
-        "region_name": subregions.name_region(tx.places, where) if where else None,
+        "region_name": tx.places.name_of(where) if where else None,
         "from": f"{begin:%Y-%m}",
         "until": f"{end:%Y-%m}",
         "as_of": time_view(tx.now),
@@ -138,8 +140,9 @@ def _subregions(tx: Transaction, rows: list[Any], area: str | None) -> list[dict
     groups: dict[subregions.Subregion, list[Any]] = defaultdict(list)
     for row in by_region:
         groups[parts[row.region]].append(row)
+    names = short_names((part.code for part in groups), tx.places.name_of)
     return [
-        {"region": code, "region_name": subregions.name_region(tx.places, code), "is_own": is_own} | counts_of(group)
+        {"region": code, "region_name": names[code], "is_own": is_own} | counts_of(group)
         for (code, is_own), group in sorted(groups.items())
     ]
 
@@ -157,17 +160,14 @@ def _departments(tx: Transaction, rows: list[Any], decisions: list[Any]) -> list
 
 def _items(tx: Transaction, rows: list[Any], decisions: list[Any]) -> list[dict[str, Any]]:
     counted, timed = _group_by(rows, "item"), _group_by(decisions, "item")
+    labels = get_names(tx.catalogue, tx.places, items=list(counted))["items"]
     items: list[dict[str, Any]] = [
-        {"item": code, "item_name": tx.catalogue.name_of(code), "region_name": _name_item_region(tx, code)}
+        {"item": code, "item_name": tx.catalogue.name_of(code), "item_label": labels.get(code)}
         | counts_of(group)
         | times_of(timed[code])
         for code, group in counted.items()
     ]
     return sorted(items, key=lambda item: (-item["filed"], item["item"]))[:MAX_ITEMS]
-
-
-def _name_item_region(tx: Transaction, code: str) -> dict[str, str] | None:
-    return subregions.name_region(tx.places, tx.catalogue.get(code).region) if code in tx.catalogue else None
 
 
 def _group_by(rows: list[Any], column: str) -> dict[str, list[Any]]:

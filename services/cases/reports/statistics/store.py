@@ -148,6 +148,13 @@ _COUNT = text(
     ON CONFLICT (department, month, region, item, channel, event) DO UPDATE SET count = known.count + excluded.count
     """
 )
+# an end whose event was dropped before anybody counted it leaves nothing to subtract
+_DELETE_NEGATIVE = text(
+    """
+    WITH decisions AS (DELETE FROM decision_counts WHERE month = ANY (:months) AND count < 0)
+    DELETE FROM event_counts WHERE month = ANY (:months) AND count < 0
+    """
+)
 _MOVE = text("UPDATE counting_position SET position = :end")
 _BACKLOG = text(f"SELECT ({LAST_POSITION}) - greatest(position, (SELECT dropped FROM history)) FROM counting_position")  # noqa: S608
 
@@ -169,6 +176,8 @@ def count_batch(session: Session) -> int:
         happened = [row._asdict() | {"department": _find_responsible(row, history)} for row in rows]
         listed = {"happened": json.dumps(happened, default=str), "decisions": list(DECISIONS), "turns": list(_TURNS)}
         session.execute(_COUNT, values | listed)
+    if reduced := [row.month for row in rows if row.change < 0]:
+        session.execute(_DELETE_NEGATIVE, {"months": reduced})
     session.execute(_MOVE, {"end": end})
     return int(end - begin)
 

@@ -6,7 +6,6 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from onehall.contracts.region_code import RegionCode
-from services.cases.city.cross_region.city_directory import Places
 
 
 class Subregion(NamedTuple):
@@ -28,12 +27,3 @@ def divide(area: str | None, regions: Iterable[str]) -> dict[str, Subregion]:
         is_above_counties = len(part) == 6 and part.endswith("00")
         rows[code.written] = Subregion(part, is_above_counties or (area is not None and part == RegionCode(area).short))
     return rows
-
-
-def name_region(places: Places, region: str) -> dict[str, str]:
-    """A township that the directory lacks has the name of its county, so its code tells it apart."""
-    code = RegionCode(region)
-    name = places.name_of(region)
-    if code.township and not code.find_in(places.names):
-        return {language: f"{text} {code.short}" for language, text in name.items()}
-    return name

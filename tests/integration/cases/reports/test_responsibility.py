@@ -72,9 +72,7 @@ class City(CountedDepartment):
 
     def act(self, number, action, at=NOW, note=None):
         case = case_store.load_case(self.session, number)
-        # nobody revokes their own decision
-        subject = "eve" if action == "reopen" else "dan"
-        officer = replace(self.officer, subject=subject, department=case.handed_over(self.successors).department)
+        officer = replace(self.officer, department=case.handed_over(self.successors).department)
         case_actions.act_on_case(self.tx(officer, at), number, action, note=note, versions=[case.sequence])
 
     def approve(self, number, at=NOW):
@@ -306,7 +304,8 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         )
         city = City(session)
         reopened, inherited = (city.file(february) for _ in range(2))
-        city.approve(reopened, february)
+        city.act(reopened, "accept", february)
+        city.act(reopened, "refuse", february, "no")
         case = case_store.load_case(session, inherited)
         add_history_entry(city.tx(SYSTEM, february), case, CaseOverdue, SYSTEM, due_on="2026-02-13", limit="promised")
         city.publish(february)
@@ -319,7 +318,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.run("UPDATE figures_counted SET position = :position", position=city.position)
         for month, event, count in (
             ("02", "submitted", 2),
-            ("02", "approved", 1),
+            ("02", "refused", 1),
             ("03", "submitted", 1),
             ("04", "approved", 1),
         ):
@@ -345,7 +344,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
 
         def months(department):
             rows = city.statistics(department, since="2026-02", until="2026-04")["months"]
-            return [(row["filed"], row["approved"], row["late_cases"]) for row in rows]
+            return [(row["filed"], row["approved"] + row["refused"], row["late_cases"]) for row in rows]
 
         assert months(city.name) == [(2, 1, 1), (1, 0, 0), (0, 0, 0)]
         assert months(city.heir) == [(0, 0, 0), (0, 0, 0), (0, 1, 0)]
@@ -353,3 +352,4 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.publish(april)
         city.count()
         assert months(city.name)[0] == (2, 0, 1)
+        assert city.statistics(city.name)["total"]["decided"] == 0, "its days were never counted"

@@ -172,11 +172,11 @@ def test_the_city_has_rows_for_departments_districts_and_its_own_services() -> N
             {"region": "511600", "region_name": {"zh-Hans": "广安市"}, "is_own": True, **COUNTS},
             {"region": "511602", "region_name": {"zh-Hans": "广安区"}, "is_own": False, **COUNTS},
         ],
-        items=[service | {"item": name, "region_name": {"zh-Hans": name}} for name in ("东镇", "西镇")],
+        items=[service | {"item": name, "item_label": {"zh-Hans": f"低保 · {name}"}} for name in ("东镇", "西镇")],
     )
     assert '?department=health&amp;from=2025-12&amp;until=2026-11">卫健委</a>' in page
-    assert '<th scope="row">广安市本级</th>' in page
+    assert '<th scope="row">广安市（本级）</th>' in page
     assert '?region=511602&amp;from=2025-12&amp;until=2026-11">广安区</a>' in page
-    assert "低保（东镇）" in page
-    assert "低保（西镇）" in page
+    assert "低保 · 东镇" in page
+    assert "低保 · 西镇" in page
     assert "暂时偏低" in page
