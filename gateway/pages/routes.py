@@ -148,6 +148,7 @@ from gateway.pages.offers import own as own_offers
 from gateway.pages.offers import upload as offer_upload
 from gateway.pages.platform.routes import ROUTERS as PLATFORM
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
+from gateway.pages.report import leader_report
 from gateway.pages.results import case_result, certificates, licence_changes, verify
 from gateway.web import download_fallback
 
@@ -308,6 +309,7 @@ for part in (
     search,
     monthly_findings,
     statistics,
+    leader_report,
     staff_invitations,  # before `staff_accounts`, whose `{change}` would match its paths
     staff_accounts,
     clients,

@@ -31,6 +31,7 @@ SHEETS = (
     "snippet",
     "item-preview",
     "statistics",
+    "report",
     "operator",
     "platform",
     "item-review",

@@ -96,25 +96,36 @@ def top_findings(findings: Sequence[Finding]) -> list[Finding]:
     return list(subjects.values())[:MAX_SHOWN]
 
 
-def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalogue, *, is_own: bool) -> Finding:
-    """Return a `Finding` for something that `cases` has found. `owner_filters` are filters for a list of cases: the
-    department and the region whose cases were counted."""
-    # operators only download lists of cases, and these have all departments
-    listed, of = ("/cases", {}) if is_own else ("/cases/export", owner_filters)
-    kind = {"slow": f"slow-{found.get('awaited')}", "document": found.get("why")}.get(found["kind"], found["kind"])
+def name_kind(found: Found) -> str:
+    """Return the kind that names the texts of something that `cases` has found."""
+    kinds = {"slow": f"slow-{found.get('awaited')}", "document": found.get("why")}
+    return str(kinds.get(found["kind"], found["kind"]))
+
+
+def list_facts(found: Found, translate: Catalogue) -> dict[str, str]:
+    """Return the values for the texts of something that `cases` has found."""
     facts = {name: translate.pick(found.get(f"{name}_name")) for name in ("item", "step", "document")}
     if found["kind"] == "slow":
         unit = found["day_unit"]
         facts["days"] = days_in_words(found["days"], unit, translate)
         facts["allowed"] = days_in_words(found["allowed_days"], unit, translate)
+    return facts | {"whom": translate.word("department", found.get("whom"))}
+
+
+def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalogue, *, is_own: bool) -> Finding:
+    """Return a `Finding` for something that `cases` has found. `owner_filters` are filters for a list of cases: the
+    department and the region whose cases were counted."""
+    # operators only download lists of cases, and these have all departments
+    listed, of = ("/cases", {}) if is_own else ("/cases/export", owner_filters)
+    kind = name_kind(found)
     return Finding(
-        kind=str(kind),
+        kind=kind,
         people=found["count"],
         month_before=found["month_before"],
         year_before=found["year_before"],
-        facts=facts | {"whom": translate.word("department", found.get("whom"))},
+        facts=list_facts(found, translate),
         evidence=f"{listed}?{urlencode({'found': found['found'], **of})}",
-        change=_change(str(kind), found, owner_filters if is_own else None),
+        change=_change(kind, found, owner_filters if is_own else None),
         changed=found.get("changed"),
         filed=found.get("filed"),
         outcomes=Counter(found.get("outcomes")).most_common(),

@@ -52,7 +52,7 @@ _WORK: Final = (
     ({"operator"}, Link("platform", "/department/document-links", "links.title", "certificate")),
     ({"operator"}, Link("platform", "/operator/texts", "texts.title", "send")),
     ({"operator"}, Link("platform", "/operator/checklist", "checklist.title", "list-check")),
-    ({"leader"}, Link("results", REPORT, "navigation.report", "chart-bar")),
+    ({"leader", "operator"}, Link("results", REPORT, "navigation.report", "chart-bar")),
     ({"auditor"}, Link("platform", "/auditor/", "auditor.title", "eye")),
     ({"auditor"}, Link("platform", "/auditor/ratings", "marks.title", "star")),
 )

@@ -1,0 +1,95 @@
+"""The figures of the report, and how each is read from the responses of `cases` and `rating`. The gateway computes none
+of them, so they agree with the statistics and with `/figures`."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final, Literal, cast
+
+from chassis.domain.responses.case_report import CaseFigures
+from chassis.domain.responses.rating_report import RatingFigures
+
+_BOUND_SIGNS: Final = {"at_least": "≥", "at_most": "≤"}
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """`name` is the field of the response, and `definition` the key of its text. `better` is the sign of an
+    improvement: more or fewer cases are neither good nor bad."""
+
+    name: str
+    definition: str
+    unit: Literal["count", "share", "days"] = "count"
+    better: int = 0
+
+    @property
+    def label(self) -> str:
+        return f"report-figure.{self.name}"
+
+
+FILED: Final = Figure("filed", "figure-definition.filed")
+DECIDED: Final = Figure("decided", "figure-definition.decided")
+ON_TIME: Final = Figure("on_time_share", "figure-definition.within-promised", "share", 1)
+GOOD_RATE: Final = Figure("good_rate", "figure-definition.good_rate", "share", 1)
+# The month before has had a month longer to put things right, so a lower share is no worsening.
+SETTLED: Final = Figure("settled_rate", "figure-definition.settled_rate", "share")
+LATE: Final = Figure("late", "figure-definition.late_cases")
+BAD: Final = Figure("bad", "figure-definition.bad")
+
+SHOWN: Final = (
+    FILED,
+    DECIDED,
+    ON_TIME,
+    Figure("median_days", "figure-definition.median", "days", -1),
+    Figure("corrections", "figure-definition.corrections"),
+    Figure("online_share", "figure-definition.online_share", "share", 1),
+    Figure("documents_spared", "document-figures.about"),
+    Figure("rated", "figure-definition.rated"),
+    GOOD_RATE,
+    SETTLED,
+)
+"""The key figures, and the columns of the tables."""
+ALL: Final = (*SHOWN, LATE, BAD)
+
+
+@dataclass(frozen=True, slots=True)
+class Value:
+    """`number` is None if it is unknown. With a `sign`, it is only a limit, because the exact one could reveal who
+    has rated."""
+
+    number: float | None = None
+    sign: str = ""
+
+    @property
+    def exact(self) -> float | None:
+        return None if self.sign else self.number
+
+    def format(self, figure: Figure) -> str:
+        if self.number is None:
+            return "–"
+        if figure.unit != "share":
+            return f"{self.sign}{self.number:,}"
+        percent = round(self.number * 100, 1)
+        # one late case among thousands must not read as none
+        if 0 < self.number < 1:
+            percent = min(max(percent, 0.1), 99.9)
+        return f"{self.sign}{percent:g}%"
+
+
+@dataclass(frozen=True, slots=True)
+class MonthFigures:
+    """The figures of one row in one month. `smallest_count` is that of the public ratings."""
+
+    cases: CaseFigures
+    ratings: RatingFigures | None
+    smallest_count: int
+
+    def read(self, figure: Figure) -> Value:
+        if figure.name in self.cases:
+            return Value(cast("float | None", self.cases.get(figure.name)))
+        if self.ratings is None:
+            return Value()
+        number = cast("float | None", self.ratings.get(figure.name))
+        if number is None and figure.unit == "count":
+            return Value(self.smallest_count, "<")
+        return Value(number, _BOUND_SIGNS.get(self.ratings["bounds"].get(figure.name, ""), ""))

@@ -1,0 +1,110 @@
+// The leaders' report (`content.py`). All that it says comes as data, never as markup.
+#let said = json(bytes(sys.inputs.said))
+#let words = said.words
+#let brand = rgb(said.colour)
+#let pale = rgb(said.pale)
+#let quiet = rgb("#57636b")
+#let alarm = rgb("#b42318")
+#let verdicts = (better: rgb("#1a7040"), worse: alarm)
+#let rule = 0.5pt + luma(210)
+
+#set document(title: said.title + " " + said.period, author: said.site, date: datetime(..said.day))
+#set text(font: said.fonts, lang: said.lang, region: said.region, size: 10pt, fallback: true, cjk-latin-spacing: auto)
+#set par(leading: 0.65em, spacing: 0.9em, justify: false)
+#set page(
+  paper: "a4",
+  margin: (x: 17mm, top: 18mm, bottom: 20mm),
+  footer: context text(size: 8pt, fill: quiet)[#said.period · #said.as_of #h(1fr) #counter(page).display("1 / 1", both: true)],
+)
+#show heading.where(level: 1): it => block(above: 4mm, below: 5mm, text(size: 22pt, weight: "bold", fill: brand, it.body))
+#show heading.where(level: 2): it => block(above: 8mm, below: 3.5mm, sticky: true, text(size: 13pt, weight: "bold", fill: brand, it.body))
+
+#let small(body) = text(size: 8pt, fill: quiet, body)
+#let arrow(cell) = if cell.direction != "" {
+  text(weight: "bold", fill: verdicts.at(cell.verdict, default: quiet), (up: "↑", down: "↓").at(cell.direction))
+}
+
+#text(size: 12pt)[*#said.period* #h(1fr) #text(size: 9pt, fill: quiet, said.site)]
+= #said.title
+#block(width: 100%, stroke: (top: 1.5pt + brand), inset: (top: 4mm), text(size: 11pt, said.summary))
+
+== #words.attention
+#if said.concerns == () { words.no-concerns }
+#for (index, concern) in said.concerns.enumerate() {
+  block(breakable: false, spacing: 0mm, inset: (y: 3.2mm), stroke: (top: if index > 0 { rule }), grid(
+    columns: (6mm, 1fr, 25mm),
+    column-gutter: 3mm,
+    box(width: 6mm, height: 6mm, radius: 3mm, fill: brand, align(center + horizon, text(fill: white, weight: "bold", str(index + 1)))),
+    {
+      set par(spacing: 2.4mm)
+      par(text(size: 11.5pt, weight: "bold", concern.title))
+      par(text(size: 9pt, concern.reason))
+      par(text(size: 9pt)[#text(fill: quiet, words.responsible) #h(1mm) #text(weight: "bold", fill: brand, concern.responsible) #h(3mm) #box(small(concern.context))])
+    },
+    align(right)[#text(size: 20pt, weight: "bold", fill: alarm, concern.number) \ #small(concern.unit)],
+  ))
+}
+
+== #words.key-figures
+#block(breakable: false, grid(
+  columns: (1fr,) * 5,
+  gutter: 2mm,
+  inset: (x: 3mm, y: 3.2mm),
+  fill: pale,
+  ..said.columns.zip(said.total.cells).map(((name, cell)) => stack(
+    spacing: 3mm,
+    text(size: 8.5pt, name),
+    text(size: 16pt, weight: "bold", cell.value),
+    [#small[#words.before #cell.before] #text(size: 9pt, arrow(cell))],
+  ))
+))
+
+// the numbers beside a bar say the same, so it is left out for those who cannot see it
+#let bar(percent) = pdf.artifact(block(width: 100%, height: 2.6mm, fill: rgb("#f3b9b1"), rect(width: percent * 1%, height: 100%, fill: brand)))
+#let chart(chart) = block(breakable: false, {
+  set text(size: 8pt)
+  block(below: 3mm)[#text(size: 9.5pt, weight: "bold", chart.title) #h(1fr) #small(chart.note)]
+  grid(
+    columns: (27mm, 1fr, 14mm),
+    column-gutter: 2mm,
+    row-gutter: 2.6mm,
+    align: (left + horizon, horizon, right + horizon),
+    ..chart.bars.map(row => (par(leading: 0.4em, row.name), bar(row.percent), [#arrow(row.cell) *#row.cell.value*])).flatten()
+  )
+})
+
+#if said.charts != () {
+  pagebreak(weak: true)
+  heading(level: 2, words.charts)
+  grid(columns: (1fr, 1fr), column-gutter: 9mm, row-gutter: 8mm, ..said.charts.map(chart))
+}
+
+#let table-row(row, weight) = (
+  text(weight: weight, row.name),
+  ..row.cells.map(cell => [#box[#arrow(cell)#text(weight: weight, cell.value)] \ #text(size: 7pt, fill: quiet, cell.before)]),
+)
+#for part in said.tables {
+  heading(level: 2, [#part.title #h(1fr) #text(weight: "regular", small(words.table-note))])
+  set text(size: 8.5pt)
+  set par(leading: 0.5em)
+  set table.cell(breakable: false)
+  table(
+    columns: (1fr, ..said.columns.map(_ => 14.4mm)),
+    align: (x, y) => (if x == 0 { left } else { right }) + (if y == 0 { bottom } else { top }),
+    inset: (x: 0.7mm, y: 1.8mm),
+    stroke: (_, y) => (bottom: if y == 0 { 0.8pt + brand } else { rule }),
+    fill: (_, y) => if y == 1 { pale },
+    table.header(..(part.heading, ..said.columns).map(name => text(size: if said.lang == "en" { 6.5pt } else { 7.2pt }, weight: "bold", fill: brand, name))),
+    ..table-row(said.total, "bold"),
+    ..part.rows.map(row => table-row(row, "regular")).flatten()
+  )
+}
+
+== #words.definitions
+#set text(size: 8pt)
+#grid(
+  columns: (27mm, 1fr),
+  column-gutter: 2mm,
+  row-gutter: 2.6mm,
+  ..said.definitions.map(definition => (strong(definition.name), text(fill: quiet, definition.text))).flatten().map(grid.cell.with(breakable: false))
+)

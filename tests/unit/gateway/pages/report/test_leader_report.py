@@ -1,0 +1,177 @@
+"""The leaders' report: page, PDF and workbook say the same, and what is unknown is never a number."""
+
+import io
+import re
+
+import pytest
+from openpyxl import load_workbook
+from pypdf import PdfReader
+
+from gateway.rpc.calls import UnknownMethod
+from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
+from tests.support.gateway.leader_report import (
+    as_leader,
+    case_report,
+    comparison,
+    department,
+    finding,
+    missing,
+    month_of_cases,
+    named,
+    rating_report,
+    ratings,
+    region,
+)
+
+HOUSING = department("housing", named("住建局", "Housing"), current=month_of_cases(late=18), overdue=12)
+HEALTH = department("health", named("卫健委", "Health"), current=month_of_cases(late=3))
+BUSY = case_report(
+    total=comparison(month_of_cases(1_200, 1_000, late=21, days=2), overdue=12),
+    departments=[HEALTH, HOUSING],
+    regions=[region("511600", named("广安市", "Guang'an"), is_own=True), region("511602", named("广安区", "District"))],
+    findings=[finding("counter", 900), missing(70), missing(60, "租赁合同"), missing(50, "平面图")],
+)
+RATED = rating_report(
+    departments={"health": ratings(100, 15, 0.4), "housing": ratings(20, None, 0.8, settled_rate="at_least")}
+)
+
+
+def open_page(cases=BUSY, rated=RATED, query=""):
+    return as_leader(cases, rated)[1].get(f"/report{query}").text
+
+
+def list_concerns(page):
+    found = re.findall(r'oh-concerns__who">.*?<strong>(.*?)<.*?<strong>(.*?)</strong> <span>(.*?)<', page, re.DOTALL)
+    return [" ".join(parts) for parts in found]
+
+
+def read_row(page, name):
+    """Return each cell as its arrow, its figure and the figure of the month before."""
+    row = re.search(rf'<th scope="row">(?:<a[^>]*>)?{name}.*?</th>(.*?)</tr>', page, re.DOTALL)[1]
+    cells = re.findall(r"<td.*?>(.*?)</td>", row.replace("上月", ""), re.DOTALL)
+    return [" ".join(re.sub("<.*?>", "", cell).replace("&lt;", "<").split()) for cell in cells]
+
+
+def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
+    rpc, gateway = as_leader()
+    assert "广安市政务服务工作报告" in gateway.get("/report").text
+    assert rpc.of("cases.get_case_report") == [(None, None)]
+    assert rpc.of("rating.get_rating_report") == [("2026-11", "511600")]
+
+    rpc, gateway = as_leader(case_report(region=None, regions=[region("511602001", named("浓洄街道", "Nonghui"))]))
+    gateway.get("/report")
+    assert rpc.of("rating.get_rating_report") == [("2026-11", "511602")]
+
+
+def test_broken_promises_have_a_place_among_the_five_beside_larger_counts():
+    assert list_concerns(open_page()) == [
+        "市场监督管理局（广安区） 70 件",
+        "市场监督管理局（广安区） 60 件",
+        "住建局 18 件超期办结",
+        "卫健委 15 条差评",
+        "住建局 12 件超期未办结",
+    ]
+
+
+def test_filings_at_a_counter_come_last_and_once():
+    cases = case_report(departments=[HEALTH], findings=[finding("counter", 900), finding("counter", 800)])
+    assert list_concerns(open_page(cases, None)) == ["卫健委 3 件超期办结", "市场监督管理局（广安区） 900 件"]
+
+
+def test_an_earlier_month_says_nothing_about_the_cases_that_are_open_today():
+    assert "目前在办 32 件" in open_page()
+    assert "目前在办" in open_page(BUSY | {"month": "2026-12", "as_of": "2027-01-31T01:00:00Z"})
+    assert "目前在办" not in open_page(BUSY | {"as_of": "2026-12-31T16:00:00Z"})
+
+
+def test_a_row_has_both_months_and_marks_hidden_ratings():
+    page = open_page()
+    assert read_row(page, "住建局") == [
+        *("100 100", "90 90", "↓ 80% 100%", "3 3", "10 10", "60% 60%", "90 90"),
+        *("20 –", "– –", "≥80% –"),
+    ]
+    assert 'oh-trend--worse">↓</span> 80%' in page
+    assert read_row(open_page(rated=rating_report(total=ratings(None, None, None))), "总计")[7] == "<5 200"
+
+
+def test_one_late_case_among_thousands_is_not_rounded_away():
+    cases = BUSY | {"total": comparison(month_of_cases(5_000, 5_000, late=1))}
+    assert read_row(open_page(cases), "总计")[2] == "↓ 99.9% 100%"
+
+
+def test_counts_have_no_trend_until_the_month_is_over():
+    assert read_row(open_page(), "总计")[0] == "↑ 1,200 100"
+    total = read_row(open_page(BUSY | {"as_of": "2026-11-03T01:00:00Z"}), "总计")
+    assert (total[0], total[3]) == ("1,200 100", "↓ 2 3")
+
+
+def test_a_district_links_to_its_own_report_and_a_row_may_have_only_ratings():
+    page = open_page(rated=rating_report(regions={"511603": ratings(35)}))
+    assert re.findall(r'href="/report\?month=2026-11&amp;region=(\d+)', page) == ["511602", "511603"]
+    assert "广安市（本级）" in page
+    assert "35 –" in read_row(page, "(?:511603|前锋区)")
+
+
+@pytest.mark.slow
+def test_the_first_page_of_the_pdf_has_the_five_things_and_the_key_figures():
+    response = as_leader(BUSY, RATED)[1].get("/report.pdf?month=2026-11")
+    assert response.headers["cache-control"] == "no-store"
+    first, *others = ("".join(page.extract_text().split()) for page in PdfReader(io.BytesIO(response.content)).pages)
+    assert first.count("责任单位") == 5
+    assert "按时办结率97.9%上月100%↓" in first
+    assert "≥80%" in "".join(others)
+    assert "差评整改率当月的差评中已整改的比率" in "".join(others)
+
+
+@pytest.mark.slow
+def test_the_workbook_has_numbers_but_a_limit_is_a_text():
+    book = load_workbook(io.BytesIO(as_leader(BUSY, RATED)[1].get("/report.xlsx").content))
+    assert [row[2] for row in book["最需要关注的问题"].values][1:] == [70, 60, 18, 15, 12]
+    headings, *rows = book["按部门"].values
+    housing = dict(zip(headings, rows[-1], strict=True))
+    names = (
+        "按时办结率 2026年11月",
+        "按时办结率 2026年10月",
+        "差评整改率 2026年11月",
+        "差评数 2026年11月",
+        "好评率 2026年11月",
+    )
+    assert [housing[name] for name in names] == [0.8, 1, "≥80%", "<5", None]
+
+
+@pytest.mark.parametrize(
+    ("cases", "rated", "warning"),
+    [
+        (case_report(), ServiceUnavailable("rating"), "暂时无法取得评价数据"),
+        (case_report(), UnknownMethod(), "暂时无法取得评价数据"),
+        (case_report(is_counting=True), None, "还在统计中"),
+    ],
+)
+def test_an_incomplete_report_says_so_and_becomes_no_file(cases, rated, warning):
+    _, gateway = as_leader(cases, rated)
+    page = gateway.get("/report").text
+    assert warning in page
+    assert "没有发现突出的问题" not in page
+    assert [gateway.get(f"/report.{kind}").status_code for kind in ("pdf", "xlsx")] == [503, 503]
+
+
+@pytest.mark.parametrize(
+    ("error", "status"),
+    [
+        (NotPermitted("get_case_report"), 403),
+        (UnknownMethod(), 503),
+        (InvalidInput([Fault(pointer="/region", rule="pattern", value="")]), 404),
+    ],
+)
+def test_without_the_cases_there_is_no_report(error, status):
+    rpc, gateway = as_leader(error)
+    assert [gateway.get(f"/report{kind}?region=x").status_code for kind in ("", ".pdf", ".xlsx")] == [status] * 3
+    assert rpc.of("rating.get_rating_report") == []
+
+
+def test_a_month_that_has_not_begun_is_refused():
+    _, gateway = as_leader(lambda month, _region: case_report(month=month or "2026-11"))
+    response = gateway.get("/report?month=2027-01")
+    assert response.status_code == 422
+    assert "请填写 2026-12 或更早的月份" in response.text
+    assert gateway.get("/report.pdf?month=2027-01").headers["location"] == "/report?month=2027-01"
