@@ -9,10 +9,11 @@ from contextlib import closing, suppress
 import pytest
 
 from tests.conftest import PORT, STATE
-from tests.journeys.browser import translate
-from tests.journeys.city import SETTINGS, City, found_city
+from tests.journeys.browser import Browser, translate
+from tests.journeys.city import PASSWORD, SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
+from tests.journeys.leader_report import check_report
 from tests.journeys.model import Person
 from tests.journeys.personal_data import Audit
 from tests.journeys.second_site import CLIENT_PAGE, add_library
@@ -140,6 +141,20 @@ def test_a_department_sees_its_reader_and_sends_an_event_again(subscribers):
     newest = subscribers.press("webhook", "resend-delivery", delivery=deliveries.buttons[0][1])
     assert translate("webhook.replayed") in newest.text
     wait_until("it has arrived again", lambda: subscribers.read("webhook").count(TEST_EVENT) == 3)
+
+
+def test_a_leader_reads_the_report_on_all_journeys(city, subscribers):
+    """The cases in the database are the measure, so this holds for whichever journeys have run."""
+    leader = Person.new(username="gao.yuan", role="leader")
+    city.register(leader)
+    [case] = travel(city, [Combination.parse("person-api-township-approve-nothing")], subscribers)
+    browser = Browser(city.site)
+    landing = browser.post(browser.open("/login/start").url, {"username": leader.username, "password": PASSWORD})
+    assert landing.require_ok().path == "/report"
+    check_report(city, browser)
+    assert browser.get(f"/cases/{case.number}").status == 404
+    assert browser.get("/report?region=510100").status == 403
+    assert city.desk.get("/report").status == 403
 
 
 def test_personal_data_is_treated_as_declared(city):

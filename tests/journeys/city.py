@@ -20,7 +20,7 @@ from chassis.domain.working_days import day_of, end_of
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, authorize
 from cli.local.fakes import evidence_registries
 from cli.local.platform import Platform
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import LEADER, Actor
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Link, Target
 from services.identity.core.account_creation import register_account
@@ -167,7 +167,9 @@ class City:
                 identifiers.raise_level(tx.session, subject, level, REGISTRY, None, tx.now)
 
         workplace: dict[str, Any] = {}
-        if person.role:
+        if person.role == LEADER:
+            workplace = {"roles": (LEADER,), "region": REGION}
+        elif person.role:
             workplace = {"roles": tuple(person.role.split()), "department": department, "hall": hall}
         account = Account("", person.username, person.name, **workplace)
         stated = Particulars(id_number=person.id_number)

@@ -20,7 +20,7 @@ from tests.support.e2e.service_settings import SERVICES, load_service_settings
 
 pytestmark = pytest.mark.slow
 
-REPORT_RPCS = set()
+REPORT_RPCS = {"cases.get_case_report"}
 KNOWN = {"department": "civil-affairs", "region": "511602", "hall": "civic-centre", "item": ITEM, "code": ITEM}
 BY_TYPE = {"str": str(uuid.uuid4()), "int": 1, "bool": False, "list": [], "Sequence": [], "Collection": []}
 

@@ -310,6 +310,7 @@ PAGES = {
     "staff guide": ("supervisor", "/help/staff"),
     "worklist": ("officer", "/work"),
     "figures": ("officer", "/work/statistics"),
+    "report": ("leader", "/report"),
     "what to mend": ("supervisor", "/work/mend"),
     "archive": ("supervisor", "/department/archive?ended_from=2020-01-01"),
     "officer's case": ("officer", "/cases/{open}"),
