@@ -21,6 +21,7 @@ from gateway.problems import describe_error
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.region_code import RegionCode
 
 router = APIRouter()
 
@@ -65,6 +66,7 @@ async def show_statistics(page: ThisPage, filters: Filters) -> Response:
     }
     valid_params = {name: value for name, value in filters.params.items() if name not in errors}
     known = statistics.counted["known"]
+    known = known | {"regions": _without_second_spellings(known["regions"], filters.region)}
     fields = {name: f"{name}s" for name in asdict(filters)}
     choices = {
         name: [(code, statistics.name(kind, code, page.translate)) for code in known[kind]]
@@ -117,6 +119,14 @@ async def download_report(page: ThisPage, month: Annotated[str, Query(min_length
         return _refused(page, StatisticsFilters(month=month), statistics)
     document = await monthly_report_pdf.make(statistics, page.translate)
     return _file(document, "application/pdf", attachment(f"ratings-{month}-{page.translate.language}.pdf"), page)
+
+
+def _without_second_spellings(regions: list[str], chosen: str) -> list[str]:
+    """A township's code may be known with and without padding. Offer it once, as it was chosen."""
+    by_short = {RegionCode(code).short: code for code in regions}
+    if chosen in regions:
+        by_short[RegionCode(chosen).short] = chosen
+    return list(by_short.values())
 
 
 def _error_text(field_error: Fault, statistics: PublicStatistics, page: Page) -> str:

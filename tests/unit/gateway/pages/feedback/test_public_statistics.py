@@ -57,6 +57,13 @@ def test_a_districts_own_services_are_named_apart_from_its_townships() -> None:
     assert client.get("/figures/?region=511602&lang=en").text.count(f"{NAME['en']} (own services)") == 1
 
 
+def test_a_township_with_two_spellings_is_offered_once() -> None:
+    known = STATISTICS["known"] | {"regions": ["511602201", "511602201000"]}
+    page = make_gateway_client(FakeRpc(answers(known=known))).get("/figures/?region=511602201").text
+    assert 'value="511602201"' in page
+    assert "511602201000" not in page
+
+
 def test_a_rating_service_of_the_previous_release_has_regions_in_place_of_districts() -> None:
     former = {name: value for name, value in STATISTICS.items() if name != "districts"}
     client = make_gateway_client(FakeRpc(answers() | {"rating.get_figures": former}))
