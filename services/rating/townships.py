@@ -9,13 +9,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.domain.region_filter import in_township_or_area
 from onehall.contracts.region_code import RegionCode
 
 COUNTY: Final = "-"
 """The work belongs to the whole county, even if its region is a township."""
-
-_OF_REGION: Final = "CASE WHEN rtrim(substr(region, 7), '0') <> '' THEN left(region, 9) END"
 
 
 def find_township(region: str, stored: str | None) -> str | None:
@@ -27,8 +24,3 @@ def find_township(region: str, stored: str | None) -> str | None:
 def read_township(case: Mapping[str, Any]) -> str:
     """Return the column `township` for a case as `cases` has shown it."""
     return case.get("township", RegionCode(case["region"]).township) or COUNTY
-
-
-def in_township(stored: str = "township") -> str:
-    """Return `in_township_or_area` with the rule of `find_township`."""
-    return in_township_or_area(township=f"nullif(coalesce({stored}, {_OF_REGION}), '{COUNTY}')")

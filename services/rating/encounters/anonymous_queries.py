@@ -13,7 +13,8 @@ from chassis.domain.region_filter import township_or_area
 from onehall.contracts.actors import Actor
 from onehall.contracts.regions import is_competent
 from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating, rating_of
-from services.rating.townships import find_township, in_township
+from services.rating.township_filter import in_township
+from services.rating.townships import find_township
 
 _PAGE: Final = text(
     f"""

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence, in_department
 from services.rating.feedback_tickets.domain import Entry, Ticket
-from services.rating.townships import in_township
+from services.rating.township_filter import in_township
 
 _COLUMNS: Final = tuple(field.name for field in fields(Ticket))
 # in quotation marks, because "window" is a keyword of SQL

@@ -15,7 +15,7 @@ from chassis.db.database import Session
 from chassis.domain.department_filter import Competence, in_department
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.messages.domain import Message
-from services.rating.townships import in_township
+from services.rating.township_filter import in_township
 
 _COLUMNS: Final = tuple(field.name for field in fields(Message))
 _LISTED: Final = ", ".join(_COLUMNS)
