@@ -44,8 +44,9 @@ def fill_responsible(tx: Transaction) -> None:
     if not history:
         return
     changes = sorted({at for period in history.periods for at in (period.since, period.until) if at})
+    departments = [period.handover.department for period in history.periods]
     periods = []
-    for work in tx.session.execute(_WORK, {"departments": history.departments, "since": changes[0]}):
+    for work in tx.session.execute(_WORK, {"departments": departments, "since": changes[0]}):
         for since, until in pairwise([*changes, tx.now]):
             responsible = history.responsible(work.department, work.region, work.item, since)
             if responsible != work.department:
