@@ -43,11 +43,10 @@ def fill_responsible(tx: Transaction) -> None:
     history = tx.handovers
     if not history:
         return
-    changes = sorted({at for period in history.periods for at in (period.since, period.until) if at})
     departments = [period.handover.department for period in history.periods]
     periods = []
-    for work in tx.session.execute(_WORK, {"departments": departments, "since": changes[0]}):
-        for since, until in pairwise([*changes, tx.now]):
+    for work in tx.session.execute(_WORK, {"departments": departments, "since": history.changes[0]}):
+        for since, until in pairwise([*history.changes, tx.now]):
             responsible = history.responsible(work.department, work.region, work.item, since)
             if responsible != work.department:
                 periods.append(work._asdict() | {"since": since, "until": until, "responsible": responsible})
