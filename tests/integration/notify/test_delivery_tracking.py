@@ -72,6 +72,9 @@ def test_it_is_for_who_may_see_the_case(citizen):
     assert set(citizen.list(CLERK, {"number": citizen.number})) == {"inbox", "mail"}
     stranger = Actor(subject="stranger", client="web")
     assert citizen.list(stranger, {"number": citizen.number}) == {}
+    for role in ("leader", "auditor", "officer"):
+        own_case = {"number": citizen.number, "applicant": stranger.subject}
+        assert citizen.list(replace(stranger, roles=(role,)), own_case) == {}, "not what others were sent"
 
 
 def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(citizen):
