@@ -143,16 +143,18 @@ def test_a_department_sees_its_reader_and_sends_an_event_again(subscribers):
     wait_until("it has arrived again", lambda: subscribers.read("webhook").count(TEST_EVENT) == 3)
 
 
-def test_a_leader_reads_the_report_on_all_journeys(city, subscribers):
+def test_a_leader_reads_the_report_on_all_journeys(city, subscribers, finished):
     """The cases in the database are the measure, so this holds for whichever journeys have run."""
     leader = Person.new(username="gao.yuan", role="leader")
     city.register(leader)
-    [case] = travel(city, [Combination.parse("person-api-township-approve-nothing")], subscribers)
+    if not any(combination.service.name == "township" for combination in finished):
+        travel(city, [Combination.parse("person-api-township-approve-nothing")], subscribers)
+    [(number,)] = city.ledger.query("cases", "SELECT min(number) FROM cases")
     browser = Browser(city.site)
     landing = browser.post(browser.open("/login/start").url, {"username": leader.username, "password": PASSWORD})
     assert landing.require_ok().path == "/report"
     check_report(city, browser)
-    assert browser.get(f"/cases/{case.number}").status == 404
+    assert browser.get(f"/cases/{number}").status == 404
     assert browser.get("/report?region=510100").status == 403
     assert city.desk.get("/report").status == 403
 

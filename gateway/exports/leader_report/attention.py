@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from chassis.domain.responses.case_report import ReportFinding
-from gateway.exports.leader_report.figures import BAD, GOOD_RATE, ON_TIME, SETTLED
+from gateway.exports.leader_report.figures import BAD, DECIDED, GOOD_RATE, ON_TIME, RATED, SETTLED
 from gateway.exports.leader_report.queries import Report, Row
 from gateway.i18n import Catalogue
 from gateway.usecases.monthly_findings import MIN_PEOPLE, list_facts, name_kind
@@ -25,16 +25,16 @@ _COUNTER: Final = "counter"
 
 @dataclass(frozen=True, slots=True)
 class Concern:
-    """`number` is `count` as it is printed, and `unit` says what it counts.
-    `context` has the numbers with which to compare it."""
+    """`number` is `count` as it is printed, and `unit` says what it counts. `before` is the number of the month
+    before, if that is known. `reasons` are sentences."""
 
     kind: str
     count: int
     number: str
     unit: str
+    before: str
     title: str
-    reason: str
-    context: str
+    reasons: list[str]
     responsible: str
 
 
@@ -62,28 +62,32 @@ def _rank(concern: Concern) -> tuple[bool, int]:
 def _describe_department(row: Row, report: Report) -> Iterator[Concern]:
     translate = report.translate
 
-    def describe(kind: str, count: int, before: str | None, **facts: str) -> Concern:
+    def describe(kind: str, count: int, before: str, *reasons: str) -> Concern:
         return Concern(
             kind=kind,
             count=count,
             number=f"{count:,}",
             unit=translate(f"concern.{kind}-unit"),
+            before=before,
             title=translate(f"concern.{kind}"),
-            reason=translate(f"concern.{kind}-why", **facts),
-            context=translate("figures.month-before", value=before) if before else "",
+            reasons=list(reasons),
             responsible=row.name,
         )
 
-    current, previous = row.current, row.previous
+    current = row.current
+    previous = row.previous
     if row.open_overdue and report.is_recent:
-        yield describe("overdue", row.open_overdue, None, open=f"{row.open:,}")
-    if late := current.cases["decided"] - current.cases["on_time"]:
-        before = f"{previous.cases['decided'] - previous.cases['on_time']:,}"
-        share = current.read(ON_TIME).format(ON_TIME)
-        yield describe("late", late, before, decided=f"{current.cases['decided']:,}", share=share)
+        yield describe("overdue", row.open_overdue, "", translate("concern.overdue-why", open=f"{row.open:,}"))
+    if current.decided_late:
+        reason = translate("concern.late-why", decided=current.format(DECIDED), share=current.format(ON_TIME))
+        yield describe("late", current.decided_late, f"{previous.decided_late:,}", reason)
     if bad := current.read(BAD).exact:
-        good, settled = (current.read(figure).format(figure) for figure in (GOOD_RATE, SETTLED))
-        yield describe("bad", int(bad), previous.ratings and previous.read(BAD).format(BAD), good=good, settled=settled)
+        reasons = []
+        if current.read(GOOD_RATE).number is not None:
+            reasons.append(translate("concern.bad-why", rated=current.format(RATED), good=current.format(GOOD_RATE)))
+        if current.read(SETTLED).number is not None:
+            reasons.append(translate("concern.settled", settled=current.format(SETTLED)))
+        yield describe("bad", int(bad), previous.format(BAD) if previous.ratings else "", *reasons)
 
 
 def _describe_finding(finding: ReportFinding, translate: Catalogue) -> Concern:
@@ -94,16 +98,14 @@ def _describe_finding(finding: ReportFinding, translate: Catalogue) -> Concern:
         responsible = translate("concern.in-region", department=responsible, region=region)
     if kind == "slow-department":
         responsible = translate("concern.awaited", awaited=facts["whom"], department=responsible)
-    context = [translate("mend.of-filed", count=f"{finding['filed']:,}")]
-    if finding["month_before"] is not None:
-        context.insert(0, translate("figures.month-before", value=f"{finding['month_before']:,}"))
+    before = finding["month_before"]
     return Concern(
         kind=kind,
         count=finding["count"],
         number=f"{finding['count']:,}",
         unit=translate("finding.unit-cases"),
+        before="" if before is None else f"{before:,}",
         title=translate(f"finding.{kind}", **facts),
-        reason=translate(f"finding.{kind}-why", **facts),
-        context=" · ".join(context),
+        reasons=[translate(f"finding.{kind}-why", **facts), translate("concern.filed", filed=f"{finding['filed']:,}")],
         responsible=responsible,
     )

@@ -8,7 +8,7 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from gateway.exports.leader_report.attention import Concern, choose_concerns
-from gateway.exports.leader_report.figures import ALL, GOOD_RATE, ON_TIME, SHOWN, Figure
+from gateway.exports.leader_report.figures import ALL, DECIDED, FILED, GOOD_RATE, LATE, ON_TIME, SHOWN, Figure
 from gateway.exports.leader_report.queries import Report, Row
 
 MAX_BARS: Final = 8
@@ -65,7 +65,7 @@ class Content:
 
     title: str
     period: str
-    summary: str
+    summary: list[str]
     warnings: list[str]
     concerns: list[Concern]
     columns: list[str]
@@ -80,8 +80,8 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
     translate = report.translate
     month = translate.month(report.month)
     groups = {"department": report.list_departments(), "region": report.list_regions()}
-    # a single region would repeat the total
-    if len(groups["region"]) == 1:
+    # a region's own services alone would repeat the total
+    if len(groups["region"]) == 1 and not groups["region"][0].region:
         groups["region"] = []
     charts = [_draw(report, figure, kind, rows) for figure in (ON_TIME, GOOD_RATE) for kind, rows in groups.items()]
     return Content(
@@ -111,16 +111,14 @@ def name_report(report: Report) -> str:
     return report.translate("report.title-in-region", region=report.region_name)
 
 
-def _summarise(report: Report) -> str:
-    translate = report.translate
+def _summarise(report: Report) -> list[str]:
+    """Return a line about the month, and one about today."""
     total = report.total
-    counts = total.current.cases
-    sentences = [translate("report.summary", filed=f"{counts['filed']:,}", decided=f"{counts['decided']:,}")]
-    if counts["late"]:
-        sentences.append(translate("report.summary-late", late=f"{counts['late']:,}"))
+    counts = {figure.name: total.current.format(figure) for figure in (FILED, DECIDED, LATE)}
+    lines = [report.translate("report.summary", **counts)]
     if report.is_recent and total.open:
-        sentences.append(translate("report.summary-open", open=f"{total.open:,}", overdue=f"{total.open_overdue:,}"))
-    return (" " if translate.language == "en" else "").join(sentences)
+        lines.append(report.translate("report.summary-open", open=f"{total.open:,}", overdue=f"{total.open_overdue:,}"))
+    return lines
 
 
 def _list_warnings(report: Report) -> list[str]:

@@ -30,6 +30,7 @@ class Figure:
 FILED: Final = Figure("filed", "figure-definition.filed")
 DECIDED: Final = Figure("decided", "figure-definition.decided")
 ON_TIME: Final = Figure("on_time_share", "figure-definition.within-promised", "share", 1)
+RATED: Final = Figure("rated", "figure-definition.rated")
 GOOD_RATE: Final = Figure("good_rate", "figure-definition.good_rate", "share", 1)
 # The month before has had a month longer to put things right, so a lower share is no worsening.
 SETTLED: Final = Figure("settled_rate", "figure-definition.settled_rate", "share")
@@ -44,7 +45,7 @@ SHOWN: Final = (
     Figure("corrections", "figure-definition.corrections"),
     Figure("online_share", "figure-definition.online_share", "share", 1),
     Figure("documents_spared", "document-figures.about"),
-    Figure("rated", "figure-definition.rated"),
+    RATED,
     GOOD_RATE,
     SETTLED,
 )
@@ -83,6 +84,13 @@ class MonthFigures:
     cases: CaseFigures
     ratings: RatingFigures | None
     smallest_count: int
+
+    @property
+    def decided_late(self) -> int:
+        return self.cases["decided"] - self.cases["on_time"]
+
+    def format(self, figure: Figure) -> str:
+        return self.read(figure).format(figure)
 
     def read(self, figure: Figure) -> Value:
         if figure.name in self.cases:

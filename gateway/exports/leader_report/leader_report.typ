@@ -17,7 +17,7 @@
   footer: context text(size: 8pt, fill: quiet)[#said.period · #said.as_of #h(1fr) #counter(page).display("1 / 1", both: true)],
 )
 #show heading.where(level: 1): it => block(above: 4mm, below: 5mm, text(size: 22pt, weight: "bold", fill: brand, it.body))
-#show heading.where(level: 2): it => block(above: 8mm, below: 3.5mm, sticky: true, text(size: 13pt, weight: "bold", fill: brand, it.body))
+#show heading.where(level: 2): it => block(above: 8mm, below: 4.5mm, sticky: true, text(size: 13pt, weight: "bold", fill: brand, it.body))
 
 #let small(body) = text(size: 8pt, fill: quiet, body)
 #let arrow(cell) = if cell.direction != "" {
@@ -26,22 +26,27 @@
 
 #text(size: 12pt)[*#said.period* #h(1fr) #text(size: 9pt, fill: quiet, said.site)]
 = #said.title
-#block(width: 100%, stroke: (top: 1.5pt + brand), inset: (top: 4mm), text(size: 11pt, said.summary))
+#block(width: 100%, stroke: (top: 1.5pt + brand), inset: (top: 4.5mm), for line in said.summary { par(text(size: 11pt, line)) })
 
 == #words.attention
 #if said.concerns == () { words.no-concerns }
 #for (index, concern) in said.concerns.enumerate() {
-  block(breakable: false, spacing: 0mm, inset: (y: 3.2mm), stroke: (top: if index > 0 { rule }), grid(
-    columns: (6mm, 1fr, 25mm),
+  block(breakable: false, spacing: 0mm, inset: (y: 4mm), stroke: (top: if index > 0 { rule }), grid(
+    columns: (6mm, 1fr, 26mm),
     column-gutter: 3mm,
-    box(width: 6mm, height: 6mm, radius: 3mm, fill: brand, align(center + horizon, text(fill: white, weight: "bold", str(index + 1)))),
-    {
-      set par(spacing: 2.4mm)
-      par(text(size: 11.5pt, weight: "bold", concern.title))
-      par(text(size: 9pt, concern.reason))
-      par(text(size: 9pt)[#text(fill: quiet, words.responsible) #h(1mm) #text(weight: "bold", fill: brand, concern.responsible) #h(3mm) #box(small(concern.context))])
-    },
-    align(right)[#text(size: 20pt, weight: "bold", fill: alarm, concern.number) \ #small(concern.unit)],
+    move(dy: -1.3mm, box(width: 6mm, height: 6mm, radius: 3mm, fill: brand, align(center + horizon, text(fill: white, weight: "bold", str(index + 1))))),
+    stack(
+      spacing: 3mm,
+      text(size: 12.5pt, weight: "bold", concern.title),
+      text(size: 9.5pt, concern.reasons.join(" ", default: "")),
+      [#text(fill: quiet, words.responsible) #h(1mm) #text(weight: "bold", fill: brand, concern.responsible)],
+    ),
+    align(right, stack(
+      spacing: 2.3mm,
+      text(size: 22pt, weight: "bold", fill: alarm, concern.number),
+      text(size: 8.5pt, concern.unit),
+      if concern.before != "" { small[#words.before #concern.before] },
+    )),
   ))
 }
 
@@ -49,13 +54,13 @@
 #block(breakable: false, grid(
   columns: (1fr,) * 5,
   gutter: 2mm,
-  inset: (x: 3mm, y: 3.2mm),
+  inset: (left: 3mm, right: 1mm, y: 3.8mm),
   fill: pale,
   ..said.columns.zip(said.total.cells).map(((name, cell)) => stack(
-    spacing: 3mm,
-    text(size: 8.5pt, name),
-    text(size: 16pt, weight: "bold", cell.value),
-    [#small[#words.before #cell.before] #text(size: 9pt, arrow(cell))],
+    spacing: 3.2mm,
+    text(size: 9pt, name),
+    [#text(size: 17pt, weight: "bold", cell.value) #text(size: 12pt, arrow(cell))],
+    small[#words.before #cell.before],
   ))
 ))
 
@@ -65,7 +70,7 @@
   set text(size: 8pt)
   block(below: 3mm)[#text(size: 9.5pt, weight: "bold", chart.title) #h(1fr) #small(chart.note)]
   grid(
-    columns: (27mm, 1fr, 14mm),
+    columns: (34mm, 1fr, 13mm),
     column-gutter: 2mm,
     row-gutter: 2.6mm,
     align: (left + horizon, horizon, right + horizon),
@@ -81,7 +86,7 @@
 
 #let table-row(row, weight) = (
   text(weight: weight, row.name),
-  ..row.cells.map(cell => [#box[#arrow(cell)#text(weight: weight, cell.value)] \ #text(size: 7pt, fill: quiet, cell.before)]),
+  ..row.cells.map(cell => [#box[#if cell.verdict != "" { arrow(cell) }#text(weight: weight, cell.value)] \ #text(size: 7pt, fill: quiet, cell.before)]),
 )
 #for part in said.tables {
   heading(level: 2, [#part.title #h(1fr) #text(weight: "regular", small(words.table-note))])

@@ -20,14 +20,13 @@ async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
         translate("report.count"),
         translate("mend.unit"),
         translate("mend.why"),
-        translate("report.context"),
     ]
     concerns = [
-        (concern.title, concern.responsible, concern.count, concern.unit, concern.reason, concern.context)
+        (concern.title, concern.responsible, concern.count, concern.unit, " ".join(concern.reasons))
         for concern in content.concerns
     ]
     notes = [
-        *((content.period, text) for text in (content.summary, content.as_of)),
+        *((content.period, text) for text in (*content.summary, content.as_of)),
         *((definition.name, definition.text) for definition in content.definitions),
     ]
     return await workbook(

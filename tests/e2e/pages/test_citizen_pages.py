@@ -255,7 +255,7 @@ def signed_in(browser, base) -> Iterator[dict[str, Page]]:
         yield pages
 
 
-READERS = ("nobody", "citizen", "owner", "officer", "supervisor")
+READERS = ("nobody", "citizen", "owner", "officer", "supervisor", "leader")
 PAGES = {
     "home": ("nobody", "/"),
     "found": ("nobody", "/?theme=child"),

@@ -41,7 +41,7 @@ def open_page(cases=BUSY, rated=RATED, query=""):
 
 
 def list_concerns(page):
-    found = re.findall(r'oh-concerns__who">.*?<strong>(.*?)<.*?<strong>(.*?)</strong> <span>(.*?)<', page, re.DOTALL)
+    found = re.findall(r'oh-concerns__who">.*?<strong>(.*?)<.*?<strong>(.*?)</strong> (\S+?)[ <]', page, re.DOTALL)
     return [" ".join(parts) for parts in found]
 
 
@@ -100,16 +100,17 @@ def test_one_late_case_among_thousands_is_not_rounded_away():
 
 
 def test_counts_have_no_trend_until_the_month_is_over():
-    assert read_row(open_page(), "总计")[0] == "↑ 1,200 100"
-    total = read_row(open_page(BUSY | {"as_of": "2026-11-03T01:00:00Z"}), "总计")
-    assert (total[0], total[3]) == ("1,200 100", "↓ 2 3")
+    assert "上月 100 <span" in open_page()
+    page = open_page(BUSY | {"as_of": "2026-11-03T01:00:00Z"})
+    assert "上月 100</dd>" in page
+    assert read_row(page, "总计")[3] == "↓ 2 3"
 
 
 def test_a_district_links_to_its_own_report_and_a_row_may_have_only_ratings():
     page = open_page(rated=rating_report(regions={"511603": ratings(35)}))
     assert re.findall(r'href="/report\?month=2026-11&amp;region=(\d+)', page) == ["511602", "511603"]
     assert "广安市（本级）" in page
-    assert "35 –" in read_row(page, "(?:511603|前锋区)")
+    assert re.search(r"region=511603.*?>35\s", page, re.DOTALL)
 
 
 @pytest.mark.slow
@@ -118,7 +119,7 @@ def test_the_first_page_of_the_pdf_has_the_five_things_and_the_key_figures():
     assert response.headers["cache-control"] == "no-store"
     first, *others = ("".join(page.extract_text().split()) for page in PdfReader(io.BytesIO(response.content)).pages)
     assert first.count("责任单位") == 5
-    assert "按时办结率97.9%上月100%↓" in first
+    assert "按时办结率97.9%↓上月100%" in first
     assert "≥80%" in "".join(others)
     assert "差评整改率当月的差评中已整改的比率" in "".join(others)
 
