@@ -369,6 +369,12 @@ def scale_results(state: Path, cases: int) -> Iterator[Result]:
             f"{after / before:.2f}",
             f"{large_database.TARGETS[name]:.2f}" if name in large_database.TARGETS else "-",
         )
+    figures, report = measured.report
+    yield Result(
+        f"the leaders' report over a department's figures, {cases:,} cases ({report:.1f}/{figures:.1f} ms)",
+        f"{report / figures:.2f}",
+        f"{large_database.REPORT_TARGET:.2f}",
+    )
     none, many = measured.filings
     yield Result(f"filings, {cases:,} cases over none ({many:,.0f}/{none:,.0f} a second)", f"{many / none:.2f}", "1.00")
 

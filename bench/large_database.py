@@ -39,6 +39,8 @@ TARGETS = {
     "what to mend": 1.2,
 }
 """How many times as long each kind of read may take with `MANY` cases as with `FEW`. Other reads have no target."""
+REPORT_TARGET = 3.0
+"""How many times as long as a department's figures the leaders' report may take to open."""
 READS = 600
 READS_TIMEOUT = 45
 """The timeout for each kind of read, in seconds. A slow machine makes fewer than `READS` reads in this time."""
@@ -52,11 +54,13 @@ class Measured:
     """The results for both platforms. In each pair, the value of the platform with few cases comes first.
 
     `reads` maps the name of what was read to the 95th percentiles of the waiting time in milliseconds. `filings` are
-    the cases filed in a second; for them, the first platform has no other cases.
+    the cases filed in a second; for them, the first platform has no other cases. `report` is a pair of another
+    kind: with many cases, the 95th percentiles of a department's figures and of the leaders' report.
     """
 
     reads: dict[str, tuple[float, float]]
     filings: tuple[float, float]
+    report: tuple[float, float]
 
 
 def measure(state: Path, port: int, count: int = MANY) -> Measured:
@@ -72,7 +76,14 @@ def measure(state: Path, port: int, count: int = MANY) -> Measured:
         _fill(many, count)
         filings = _filings(few, many)
         _fill(few, FEW)
-        return Measured(_reads(few, many), filings)
+        return Measured(_reads(few, many), filings, measure_report(many))
+
+
+def measure_report(platform: Platform) -> tuple[float, float]:
+    leader = citizen_pages.sign_in(platform.environment["ONEHALL_BASE_URL"], "leader")
+    figures = Request("/api/v1/statistics/cases", headers=_signed_in(platform, "officer"))
+    report = Request("/report", headers=("Accept: text/html", f"Cookie: {leader}"))
+    return _p95([(platform, figures), (platform, report)])
 
 
 def _fill(platform: Platform, count: int) -> None:

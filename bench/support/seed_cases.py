@@ -97,6 +97,13 @@ SELECT department, date_trunc('month', submitted_at)::date, region, item,
 FROM cases WHERE decision IS NOT NULL GROUP BY 1, 2, 3, 4, 5, 6
 ON CONFLICT (department, month, region, item, days, kept) DO UPDATE SET count = excluded.count
 """
+_DOCUMENT_STATISTICS = """
+INSERT INTO document_figures (month, department, region, item, document, outcome, count)
+SELECT date_trunc('month', updated_at)::date, department, region, item, document,
+    CASE document WHEN 'photo' THEN 'brought' ELSE 'spared' END, count(*)
+FROM cases, unnest(ARRAY['photo', 'id-card']) AS document WHERE decision IS NOT NULL GROUP BY 1, 2, 3, 4, 5, 6
+ON CONFLICT (item, month, department, region, document, outcome) DO UPDATE SET count = excluded.count
+"""
 # what `services/cases/reports/findings` finds in these histories, but for the days off in `days`
 _FINDINGS = """
 INSERT INTO findings (number, kind, what, month, department, region, item, version, days, has_ended)
@@ -152,6 +159,7 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
         _run_in_parallel([(url, definition, None) for _, definition in indexes])
         cursor.execute(_EVENT_STATISTICS)
         cursor.execute(_DECISION_STATISTICS)
+        cursor.execute(_DOCUMENT_STATISTICS)
         # these cases are counted here, so the services must not count them once more
         cursor.execute("UPDATE findings_counted SET older = ''")
         cursor.execute(_FINDINGS)
@@ -160,7 +168,8 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
             f"ALTER TABLE case_history ADD CONSTRAINT {_FOREIGN_KEY} FOREIGN KEY (number) REFERENCES cases NOT VALID"
         )
         cursor.execute(
-            "VACUUM ANALYZE cases, case_history, schedule, event_counts, decision_counts, findings, finding_figures"
+            "VACUUM ANALYZE cases, case_history, schedule, event_counts, decision_counts, document_figures, findings,"
+            " finding_figures"
         )
 
 
