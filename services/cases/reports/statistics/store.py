@@ -119,14 +119,17 @@ _COUNT = text(
                 FROM case_history late WHERE late.number = h.number AND late.event = 'case.overdue'
                 AND late.sequence > h.sequence AND late.sequence < happened.sequence
                 -- releases up to 0.3 also called cases overdue that waited for their applicant, and a limit that moved
-                -- later had not passed. Before the acceptance, the promised limit is that of the acceptance
+                -- later had not passed
                 AND (
                     SELECT event FROM case_history turn WHERE turn.number = h.number AND turn.sequence < late.sequence
                     AND turn.event = ANY (CAST(:turns AS text[])) ORDER BY turn.sequence DESC LIMIT 1
-                ) NOT IN (
-                    'case.provisionally-accepted',
-                    CASE WHEN late.details ->> 'limit' = 'statutory' THEN '' ELSE 'case.submitted' END
-                )
+                ) <> 'case.provisionally-accepted'
+                -- before the acceptance, the promised limit is that of the acceptance, also after a reopening
+                AND (late.details ->> 'limit' = 'statutory' OR NOT EXISTS (
+                    SELECT FROM case_history accepted WHERE accepted.number = h.number
+                    AND accepted.event IN ('case.accepted', 'case.provisionally-accepted')
+                    AND accepted.sequence > late.sequence AND accepted.sequence < happened.sequence
+                ))
                 AND NOT EXISTS (
                     SELECT FROM case_history moved WHERE moved.number = h.number AND moved.event = 'case.limit-moved'
                     AND moved.sequence > late.sequence AND moved.sequence < happened.sequence
