@@ -93,6 +93,12 @@ def servers(servers: Platform, pytestconfig: pytest.Config) -> Iterator[Platform
     pytestconfig.stash[ISOLATION].reset()
 
 
+@pytest.fixture(scope="module")
+def isolation(servers: Platform, pytestconfig: pytest.Config) -> Isolation:
+    """For a module that needs new databases more than once."""
+    return pytestconfig.stash[ISOLATION]
+
+
 SHARED_PROCESS = SharedProcess()
 
 
