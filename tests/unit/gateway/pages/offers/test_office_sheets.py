@@ -9,7 +9,7 @@ from chassis.util.spreadsheets.table_reader import tables
 from chassis.util.spreadsheets.transfer import load_table
 from gateway.files import sheets
 from tests.support.factories.marked_sheets import MarkedSheet, Number, as_ods, as_xlsx
-from tests.unit.gateway.pages.offers.test_sheet import NUMBER, OTHER, list_doubts, list_paid, make_reader
+from tests.support.gateway.offer_sheets import NUMBER, OTHER, list_doubts, list_paid, make_reader
 
 HEADINGS = ["序号", "姓名", "身份证号", "金额"]
 FIRST = [1, "张三", NUMBER, 5]

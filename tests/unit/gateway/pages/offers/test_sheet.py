@@ -6,25 +6,17 @@ import pytest
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
-from chassis.util.spreadsheets.review import DoubtKind, FaultKind, Reason, is_settled, list_open_doubts
+from chassis.util.spreadsheets.review import DoubtKind, FaultKind, Reason
 from chassis.util.spreadsheets.table_reader import Table, tables
 from gateway.i18n import CATALOGUES
-from gateway.pages.offers.sheet import MAX_LINES, ListReader, ListRefused
+from gateway.pages.offers.sheet import MAX_LINES, ListRefused
 from tests.support.factories.city_workbooks import saved
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
+from tests.support.gateway.offer_sheets import AMOUNT, NUMBER, OTHER, list_doubts, list_paid, make_reader
 
-AMOUNT = {"type": "string", "x-kind": "amount", "x-title": {"zh-Hans": "取暖补贴"}}
 IN_TEN_THOUSANDS = AMOUNT | {"x-unit": {"zh-Hans": "万元", "en": "ten thousand yuan"}}
-NUMBER = "11010519491231002X"
-OTHER = new_id_number()
 HEADINGS = "姓名|身份证号|取暖补贴"
 ROW = f"张三|{NUMBER}|600"
-
-
-def make_reader(language="en", **granted):
-    return ListReader(
-        {"audience": "any", "granted": {"properties": granted or {"amount": AMOUNT}}}, CATALOGUES[language]
-    )
 
 
 def read(*sheets, choices=None, **granted):
@@ -41,19 +33,6 @@ def make_workbook(*rows):
 
 def read_workbook(book, choices=None, **granted):
     return make_reader(**granted).read(list(tables(saved(book))), choices or {})
-
-
-def list_doubts(found):
-    return {doubt["id"]: [option["value"] for option in doubt["options"]] for doubt in list_open_doubts(found.review)}
-
-
-def list_paid(found):
-    assert is_settled(found.review)
-    assert found.errors == []
-    return [
-        (row["name"], row["number"], *(paid.removesuffix(".00") for paid in row["granted"].values()))
-        for row in found.rows
-    ]
 
 
 def test_titles_further_columns_repeated_headings_and_footers_are_skipped():
