@@ -72,7 +72,7 @@ def is_rejected(tx: Transaction, applicant: str, account: str, payment: Collecti
     """Return whether the newest case with this account number was refused, or waits for a correction of the `payment`,
     which is the number and its bank. What was taken from a case is also rejected if no case has it any more."""
     wanted = set(map(_to_plain, payment))
-    found = []
+    found: list[set[str]] = []
     for case in store.list_answered(tx.session, applicant, MAX_CASES, _to_plain(account)):
         answers = {name: _to_plain(value) for name, value in case.form.items() if isinstance(value, str)}
         if _to_plain(account) not in answers.values():

@@ -191,7 +191,7 @@ def test_a_value_that_identifies_a_person_is_never_public(cases_database):
     office = GrantDriver(cases_database, Catalogue([ServiceItem(item)]))
     result = office.read(office.approved(LICENCE, holder="E12345678", scope="retail"))
     verified = office.do(queries.verify, KEYS, result["code"])
-    assert [field["name"] for field in verified["fields"]] == ["scope"]
+    assert [field["name"] for field in verified["fields"]] == ["result_name", "scope"]
 
 
 def test_the_refunded_sum_is_on_every_form_of_the_result(office):
