@@ -33,12 +33,13 @@ _VALUES: Final = (
     " nullif(:responsible, '-'), :township"
 )
 
-# events of release 0.1 do not have the hall, so take it from the case that is shown
+# events of release 0.1 do not have the hall, so take it from the case that is shown; the township stays
+# with the region, because the case may have been transferred since
 _CLAIM = text(
     f"""
     INSERT INTO encounters ({_COLUMNS}, is_rated) VALUES ({_VALUES}, true)
     ON CONFLICT (number, sequence) DO UPDATE SET is_rated = true, hall = excluded.hall,
-        responsible = excluded.responsible, township = excluded.township
+        responsible = excluded.responsible, township = coalesce(encounters.township, excluded.township)
     WHERE NOT encounters.is_rated
     RETURNING true
     """  # noqa: S608 - the names are our own

@@ -28,6 +28,7 @@ from onehall.contracts.events import (
     MessageReferred,
 )
 from onehall.contracts.regions import is_within
+from onehall.contracts.successors import office_region
 from services.rating.domain import is_name
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store as ticket_store
@@ -41,7 +42,7 @@ from services.rating.messages.queries import SILENCE, described, require_readabl
 from services.rating.messages.submission import enforce_rate_limit
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
-from services.rating.townships import COUNTY
+from services.rating.townships import COUNTY, find_township
 from services.rating.transaction import Transaction
 
 MAX_MERGED: Final = 100
@@ -196,9 +197,11 @@ def _hand_on(ctx: ActionContext) -> None:
         is_by_department = not message.is_at_front_office
         handed_on = replace(message, is_handed_on=is_by_department, is_at_front_office=is_front_office)
         store.save(ctx.tx.session, handed_on)
-        assignment = {"department": department, "region": region, "handler": None}
-        if region != ticket.region:
-            assignment["township"] = COUNTY
+        assignment = {"department": department, "handler": None}
+        # within its county a township's message stays its own, or the neighbours could read it
+        stays = find_township(ticket.region, ticket.township) and office_region(region) == office_region(ticket.region)
+        if region != ticket.region and not stays:
+            assignment |= {"region": region, "township": COUNTY}
         step = replace(ctx.step, to=ticket.status)
         emit(ctx.tx, _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment), MessageHandedOn)
 

@@ -22,6 +22,7 @@ from chassis.messaging import outbox
 from onehall.contracts.events import RaterAsked
 from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import store
+from services.rating.feedback_tickets.domain import Ticket
 from services.rating.rectifications.domain import ASK_AGAIN
 from services.rating.statistics.validation import before
 from services.rating.transaction import Transaction
@@ -71,7 +72,7 @@ def ask_again(tx: Transaction) -> None:
         ticket = store.load(tx.session, ticket_id)
         if ticket is not None:
             tickets.begin_limit(tx, ticket, ASK_AGAIN)
-            groups.add((str(ticket.department), ticket.region, month))
+            groups.update((code, ticket.region, month) for code in _list_rated(tx, ticket))
     people = _list_served(tx, groups) if groups else []
     for offset in range(0, len(people), BATCH_SIZE):
         job_scheduler.at(tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[offset : offset + BATCH_SIZE]})
@@ -80,6 +81,14 @@ def ask_again(tx: Transaction) -> None:
 def emit(tx: Transaction, due: Due) -> None:
     for account in due.data["accounts"]:
         outbox.add(tx.session, RaterAsked(str(uuid.uuid4()), account), sequence=1, actor=tx.actor)
+
+
+def _list_rated(tx: Transaction, ticket: Ticket) -> list[str]:
+    """List the departments that may have served the author. The last ratings of a closed office are stored under its
+    successor, without an item."""
+    department, successors = str(ticket.department), tx.places.successors
+    codes = [department] if ticket.item else successors.with_predecessors([department])
+    return [code for code in codes if department in successors.list_competent(code, ticket.region)]
 
 
 def _list_served(tx: Transaction, groups: Collection[tuple[str, str, date]]) -> list[str]:

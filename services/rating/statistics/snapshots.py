@@ -11,7 +11,7 @@ without the hall and the service, then in the district and the city, and so on.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 from typing import Final
 
@@ -57,17 +57,6 @@ _SERVED = text(
     """  # noqa: S608 - the names are our own
 )
 
-_COARSER: Final[tuple[Callable[[Dimensions], Dimensions], ...]] = (
-    lambda dimensions: dimensions,
-    lambda dimensions: dimensions._replace(window="", channel=""),
-    lambda dimensions: dimensions._replace(hall=""),
-    lambda dimensions: dimensions._replace(item=dimensions.item and UNNAMED),
-    lambda dimensions: _pool(dimensions, RegionCode(dimensions.region).county),
-    lambda dimensions: _pool(dimensions, f"{dimensions.region[:4]}00"),
-    lambda dimensions: dimensions._replace(department=""),
-    lambda dimensions: dimensions._replace(region="", hall=""),
-)
-
 Groups = Mapping[Dimensions, Counter[str]]
 
 
@@ -101,21 +90,39 @@ def gather(groups: Groups, smallest: int, over: date) -> tuple[Groups, Groups]:
     """Divide counts into two parts: groups that are large enough for the public statistics, and groups that have to
     wait.
 
-    Small groups of a month before `over` are merged step by step, each time without one more detail (`_COARSER`), until
-    they are large enough or only the month is left.
+    Small groups of a month before `over` are merged step by step, each time without one more detail (`_list_coarser`),
+    until they are large enough or only the month is left.
     """
     published: dict[Dimensions, Counter[str]] = defaultdict(Counter)
-    left = groups
-    for coarser in _COARSER:
-        merged: dict[Dimensions, Counter[str]] = defaultdict(Counter)
-        for dimensions, counts in left.items():
-            merged[coarser(dimensions) if dimensions.month < over else dimensions].update(counts)
-        is_large = {dimensions: smallest == 1 or _size_of(counts) >= smallest for dimensions, counts in merged.items()}
-        for dimensions, counts in merged.items():
-            if is_large[dimensions]:
-                published[dimensions].update(counts)
-        left = {dimensions: counts for dimensions, counts in merged.items() if not is_large[dimensions]}
-    return published, left
+    rest: dict[Dimensions, Counter[str]] = {}
+    left = [(_list_coarser(dimensions), counts) for dimensions, counts in groups.items() if dimensions.month < over]
+    for dimensions, counts in groups.items():
+        if dimensions.month >= over:
+            (published if _is_large(counts, smallest) else rest)[dimensions] = counts
+    merged: dict[Dimensions, Counter[str]] = {}
+    while left and left[0][0]:
+        merged = defaultdict(Counter)
+        for forms, counts in left:
+            merged[forms[0]].update(counts)
+        for dimensions in [dimensions for dimensions, counts in merged.items() if _is_large(counts, smallest)]:
+            published[dimensions].update(merged.pop(dimensions))
+        left = [(forms[1:], counts) for forms, counts in left if forms[0] in merged]
+    return published, rest | merged
+
+
+def _list_coarser(dimensions: Dimensions) -> list[Dimensions]:
+    """List the groups that a small one tries to join, in this order."""
+    in_hall = dimensions._replace(window="", channel="")
+    of_item = in_hall._replace(hall="")
+    of_office = of_item._replace(item=dimensions.item and UNNAMED)
+    in_district = _pool(of_office, RegionCode(dimensions.region).county)
+    in_city = _pool(of_office, f"{dimensions.region[:4]}00")
+    of_nobody = [group._replace(department="") for group in (in_district, in_city, of_office._replace(region=""))]
+    return [dimensions, in_hall, of_item, of_office, in_district, in_city, *of_nobody]
+
+
+def _is_large(counts: Counter[str], smallest: int) -> bool:
+    return smallest == 1 or _size_of(counts) >= smallest
 
 
 def _pool(dimensions: Dimensions, region: str) -> Dimensions:

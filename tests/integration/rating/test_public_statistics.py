@@ -121,6 +121,15 @@ def test_small_townships_count_in_their_district_but_not_as_its_own_services(giv
     assert district["districts"] == city["regions"] == city["halls"] == []
 
 
+def test_small_departments_count_in_their_district(give, publish_snapshot, rating_database):
+    for _ in range(4):
+        give(3, 5, department=str(uuid.uuid4()), region="650202", month=MAY)
+    publish_snapshot(smallest=5)
+    with rating_database.transaction() as session:
+        found = report.get_rating_report(rating_transaction(session, now=NOW), "2026-05", "650202")["current"]
+    assert (found["total"]["rated"], found["departments"]) == (10, {})
+
+
 def test_steps_that_a_successor_takes_over_are_published_five_at_once(
     rating_database, department, ask, publish_snapshot
 ):

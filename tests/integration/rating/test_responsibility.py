@@ -18,8 +18,10 @@ from services.rating.encounters.responsibility_backfill import fill_responsible
 from services.rating.feedback_tickets.queries import count_work
 from services.rating.messages import actions, submission
 from services.rating.messages import queries as messages
-from services.rating.rectifications import commands, counters, queries
+from services.rating.rectifications import anonymous_follow_up, commands, counters, queries
 from services.rating.statistics.snapshots import count_served
+from services.rating.topics import source_texts
+from services.rating.topics.grouping import RATINGS
 from tests.support.rating.encounters import MORNING, Case
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, serve
 from tests.support.rating.transactions import rating_transaction
@@ -131,11 +133,20 @@ def test_an_anonymous_rating_hides_only_among_those_whom_the_same_department_ser
 
 
 def test_the_last_anonymous_rating_of_a_closed_department_is_answered_by_its_successor(city):
-    serve(city.database, 1, department=city.former)[0].rate(CLOSING, 1, is_anonymous=True)
+    (case,) = serve(city.database, 1, department=city.former)
+    case.rate(CLOSING, 1, is_anonymous=True)
     city.hand_over()
     serve(city.database, 5, department=city.successor)
     city.call(SYSTEM, anonymization.detach, now=MORNING + NIGHT)
     assert city.counts("score_1", "opened") == [(0, 0), (0, 1)]
+    officer = city.officer(city.successor)
+    (ticket,) = city.listed(officer, queries.list_rectifications, None)
+    for step in ("verify", "answer", "settle"):
+        city.call(officer, commands.act, ticket["id"], step, "Done.", None)
+    city.call(SYSTEM, anonymous_follow_up.ask_again)
+    with city.database.transaction() as session:
+        notices = text("DELETE FROM schedule WHERE name = :name RETURNING CAST(data AS text)")
+        assert case.citizen.subject in "".join(session.execute(notices, {"name": anonymous_follow_up.ASK}).scalars())
 
 
 def test_an_answer_bears_its_writers_name_and_the_successors_filter_finds_inherited_ones(city):
@@ -179,6 +190,28 @@ def test_a_neighbouring_township_neither_reads_nor_takes_a_rating_or_a_complaint
     for ticket in city.listed(own, queries.list_rectifications, None):
         with pytest.raises(NotFound):
             city.call(neighbour, commands.act, ticket["id"], "verify", None, None)
+
+
+def test_a_complaint_stays_its_townships_when_it_is_handed_on_with_a_neighbours(city):
+    own, other = (
+        city.complain(Case(city.database, department=city.former, region=region)) for region in (TOWNSHIP, NEIGHBOUR)
+    )
+    county = city.officer(city.former, region=COUNTY)
+    city.call(county, actions.act_on_message, own, "merge", None, {"into": other})
+    city.call(county, actions.act_on_message, other, "hand_on", "Yours.", {"to": {"department": city.successor}})
+    officer, neighbour = (city.officer(city.successor, region=COUNTY, township=code) for code in (TOWNSHIP, NEIGHBOUR))
+    with pytest.raises(NotPermitted):
+        city.call(neighbour, messages.get_message, own)
+    assert city.call(officer, messages.get_message, own)["region"] == TOWNSHIP
+
+
+def test_an_encounter_stays_its_townships_when_it_is_rated_after_a_transfer(city):
+    facts = {"department": city.former, "responsible": city.former, "region": TOWNSHIP, "township": TOWNSHIP}
+    (case,) = serve(city.database, 1, entries=[1], **facts)
+    case.facts |= {"region": "511603", "township": None}
+    case.rate(1, 1, comment="Rude.")
+    readers = [city.officer(city.former, region=COUNTY, township=code) for code in (TOWNSHIP, NEIGHBOUR)]
+    assert [len(city.call(reader, source_texts.read, RATINGS, [f"{case.number}-1"])) for reader in readers] == [1, 0]
 
 
 def test_every_township_works_on_what_belongs_to_the_county(city):
