@@ -87,12 +87,14 @@ class Written:
 
     def answer(self, read):
         """Return the rows that a page takes after the owner has answered its doubts."""
-        answers = {"hidden": "leave-out", "struck": "leave-out", "merged": "once", "unit": self.unit, "total": "rows"}
+        answers = {"hidden": "leave-out", "struck": "leave-out", "merged": "once", "unit": self.unit}
         choices = {}
         rows, review = read(self.content, choices)
         while doubts := list_open_doubts(review):
             assert choices.keys().isdisjoint(doubt["id"] for doubt in doubts)
-            choices |= {doubt["id"]: answers[doubt["kind"]] for doubt in doubts}
+            # as on the page, the total is asked about last
+            others = {doubt["id"]: answers[doubt["kind"]] for doubt in doubts if doubt["kind"] != "total"}
+            choices |= others or {doubt["id"]: doubt["options"][0]["value"] for doubt in doubts}
             rows, review = read(self.content, choices)
         assert is_settled(review)
         assert any(doubt["kind"] == "total" for doubt in review["doubts"]) == self.has_wrong_total

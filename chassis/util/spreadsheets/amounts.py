@@ -62,7 +62,7 @@ def find_amounts(text: str) -> list[Amount]:
 
 def find_capitals(text: str) -> Amount | None:
     """Return the amount that a text spells in capital numerals, as in 壹仟捌佰元整."""
-    found = _IN_CAPITALS.search(_normalize(text))
+    found = _IN_CAPITALS.search(_normalize(text).replace("参", "叁"))
     if not found:
         return None
     number = Decimal(0)

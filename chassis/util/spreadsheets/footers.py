@@ -35,15 +35,15 @@ _BEGINNING: Final = re.compile(
 )
 # a rule, a sentence, or the name of an office with the day
 _WHOLE: Final = re.compile(f"[-=+_| ]+|[^0-9]{{2,12}}:.*|.*。|{_OFFICE}")
-_MAY_BE_TOTAL: Final = re.compile("[共计計总總]|total", re.IGNORECASE)
+_MAY_BE_TOTAL: Final = re.compile("[共计計总總写寫]|total", re.IGNORECASE)
 _TOTAL_LABEL: Final = re.compile(
     r"(?:[\u4e00-\u9fff]{0,10}(?:合计|总计|小计|共计)|累计|汇总|总(?=金?额))(?:金?额|人数|人民币)?(?![\u4e00-\u9fff])"
     r"|(?:以上|本页)?共有?[0-9,]+[人户家条项笔](?![\u4e00-\u9fff])|(?:grand|sub)?total(?![a-z])",
     re.IGNORECASE,
 )
 _NOTE: Final = re.compile(rf"(?:{_LABELS}|金额单位|填表说明)(?:\(.{{2}}\))?:")
-_SUM_IN_TEXT: Final = re.compile("(?:[合总]计|总金?额|共(?=[计有发0-9]|补[贴助])).*")
-_RATE: Final = re.compile("(?:每[人户家月]|[人户]均|标准)[^,;。)]*")
+_SUM_IN_TEXT: Final = re.compile("(?:[合总]计|总金?额|大写|共(?=[计有发0-9]|补[贴助])).*")
+_NO_TOTAL: Final = re.compile("(?:每[人户家月]|[人户]均|标准)[^,;。)共合总]*|[0-9.]+万?元/[人户家]|其中[^;。)]*")
 _MAX_LENGTH: Final = 500
 
 
@@ -74,9 +74,15 @@ def is_total(cells: Sequence[str]) -> bool:
 
 
 def find_summary(cell: str) -> str:
-    """Return the part of a title or a remark that states totals, such as 共3人，合计1800元, without rates."""
+    """Return the part of a title or a remark that states totals, such as 共3人，合计1800元."""
     found = _SUM_IN_TEXT.search(_normalized(cell).replace(" ", "")) if _MAY_BE_TOTAL.search(cell) else None
-    return _RATE.sub("", found[0]) if found else ""
+    return found[0] if found else ""
+
+
+def drop_details(cell: str) -> str:
+    """Return a cell without the rates and parts that it states, such as 每人600元 or 其中县级800元."""
+    text = _normalized(cell)
+    return _NO_TOTAL.sub("", text) if _NO_TOTAL.search(text) else cell
 
 
 def is_note(cells: Sequence[str]) -> bool:

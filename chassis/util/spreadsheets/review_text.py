@@ -164,6 +164,8 @@ class ReviewText:
             return option["text"]
         if doubt["kind"] == "unit":
             return self.unit(option["text"])
+        if doubt["kind"] == "total":
+            return self._say(_OPTIONS["rows"])
         if option["value"] in _OPTIONS:
             return self._say(_OPTIONS[option["value"]])
         return self.source(SheetColumn(letter=option["value"], heading=option["text"]))

@@ -31,7 +31,7 @@ from chassis.util.spreadsheets.cell_readers import AmountReader, make_cell_reade
 from chassis.util.spreadsheets.column_choice import ColumnChoice, has_mark, name_column
 from chassis.util.spreadsheets.ditto import Ditto
 from chassis.util.spreadsheets.doubts import Doubts, offer
-from chassis.util.spreadsheets.footers import find_summary, is_subtotal, is_total
+from chassis.util.spreadsheets.footers import drop_details, find_summary, is_subtotal, is_total
 from chassis.util.spreadsheets.headings import HEADING_ROWS, find_headings
 from chassis.util.spreadsheets.layouts import MAX_HEADING, Layout
 from chassis.util.spreadsheets.marks import Cell, Mark, get_marks, get_merged_from, get_shown, mark
@@ -41,6 +41,7 @@ from chassis.util.spreadsheets.totals import ColumnSum
 
 _LABELLED_SUM: Final = re.compile("[^0-9人户戶]{1,20}[:：]([0-9,. ]{1,30})")
 _HEAD_COUNT: Final = re.compile(r"(?<![0-9.])([0-9]{1,6}) ?(?:人(?![民均])|家(?!庭))|人[数數][:：]? ?([0-9]{1,6})")
+_HOUSEHOLDS: Final = re.compile("(?<![0-9.])([0-9]{1,6}) ?[户戶]")
 
 
 class TooManyRows(ValueError):
@@ -275,6 +276,7 @@ class SheetReader:
 
     def _note_totals(self, line: int, cells: list[str], *, is_partial: bool) -> bool:
         """Return whether the line has a total that is compared. Where there are amounts, a head count is not enough."""
+        cells = [drop_details(cell) for cell in cells]
         money = [key for key in self._sums if self.layout.columns[key].kind == "amount"]
         stated = {key: self._find_totals(key, cells, is_only=money == [key]) for key in self._sums}
         for key, numbers in stated.items():
@@ -282,7 +284,9 @@ class SheetReader:
                 self._sums[key].state(line, number, is_partial=is_partial)
         count = self._find_head_count(cells)
         if self._count and count is not None:
-            self._count.state(line, count, is_partial=is_partial)
+            households = _HOUSEHOLDS.search(" ".join(cell[:MAX_HEADING] for cell in cells))
+            alternative = Decimal(households[1]) if households else None
+            self._count.state(line, count, is_partial=is_partial, alternative=alternative)
         return any(stated.values()) if stated else count is not None
 
     def _find_totals(self, key: str, cells: list[str], *, is_only: bool) -> set[Decimal]:
@@ -322,7 +326,9 @@ class SheetReader:
             for total in column_sum.compare():
                 self.review["totals"].append(total)
                 if not total["agrees"]:
-                    self._doubts.ask("total", offer("rows"), self.layout.columns[key], total["line"])
+                    # the answer names the sum, so that it lapses if another answer changes the sum
+                    options = offer(f"rows:{column_sum.spell()}")
+                    self._doubts.ask("total", options, self.layout.columns[key], total["line"])
 
 
 def _parse_label(reader: AmountReader, cells: list[str]) -> Decimal | None:

@@ -18,6 +18,7 @@ class _Stated(NamedTuple):
     number: Decimal
     is_partial: bool
     sum_above: Decimal
+    alternative: Decimal | None
 
 
 class ColumnSum:
@@ -31,8 +32,12 @@ class ColumnSum:
     def add(self, number: Decimal) -> None:
         self._sum += number
 
-    def state(self, line: int, number: Decimal, *, is_partial: bool) -> None:
-        self._stated.append(_Stated(line, number, is_partial, self._sum))
+    def state(self, line: int, number: Decimal, *, is_partial: bool, alternative: Decimal | None = None) -> None:
+        """The rows may add up to the `alternative` instead: a list of 2户5人 has two rows or five."""
+        self._stated.append(_Stated(line, number, is_partial, self._sum, alternative))
+
+    def spell(self) -> str:
+        return amounts.spell(self._sum)
 
     def compare(self) -> list[Total]:
         """Return the totals of the whole sheet, and all that disagree."""
@@ -56,6 +61,8 @@ class ColumnSum:
         return [above - before, after - above, above]
 
     def _compare(self, stated: _Stated, sums: list[Decimal]) -> Total:
+        if stated.alternative is not None and stated.alternative in filter(None, sums):
+            stated = stated._replace(number=stated.alternative)
         agrees = any(abs(summed - stated.number) < _TOLERANCE for summed in sums)
         summed = stated.number if agrees else next(filter(None, sums), Decimal(0))
         return Total(

@@ -5,9 +5,10 @@ import json
 
 import pytest
 
-from chassis.util.spreadsheets.table_reader import tables
+from chassis.util.spreadsheets.table_reader import Table, tables
 from chassis.util.spreadsheets.transfer import load_table
 from gateway.files import sheets
+from gateway.web.templates import TEMPLATES
 from tests.support.factories.marked_sheets import MarkedSheet, Number, as_ods, as_xlsx
 from tests.support.gateway.offer_sheets import NUMBER, OTHER, list_doubts, list_paid, make_reader
 
@@ -206,3 +207,75 @@ def test_a_total_that_is_not_compared_says_so(read):
 @pytest.mark.parametrize("sentence", ["证件待补。", "原因：证件待补"])
 def test_a_name_beside_a_sentence_is_no_footer(read, sentence):
     assert [line for line, _ in read([*HEADINGS, "备注"], FIRST, ["", "王五", "", "", sentence]).errors] == [3]
+
+
+def read_texts(*rows, choices=None):
+    lines = [(line, list(map(str, row))) for line, row in enumerate(rows, 1)]
+    return make_reader().read([Table(iter(lines), is_text=False)], choices or {})
+
+
+def test_periods_codes_places_and_staff_are_no_rivals():
+    further = dict.fromkeys(
+        [
+            "月份",
+            "发放月份",
+            "年度",
+            "季度",
+            "组别",
+            "类型",
+            "邮编",
+            "单元",
+            "联系电话1",
+            "是否低保",
+            "发放月数",
+            "保障人数",
+        ],
+        3,
+    )
+    further |= dict.fromkeys(
+        ["村委会", "镇街", "学校", "文化程度", "户口性质", "人员身份", "资金来源", "复核人", "帮扶责任人", "项目名称"],
+        "东山",
+    )
+    assert list_paid(read_texts(["老人姓名", *HEADINGS[2:], *further], [*FIRST[1:], *further.values()])) == BOTH[:1]
+
+
+@pytest.mark.parametrize("other", ["核减数", "审批数", "到账数", "实发本月", "本季度", "调整后标准"])
+def test_a_heading_that_ends_like_a_count_may_be_the_amount(other):
+    assert list_doubts(read_texts([*HEADINGS, other], [*FIRST, 4])) == {"0.column.amount": ["D", "E"]}
+
+
+@pytest.mark.parametrize("other", ["学生名称", "人员名称"])
+def test_a_heading_that_ends_like_a_things_may_be_the_payee(other):
+    found = read_texts([other, "身份证号", "户主姓名", "金额"], ["张三", NUMBER, "李四", 5])
+    assert list_doubts(found) == {"0.column.person-name": ["A", "C"]}
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "about"),
+    [
+        ("合计：12元，其中县级8元", "合计：13元，其中县级12元", "amount"),
+        ("合计2人，每人6元", "合计3人，每人6元", "person-name"),
+        ("共2人，6元/人", "共3人，6元/人", "person-name"),
+        ("合计 每人6元 共12元", "合计 每人6元 共13元", "amount"),
+        ("共2户5人", "共3户5人", "person-name"),
+        ("共1户2人", "共1户3人", "person-name"),
+        ("人民币（大写）：壹拾贰元整", "人民币（大写）：壹拾參元整", "amount"),
+    ],
+)
+def test_a_total_is_told_from_its_parts_and_rates(right, wrong, about):
+    assert list_paid(read_texts(HEADINGS, FIRST, SECOND, [right])) == BOTH
+    assert list(list_doubts(read_texts(HEADINGS, FIRST, SECOND, [wrong]))) == [f"0.total.{about}"]
+
+
+def test_a_difference_is_accepted_last_and_only_for_the_sum_that_was_shown():
+    rows = [[*HEADINGS, "备注"], FIRST, [*SECOND, "停发"], ["合计", "", "", 20]]
+    template = TEMPLATES["en"].from_string('{% import "tables/review.html" as it %}{{ it.questions(review) }}')
+    assert "choice.0.total" not in template.render(review=read_texts(*rows).review)
+    choices = {"0.excluded": "leave-out"}
+    found = read_texts(*rows, choices=choices)
+    page = template.render(review=found.review)
+    assert "choice.0.total.amount" in page
+    assert "The rows are right" in page
+    (choices["0.total.amount"],) = list_doubts(found)["0.total.amount"]
+    assert list_paid(read_texts(*rows, choices=choices)) == BOTH[:1]
+    assert list(list_doubts(read_texts(*rows, choices=choices | {"0.excluded": "read"}))) == ["0.total.amount"]

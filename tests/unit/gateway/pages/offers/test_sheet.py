@@ -144,7 +144,7 @@ def test_a_struck_row_and_a_total_that_disagrees_are_asked_about():
     book.active["A3"].font = Font(strike=True)
     assert list(list_doubts(read_workbook(book))) == ["0.struck", "0.total.amount"]
     assert len(list_paid(read_workbook(book, {"0.struck": "read"}))) == 2
-    found = read_workbook(book, {"0.struck": "leave-out", "0.total.amount": "rows"})
+    found = read_workbook(book, {"0.struck": "leave-out", "0.total.amount": "rows:600"})
     assert list_paid(found) == [("张三", NUMBER, "600")]
 
 
