@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from chassis.messaging import outbox
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
+from services.cases.catalogue import handovers
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence import commands as evidence_commands
 from services.cases.documents.evidence import domain
@@ -28,6 +30,8 @@ def deliver(tx: Transaction, claimed: ClaimedQuestion, answer: Answer) -> bool:
         return False
     if found[0].source != claimed.registry.owner:
         return False
+    # the worker has no copy of the city, from which the service's transactions know who has inherited a case
+    outbox.route_to_successors(tx.session, handovers.load(tx.session).successors)
     try:
         evidence_commands.take_answer(tx, claimed.evidence, _given(answer, tx.now))
     except (ActionNotAllowed, NotPermitted, NotFound):

@@ -12,11 +12,13 @@ import pytest
 from sqlalchemy import text, update
 
 from chassis.crypto.encryption import DataCipher
+from chassis.messaging import outbox
 from chassis.webhooks.retry_policy import MAX_FAILURES, CircuitBreaker
 from cli.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
 from cli.local.fakes.population_registry import Register
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
 from onehall.contracts.id_numbers import with_check_digit
+from onehall.contracts.successors import NO_SUCCESSORS
 from services.cases.casework import case_actions
 from services.cases.core import encryption
 from services.cases.core import store as case_store
@@ -28,6 +30,7 @@ from services.cases.documents.evidence_sources import commands as sources
 from services.cases.documents.evidence_sources.tables import registry_questions
 from services.cases.documents.registries import commands
 from services.cases.documents.registries.adapter import Result
+from services.cases.documents.registries.answer_delivery import deliver
 from services.cases.documents.registries.commands import LEASE, MAX_EACH
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
@@ -66,6 +69,25 @@ def test_a_register_responds_and_the_lookup_keys_are_deleted(hall):
     row = hall.row(known)
     assert (row.outcome, row.keys, row.next_attempt_at) == ("provided", None, None)
     assert hall.work() == 0
+
+
+def test_an_answer_about_an_inherited_case_names_the_successor_as_responsible(hall, monkeypatch):
+    def deliver_after_merger(tx, question, answer):
+        merger = {"closed": CATALOGUE.get(ITEM).department}
+        tx.session.execute(text("INSERT INTO successors VALUES (:closed, '', '', 'heir')"), merger)
+        is_taken = deliver(tx, question, answer)
+        for table in ("successors", "handover_periods"):
+            tx.session.execute(text(f"DELETE FROM {table} WHERE successor = 'heir'"))  # noqa: S608
+        outbox.route_to_successors(tx.session, NO_SUCCESSORS)
+        return is_taken
+
+    monkeypatch.setattr("tests.support.cases.registries.deliver", deliver_after_merger)
+    case = hall.file()
+    hall.consent(case)
+    hall.work()
+    with hall.database.transaction() as session:
+        entry = case_store.load_history(session, case)[-1]
+    assert (entry.event, entry.responsible) == ("case.evidence-answered", "heir")
 
 
 def test_two_concurrent_workers_send_each_request_once(hall):
