@@ -21,7 +21,7 @@ from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
 router = APIRouter(prefix="/work/statistics")
 
@@ -85,6 +85,9 @@ async def download_statistics(
     """Return the tables of the page as an Excel workbook."""
     args = (department or None, None, since or None, until or None, region or None)
     stats = await page.call(cases.get_case_statistics, *args)
+    if stats.get("is_counting"):
+        # a file is passed on, and stays incomplete for good
+        raise ServiceUnavailable("cases")
     period = (stats["from"], stats["until"])
     disposition = attachment(
         build_file_name(page.translate("figures.title"), *period, extension="xlsx"), f"{'-'.join(period)}.xlsx"

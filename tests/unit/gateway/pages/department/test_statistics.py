@@ -155,6 +155,13 @@ def test_workbook_omits_fairness_statistics(language: str) -> None:
     assert not {0.39, 410} & {value for sheet in book for row in sheet.values for value in row}
 
 
+def test_counts_that_are_too_low_become_no_workbook() -> None:
+    responses = {"cases.get_case_statistics": STATISTICS | {"is_counting": True}}
+    _, gateway = signed_in(responses, roles=["officer"], department="civil-affairs")
+    assert "statistics.xlsx" not in gateway.get("/work/statistics").text
+    assert gateway.get("/work/statistics.xlsx").status_code == 503
+
+
 def test_the_page_shows_late_cases_and_not_passed_limits() -> None:
     page = page_of(channels=[{"channel": "web", **COUNTS, "overdue": 10, "late_cases": 5}])
     assert '<td class="oh-numeric">5</td>' in page
