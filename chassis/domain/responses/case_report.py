@@ -66,10 +66,10 @@ class ReportFinding(TypedDict):
     item: str
     item_name: dict[str, str] | None
     department: str
-    """Who has the service today, and so must improve it."""
+    """Who was responsible for these cases then."""
     department_name: dict[str, str] | None
-    region: str
-    """The region of the service."""
+    region: str | None
+    """None if the cases are of several regions."""
     region_name: dict[str, str] | None
     count: int
     filed: int

@@ -14,7 +14,6 @@ from typing import Final
 from chassis.domain.responses.case_report import ReportFinding
 from gateway.exports.leader_report.figures import BAD, DECIDED, GOOD_RATE, ON_TIME, RATED, SETTLED
 from gateway.exports.leader_report.queries import Report, Row
-from gateway.i18n import Catalogue
 from gateway.usecases.monthly_findings import MIN_PEOPLE, list_facts, name_kind
 
 MAX_CONCERNS: Final = 5
@@ -43,7 +42,7 @@ def choose_concerns(report: Report) -> list[Concern]:
     candidates = [concern for row in report.list_departments() for concern in _describe_department(row, report)]
     # a newer `cases` may find what this gateway has no words for
     findings = [finding for finding in report.cases["findings"] if f"finding.{name_kind(finding)}" in translate]
-    candidates += [_describe_finding(finding, translate) for finding in findings]
+    candidates += [_describe_finding(finding, report) for finding in findings]
     candidates.sort(key=_rank)
     worst = {concern.kind: concern for concern in reversed(candidates)}
     reserved = [worst[kind] for kind in _BROKEN_PROMISES if kind in worst and worst[kind].count >= MIN_PEOPLE]
@@ -90,13 +89,14 @@ def _describe_department(row: Row, report: Report) -> Iterator[Concern]:
         yield describe("bad", int(bad), previous.format(BAD) if previous.ratings else "", *reasons)
 
 
-def _describe_finding(finding: ReportFinding, translate: Catalogue) -> Concern:
+def _describe_finding(finding: ReportFinding, report: Report) -> Concern:
+    translate = report.translate
     kind = name_kind(finding)
     facts = list_facts(finding, translate)
-    responsible = translate.pick(finding["department_name"]) or translate.word("department", finding["department"])
+    responsible = report.name_responsible(finding)
     if region := translate.pick(finding["region_name"]):
         responsible = translate("concern.in-region", department=responsible, region=region)
-    if kind == "slow-department":
+    if kind in ("slow-department", "slow-register"):
         responsible = translate("concern.awaited", awaited=facts["whom"], department=responsible)
     before = finding["month_before"]
     return Concern(

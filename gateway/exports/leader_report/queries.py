@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from chassis.domain.responses.case_report import CaseFigures, CaseReport, Comparison
+from chassis.domain.responses.case_report import CaseFigures, CaseReport, Comparison, DepartmentRow, ReportFinding
 from chassis.domain.responses.rating_report import MonthRatings, RatingFigures, RatingReport
 from gateway.exports.leader_report.figures import MonthFigures
 from gateway.i18n import Catalogue
@@ -80,18 +80,29 @@ class Report:
         return self._join(self.translate("figures.total"), self.cases["total"], lambda month: month["total"])
 
     def list_departments(self) -> list[Row]:
-        rows = []
-        for row in self.cases["departments"]:
-            name = self.translate.pick(row["name"]) or self.translate.word("department", row["department"])
-            if row["successor"]:
-                successor = self.translate.word("department", row["successor"])
-                name = self.translate("report.closed", department=name, successor=successor)
-            rows.append(self._join_department(row["department"], name, row))
+        rows = [
+            self._join_department(row["department"], self._name_department(row), row)
+            for row in self.cases["departments"]
+        ]
         listed = {row["department"] for row in self.cases["departments"]}
         only_rated = sorted({code for month in self._months for code in month["departments"]} - listed)
         return rows + [
             self._join_department(code, self.translate.word("department", code), _NO_CASES) for code in only_rated
         ]
+
+    def name_responsible(self, finding: ReportFinding) -> str:
+        for row in self.cases["departments"]:
+            if row["department"] == finding["department"]:
+                return self._name_department(row)
+        name = self.translate.pick(finding["department_name"])
+        return name or self.translate.word("department", finding["department"])
+
+    def _name_department(self, row: DepartmentRow) -> str:
+        name = self.translate.pick(row["name"]) or self.translate.word("department", row["department"])
+        if not row["successor"]:
+            return name
+        successor = self.translate.word("department", row["successor"])
+        return self.translate("report.closed", department=name, successor=successor)
 
     def list_regions(self) -> list[Row]:
         rows = {

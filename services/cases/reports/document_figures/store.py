@@ -11,9 +11,12 @@ from typing import Any, Final, NamedTuple
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.messaging.event_history import LAST_POSITION
 from onehall.contracts.events import CaseApproved, CaseRefused
 
 DECISIONS: Final = (CaseApproved.type, CaseRefused.type)
+_USUAL_BACKLOG: Final = 50_000
+"""More events than are published in the minute between two counts."""
 
 
 class Outcome(StrEnum):
@@ -40,6 +43,9 @@ class CountedDocument(NamedTuple):
 
 _TRY_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('document figures', 0))")
 _POSITION: Final = text("SELECT coalesce(max(position), 0) FROM document_figures_counted")
+_BACKLOG: Final = text(
+    f"SELECT ({LAST_POSITION}) - greatest((SELECT position FROM document_figures_counted), dropped) FROM history"  # noqa: S608
+)
 _MOVE: Final = text(
     "INSERT INTO document_figures_counted VALUES (true, :position) ON CONFLICT (id) DO UPDATE SET position = :position"
 )
@@ -73,6 +79,11 @@ def lock_position(session: Session) -> int | None:
     if not session.execute(_TRY_LOCK).scalar_one():
         return None
     return int(session.execute(_POSITION).scalar_one())
+
+
+def is_counting(session: Session) -> bool:
+    """Return whether earlier events are being counted again. The newest decisions are missing until then."""
+    return bool(session.execute(_BACKLOG).scalar_one() > _USUAL_BACKLOG)
 
 
 def save_position(session: Session, position: int) -> None:

@@ -27,19 +27,22 @@ MAX_OUTCOMES: Final = 500
 # `MATERIALIZED`, PostgreSQL reads the totals of a whole year again for each finding
 _FINDINGS: Final = """
     WITH by_days AS (
-        SELECT kind, item, what, days, max(version) AS version,
+        SELECT kind, item, what, days, {responsible} AS responsible, max(version) AS version,
+            min(region) FILTER (WHERE month = :month AND count > 0) AS first_region,
+            max(region) FILTER (WHERE month = :month AND count > 0) AS last_region,
             coalesce(sum(count) FILTER (WHERE month = :month), 0) AS count,
             coalesce(sum(count) FILTER (WHERE month = :month_before), 0) AS month_before,
             coalesce(sum(count) FILTER (WHERE month = :year_before), 0) AS year_before
         FROM finding_figures WHERE month IN (:month, :month_before, :year_before) AND kind <> 'filed'{scope}
-        GROUP BY kind, item, what, days
+        GROUP BY kind, item, what, days, responsible
     ), found AS (
-        SELECT kind, item, what, max(version) AS version, sum(count)::integer AS count,
+        SELECT kind, item, what, responsible, max(version) AS version, sum(count)::integer AS count,
+            CASE WHEN min(first_region) = max(last_region) THEN min(first_region) END AS only_region,
             {month_before} AS month_before, {year_before} AS year_before,
             jsonb_object_agg(days, count) FILTER (WHERE count > 0) AS days
-        FROM by_days GROUP BY kind, item, what HAVING sum(count) >= :smallest
-        ORDER BY row_number() OVER (PARTITION BY kind ORDER BY sum(count) DESC, item, what) > :largest,
-            sum(count) DESC, item, kind, what LIMIT :most
+        FROM by_days GROUP BY kind, item, what, responsible HAVING sum(count) >= :smallest
+        ORDER BY row_number() OVER (PARTITION BY kind ORDER BY sum(count) DESC, item, what, responsible) > :largest,
+            sum(count) DESC, item, kind, what, responsible LIMIT :most
     ), newest AS (
         SELECT DISTINCT ON (code) code AS item, version AS newest, published_at FROM item_versions
         WHERE code IN (SELECT item FROM found) AND published_at < :until ORDER BY code, version DESC
@@ -73,7 +76,7 @@ _FINDINGS: Final = """
                 (kind, what) = (found.kind, found.what) AS is_found
             FROM counted WHERE counted.item = found.item
         ) AS theirs
-    ) AS shares ORDER BY found.count DESC, item, kind, what
+    ) AS shares ORDER BY found.count DESC, item, kind, what, responsible
 """
 # without any case in a month, there is nothing to compare with. That is not the same as a month without findings
 _NUMBER: Final = """
@@ -96,9 +99,15 @@ class Scope(NamedTuple):
         return department + ("" if self.area is None else " AND starts_with(region, :area)")
 
 
-def load_findings(session: Session, scope: Scope, month: date, max_outcomes: int) -> list[Row[Any]]:
+def load_findings(
+    session: Session, scope: Scope, month: date, max_outcomes: int, *, by_department: bool = False
+) -> list[Row[Any]]:
     """Load what went wrong with at least `MIN_CASES` cases in a month, most cases first. `month_before` and
-    `year_before` are None if there were no cases at all then."""
+    `year_before` are None if there were no cases at all then.
+
+    `by_department` keeps the cases of each department apart, and names it in `responsible`. `only_region` is None if
+    the cases are of several regions.
+    """
     year_before = after(month, -MONTHS_COMPARED)
     days = {"month": month, "month_before": after(month, -1), "year_before": year_before}
     moments = {"since": start_of(year_before), "until": start_of(after(month))}
@@ -113,7 +122,9 @@ def load_findings(session: Session, scope: Scope, month: date, max_outcomes: int
         **scope._asdict(),
     }
     before = {name: _NUMBER.format(month=name, scope=scope.condition) for name in ("month_before", "year_before")}
-    return list(session.execute(text(_FINDINGS.format(scope=scope.condition, **before)), values))
+    responsible = "department" if by_department else "CAST(NULL AS text)"
+    statement = _FINDINGS.format(scope=scope.condition, responsible=responsible, **before)
+    return list(session.execute(text(statement), values))
 
 
 def change_of(row: Any) -> dict[str, Any] | None:

@@ -18,6 +18,7 @@ from onehall.contracts.regions import code_prefix
 from onehall.contracts.successors import ANY_REGION
 from services.cases.catalogue.district_selection import short_names
 from services.cases.core.transaction import Transaction
+from services.cases.reports.document_figures import store as documents
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.queries import describe_finding
 from services.cases.reports.leaders import store
@@ -61,14 +62,14 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
         )
         for code, tally in by_department.items()
     ]
-    findings = totals.load_findings(tx.session, totals.Scope(None, area), current, max_outcomes=0)
+    findings = totals.load_findings(tx.session, totals.Scope(None, area), current, max_outcomes=0, by_department=True)
     return CaseReport(
         month=f"{current:%Y-%m}",
         previous_month=f"{previous:%Y-%m}",
         region=where,
         region_name=tx.places.name_of(where) if where else None,
         as_of=time_view(tx.now),
-        is_counting=statistics.is_counting(tx.session),
+        is_counting=statistics.is_counting(tx.session) or documents.is_counting(tx.session),
         total=total.compare(current, previous),
         departments=sorted(departments, key=lambda row: (-row["current"]["filed"], row["department"])),
         regions=[
@@ -116,12 +117,10 @@ def _find_successor(tx: Transaction, department: str) -> str | None:
 
 def _describe(tx: Transaction, row: Any, month: date) -> ReportFinding:
     described = describe_finding(tx, row, month)
-    item = tx.item(row.item, row.version)
-    department = tx.places.successors.current(item.department, item.region, item.code)
     finding = {name: value for name, value in described.items() if name in ReportFinding.__annotations__} | {
-        "department": department,
-        "department_name": tx.catalogue.department_name(department),
-        "region": item.region,
-        "region_name": tx.places.name_of(item.region),
+        "department": row.responsible,
+        "department_name": tx.catalogue.department_name(row.responsible),
+        "region": row.only_region,
+        "region_name": tx.places.name_of(row.only_region) if row.only_region else None,
     }
     return cast("ReportFinding", finding)

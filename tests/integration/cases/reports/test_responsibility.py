@@ -24,6 +24,7 @@ from services.cases.core.locking_and_history import add_history_entry
 from services.cases.reports import recount
 from services.cases.reports.document_figures import aggregation as documents
 from services.cases.reports.document_figures import queries as public_documents
+from services.cases.reports.document_figures import store as document_store
 from services.cases.reports.findings import aggregation as findings
 from services.cases.reports.leaders.queries import get_report
 from services.cases.reports.statistics import queries
@@ -186,23 +187,33 @@ def test_documents_and_findings_are_counted_again_once_the_upgrade_is_finished(c
     assert public_documents.get_figures(city.tx(SYSTEM), period, 1, {})["total"]["needed"] == sum(needed)
 
 
-def test_a_finding_counts_for_whoever_was_slow_and_the_report_names_who_has_the_service(city):
+def test_the_report_says_that_documents_are_being_counted_again(city):
+    city.file()
+    city.publish()
+    city.count()
+    for position, is_counting in ((city.position - 1, False), (0, True)):
+        document_store.save_position(city.session, position)
+        assert city.report()["is_counting"] is is_counting
+
+
+def test_a_finding_counts_for_whoever_was_slow(city):
     city.item = "residence-permit"
     city.run("UPDATE findings_counted SET position = :start, older = ''", start=city.position)
     filed_at = NOW - timedelta(days=12)
-    numbers = [city.file(filed_at, DISTRICT) for _ in range(10)]
+    numbers = [city.file(filed_at, DISTRICT) for _ in range(21)]
     for number in numbers:
         city.act(number, "accept", filed_at)
+    for number in numbers[10:]:
+        city.act(number, "refuse", note="no")
     city.hand_over()
-    for number in numbers:
+    for number in numbers[:10]:
         city.act(number, "refuse", note="no")
     city.publish()
     findings.count_batch(city.tx(SYSTEM))
     counted = city.run("SELECT kind, department FROM findings WHERE number = :n", n=numbers[0])
     assert dict(map(tuple, counted)) == {"filed": city.name, "slow": city.heir}
-    [finding] = city.report()["findings"]
-    assert (finding["kind"], finding["count"], finding["days"]) == ("slow", 10, 12)
-    assert finding["department"] == city.tx(SYSTEM).catalogue.get(city.item).department
+    found = [(row["department"], row["region"], row["count"], row["days"]) for row in city.report()["findings"]]
+    assert found == [(city.name, DISTRICT, 11, 12), (city.heir, DISTRICT, 10, 12)]
     assert city.report(OTHER_DISTRICT)["findings"] == []
 
 

@@ -78,6 +78,16 @@ def test_filings_at_a_counter_come_last_and_once():
     assert list_concerns(open_page(cases, None)) == ["卫健委 3 件超期办结", "市场监督管理局（广安区） 900 件"]
 
 
+def test_a_finding_names_the_successor_of_a_closed_department_and_the_source_that_was_awaited():
+    closed = department("market-regulation", named("工商局", "Commerce"), successor="heir")
+    waited = {"step_name": named("审核", "Review"), "days": 9, "allowed_days": 3, "day_unit": "working"}
+    slow = finding("slow", 20, awaited="register", whom="library", **waited)
+    cases = case_report(departments=[closed], findings=[slow, missing(10)])
+    late_source, document = list_concerns(open_page(cases, None))
+    assert late_source.startswith("library；")
+    assert document.startswith("工商局（已并入heir）")
+
+
 def test_an_earlier_month_says_nothing_about_the_cases_that_are_open_today():
     assert "目前在办 32 件" in open_page()
     assert "目前在办" in open_page(BUSY | {"month": "2026-12", "as_of": "2027-01-31T01:00:00Z"})
