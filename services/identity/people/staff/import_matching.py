@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from chassis.domain.name_comparison import is_same_name, name_key
 from onehall.contracts.responses.staff_import import StaffError
-from services.identity.core.accounts.roles import PROTECTED_ROLES, Post
+from services.identity.core.accounts.roles import LEADER, PROTECTED_ROLES, Post
 from services.identity.core.identifiers.domain import EMAIL, PHONE
 from services.identity.core.identifiers.vault import Vault
 from services.identity.people.staff.import_validation import Person, error, is_usable, workplace
@@ -58,9 +58,8 @@ class Matching:
 
     def __init__(self, people: Sequence[Person], staff: Sequence[Known], vault: Vault) -> None:
         self._vault = vault
-        self._places = {
-            place for person in people for place in (person.post.department, person.post.hall, person.post.region)
-        }
+        self._places = {place for person in people for place in (person.post.department, person.post.hall)}
+        self._places |= {person.post.region for person in people if person.post.region}
         by_username = {known.username: known for known in staff}
         self.accounts = {person: by_username[person.username] for person in people if person.username in by_username}
         named = {known.subject for known in self.accounts.values()}
@@ -91,7 +90,8 @@ class Matching:
         """A sheet that has the previous workplace, but not the person there, has moved them. One that lacks it may be
         another department's own list."""
         is_other = any(getattr(known, kind) and self.differs(kind, person, known) for kind in (PHONE, EMAIL))
-        is_covered = workplace(known.post) in self._places or (person.keeps and workplace(person.post) is None)
+        keeps_workplace = person.keeps and (LEADER in person.post.roles) == (LEADER in known.post.roles)
+        is_covered = workplace(known.post) in self._places or (keeps_workplace and workplace(person.post) is None)
         return bool(is_covered) and not is_other and not known.is_disabled
 
     def _match(

@@ -133,6 +133,17 @@ def test_a_namesake_in_another_departments_own_list_is_somebody_else(office):
     assert moved == [("liuyang", "changed", "department")]
 
 
+def test_a_sheet_without_regions_does_not_make_a_leader_a_clerk_of_the_same_name(office):
+    office.save({"name": "王芳", "roles": ["leader"], "department": None, "region": "511600"})
+    clerk = {"name": "王芳", "roles": ["clerk"], "department": None, "keeps": ["hall", "region"]}
+    assert office.save(clerk) == [("wangfang2", "added")]
+
+
+def test_a_sheet_with_everybodys_workplace_does_not_move_a_namesake_without_one(office):
+    office.save({"name": "王芳", "roles": ["clerk"], "department": None})
+    assert office.save({"name": "王芳", "hall": "civic-centre"}) == [("wangfang2", "added")]
+
+
 def test_names_that_are_only_simplified_alike_are_two_people(office):
     office.save({"name": "陳發"})
     assert office.save({"name": "陈发"}) == []
