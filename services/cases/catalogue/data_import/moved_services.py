@@ -37,9 +37,10 @@ def recognise_moved(
             namesakes[names].append(item)
     covered = {_office(source) for _, source in listed}
     # one equal name shows little, unless this list has been imported before
-    min_count = 1 if len(codes & published.keys()) > len(unlisted) else 2
-    sizes = Counter(map(_office, unlisted))
-    found = Counter(_office(item) for items in namesakes.values() for item in items)
+    missing = [item for item in unlisted if item["code"] not in foreign_codes]
+    min_count = 1 if len((codes & published.keys()).difference(foreign_codes)) > len(missing) else 2
+    sizes = Counter(map(_office, missing))
+    found = Counter(_office(item) for item in missing if _without_department(item) in new)
     covered |= {office for office, count in found.items() if count >= min_count and count > sizes[office] / 2}
     for names, items in namesakes.items():
         head, source = new[names][0]

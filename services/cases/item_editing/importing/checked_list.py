@@ -75,7 +75,8 @@ def check_list(
     directory, is_declared = read_directory(database)
     reader = ListReader(mapping, report, directory if is_declared else None)
     former_departments = {item.code: item.stored["department"] for item in catalogue.all() if item.stored}
-    read = reader.read(files, [item.description for item in catalogue.all()], former_departments, own.foreign_codes)
+    foreign_codes = own.select_foreign(item.code for item in catalogue.all())
+    read = reader.read(files, [item.description for item in catalogue.all()], former_departments, foreign_codes)
     try:
         plan = publishing.plan_import(database, read.sources, progress)
     except BrokenCatalogue as broken:

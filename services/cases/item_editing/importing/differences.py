@@ -77,8 +77,9 @@ def _list_gone(
     """A service is missing only if this list had it, and still has others of its department and region. Those of the
     stored versions count, because the list of a successor need not have the services that it has inherited."""
     offices = {(source["department"], source["region"]) for source in read.sources}
-    # a service that a filter hides is not gone
-    regions = set() if read.report.is_partial else {region for _, region in offices}
+    # a service that a filter hides is not gone, nor one that is compared with another list
+    is_whole = not read.report.is_partial and not own.has_forgotten_name(read.lines.keys() & plan.current.keys())
+    regions = {region for _, region in offices} if is_whole else set()
     unlisted = [
         item.code
         for item in catalogue.all()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Final
 
@@ -27,12 +27,14 @@ class NamedList:
         return self.name in self.lists.get(code, {UNNAMED})
 
     def is_in_another(self, code: str) -> bool:
-        """A service that no named list has had is in no other list: whoever names it may speak for it."""
-        return any(name != self.name for name in self.lists.get(code, ()))
+        return any(name != self.name for name in self.lists.get(code, {UNNAMED}))
 
-    @property
-    def foreign_codes(self) -> set[str]:
-        return {code for code in self.lists if not self.has(code)}
+    def select_foreign(self, codes: Iterable[str]) -> set[str]:
+        return {code for code in codes if not self.has(code)}
+
+    def has_forgotten_name(self, published_codes: Collection[str]) -> bool:
+        """Whether an import without a name has, apart from new services, only those of named lists."""
+        return not self.name and bool(published_codes) and not any(map(self.has, published_codes))
 
     @property
     def known_names(self) -> list[str]:

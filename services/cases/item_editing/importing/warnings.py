@@ -50,7 +50,7 @@ def _warn_of_new_list(report: Report, own: NamedList, codes: Iterable[str]) -> N
         report.warn_of_directory(
             "the list {name} is new; so far there are: {names}", name=own.name, names=", ".join(known)
         )
-    if known and not own.name and (count := len(own.foreign_codes.intersection(codes))):
+    if known and not own.name and (count := len(own.select_foreign(codes))):
         report.warn_of_directory(
             "this import names no list, but {count:,} of its services are in one of: {names}",
             count=count,

@@ -134,14 +134,33 @@ def test_an_import_withdraws_only_what_no_other_list_has(cases_database, run):
     assert withdrawn() == [gone, dropped, shared]
 
 
-def test_a_list_neither_cancels_nor_moves_the_services_of_another(cases_database, run):
-    place = {"区划": "广安区", "实施主体": "区林场办", "事项状态": "在用"}
-    felling, planting, grazing = (place | {"事项名称": name} for name in ("林木采伐", "植树登记", "林地放牧"))
-    run([felling, planting], "--list", "province")
+@pytest.mark.parametrize("first_list", ["province", ""])
+def test_a_list_neither_cancels_nor_moves_the_services_of_another(cases_database, run, first_list):
+    place = {"区划": "广安区", "实施主体": f"区林场办{first_list}", "事项状态": "在用"}
+    names = ("林木采伐", "植树登记", "林地放牧")
+    felling, planting, grazing = (place | {"事项名称": name + first_list} for name in names)
+    run([felling, planting], "--list", first_list)
     before = versions(cases_database)
-    own = [grazing, felling | {"实施主体": "区苗圃办"}, planting | {"事项状态": "取消"}]
-    assert "2 new, 0 changed" in run(own, "--list", "county", "--withdraw-missing")[0]
+    own = [grazing, felling | {"实施主体": f"区苗圃办{first_list}"}, planting | {"事项状态": "取消"}]
+    printed, notes = run(own, "--list", "county", "--withdraw-missing")
+    assert ("2 new, 0 changed" in printed, "0 services were withdrawn" in notes) == (True, True)
     assert before.items() <= versions(cases_database).items()
+
+
+def test_a_forgotten_name_withdraws_nothing_of_the_list_without_a_name(run):
+    monthly, own, added = (row | {"实施主体": "区渡口办"} for row in guides(3))
+    run([monthly])
+    run([own], "--list", "city")
+    notes = run([own, added], "--withdraw-missing")[1]
+    assert "0 services were withdrawn" in notes
+    assert "this import names no list" in notes
+
+
+def test_another_list_does_not_hide_that_the_services_of_a_list_have_moved(run):
+    records = [{"区划": "广安区", "实施主体": "区河道办", "事项名称": f"河道采砂{number}"} for number in range(5)]
+    run(records[:3], "--list", "province")
+    run(records[3:], "--list", "county")
+    assert "0 new, 2 changed" in run([row | {"实施主体": "区水网办"} for row in records[3:]], "--list", "county")[0]
 
 
 @pytest.mark.long
