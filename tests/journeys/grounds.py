@@ -41,7 +41,8 @@ def _check_values(journey: Journey, package: Package, result: dict[str, Any]) ->
     number = journey.company.code if journey.company else applicant.id_number
     expected = {applicant.name: "account", number: "account", AMOUNT: "list", STALL: "statement"}
     sources = {value["title"]["zh-Hans"]: value["source"] for value in result["grounds"]["values"]}
-    for field in result["fields"]:
+    # the result's name is the service's own text, and says nothing about the applicant
+    for field in (field for field in result["fields"] if field["name"] != "result_name"):
         source = sources.get(field["title"]["zh-Hans"])
         journey.record("grounds.value", source and source == expected.get(field["value"], source), (field, sources))
         journey.record("grounds.mark", field.get("is_statement", False) == (source == "statement"), field)
