@@ -30,7 +30,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
 from services.cases.reports.findings.documents import REQUEST_EVENTS, File, requested_documents
 from services.cases.reports.findings.domain import COUNTER, DOCUMENT, FILED, SLOW
-from services.cases.reports.findings.slow_steps import ENDS, MOVED, slow_steps
+from services.cases.reports.findings.slow_steps import ENDS, MOVED, list_slow_steps
 from services.cases.reports.findings.store import Counted, Finding
 from services.cases.rules.workflow import states
 
@@ -111,7 +111,7 @@ def findings_of(
     yield finding(COUNTER if is_needless else FILED, "", day_of(case.submitted_at))
     if item is None:
         return
-    for slow in slow_steps(history, case.department, item.procedure, tx.calendars.of(case.region)):
+    for slow in list_slow_steps(case, history, item, tx.calendars.of(case.region), periods):
         yield finding(SLOW, slow.what, slow.ended_on, slow.days)
     for requested in requested_documents(history, files):
         yield finding(DOCUMENT, f"{requested.document}.{requested.why}", requested.on)

@@ -14,13 +14,15 @@ from onehall.contracts.events import (
     StepChanged,
     StepReturned,
 )
+from onehall.contracts.successors import HandoverHistory
+from services.cases.catalogue import handovers
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import store
 from services.cases.reports.findings.documents import REQUEST_EVENTS
 from services.cases.reports.findings.domain import DOCUMENT, SLOW, Key
 from services.cases.reports.findings.queries import name_in
-from services.cases.reports.findings.slow_steps import ENDS, slow_steps
+from services.cases.reports.findings.slow_steps import ENDS, list_slow_steps
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
 
@@ -48,7 +50,8 @@ def list_details(tx: Transaction, key: Key, cases: Sequence[Case]) -> dict[str, 
     days from the filing to the end or to today, and who asked for the document or has the case.
     """
     histories = store.load_histories(tx.session, [case.number for case in cases])
-    found = [(case, _details(tx, key, case, histories[case.number])) for case in cases]
+    periods = handovers.load_history(tx.session) if tx.catalogue.handovers.successors else HandoverHistory()
+    found = [(case, _details(tx, key, case, histories[case.number], periods)) for case in cases]
     names = assignable_officers.names_of(tx, (each.officer for _, each in found))
     return {
         case.number: {
@@ -62,15 +65,15 @@ def list_details(tx: Transaction, key: Key, cases: Sequence[Case]) -> dict[str, 
     }
 
 
-def _details(tx: Transaction, key: Key, case: Case, history: Sequence[Any]) -> _Details:
+def _details(tx: Transaction, key: Key, case: Case, history: Sequence[Any], periods: HandoverHistory) -> _Details:
     if key.kind == SLOW:
-        procedure = tx.item(case.item, case.item_version).procedure
-        slow = slow_steps(history, case.department, procedure, tx.calendars.of(case.region))
+        item = tx.item(case.item, case.item_version)
+        slow = list_slow_steps(case, history, item, tx.calendars.of(case.region), periods)
         # of two rounds in one month, the longer one is counted
         for each in sorted(slow, key=lambda each: -each.days):
             if each.what == key.what and each.ended_on.replace(day=1) == key.month:
                 ends = [entry for entry in history if entry.event in _STEP_ENDS and day_of(entry.at) == each.ended_on]
-                return _Details(each.step, each.days, procedure.get_day_unit(each.step), _officer(case, ends))
+                return _Details(each.step, each.days, item.procedure.get_day_unit(each.step), _officer(case, ends))
     is_open = case.status in states.OPEN
     until = tx.now if is_open else max((entry.at for entry in history if entry.event in ENDS), default=case.updated_at)
     requests = [

@@ -6,9 +6,9 @@ This module uses no clock and no database.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from datetime import date
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.domain.working_days import Calendar, count_days, day_of
@@ -38,6 +38,9 @@ from onehall.contracts.events import (
     StepChanged,
     StepReturned,
 )
+from onehall.contracts.successors import HandoverHistory
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.responsibility import Placed
 from services.cases.reports.findings.domain import APPLICANT, DEPARTMENT, REGISTER, STAFF
 from services.cases.rules.workflow.procedure import Procedure, Step
 
@@ -84,6 +87,7 @@ class _Replay:
     calendar: Calendar
     day: date
     last: Step
+    responsible: Callable[[str, datetime], str]
     step: Step | None = None
     ended: str = ""
     handler: str = ""
@@ -92,20 +96,21 @@ class _Replay:
     spent: Counter[tuple[str, str]] = field(default_factory=Counter)
     slow: list[SlowStep] = field(default_factory=list)
 
-    @property
-    def awaited(self) -> tuple[str, str]:
+    def find_awaited(self, at: datetime) -> tuple[str, str]:
         if self.pause is not None:
             return self.pause, ""
         if self.step is not None and self.procedure.waits(self.step):
             return _NOBODY, ""
         if self.registries:
             return REGISTER, next(iter(self.registries.values()))
-        return (STAFF, "") if self.handler == self.department else (DEPARTMENT, self.handler)
+        handler = self.responsible(self.handler, at)
+        return (STAFF, "") if handler == self.responsible(self.department, at) else (DEPARTMENT, handler)
 
-    def pass_to(self, day: date) -> None:
+    def pass_to(self, at: datetime) -> None:
+        day = day_of(at)
         if self.step is not None and day > self.day:
             unit = self.procedure.get_day_unit(self.step.code)
-            self.spent[self.awaited] += count_days(self.calendar, self.day, day, unit)
+            self.spent[self.find_awaited(at)] += count_days(self.calendar, self.day, day, unit)
         self.day = day
 
     def enter(self, step: Step) -> None:
@@ -138,18 +143,40 @@ class _Replay:
         self.handler = self.department
 
 
-def slow_steps(history: Sequence[Any], department: str, procedure: Procedure, calendar: Calendar) -> list[SlowStep]:
+def list_slow_steps(
+    case: Placed, history: Sequence[Any], item: ServiceItem, calendar: Calendar, periods: HandoverHistory
+) -> list[SlowStep]:
+    """Return the slow steps of a case, with the departments that had them then. The item names those of today."""
+    steps = dict(item.procedure.steps)
+    for stored in (item.stored or {}).get("steps", ()):
+        if stored.get("department"):
+            steps[stored["code"]] = replace(steps[stored["code"]], department=stored["department"])
+
+    def responsible(department: str, at: datetime) -> str:
+        return periods.responsible(department, case.region, case.item, at)
+
+    return slow_steps(history, case.department, replace(item.procedure, steps=steps), calendar, responsible)
+
+
+def slow_steps(
+    history: Sequence[Any],
+    department: str,
+    procedure: Procedure,
+    calendar: Calendar,
+    responsible: Callable[[str, datetime], str] = lambda department, _at: department,
+) -> list[SlowStep]:
     """Return the steps that took longer than their `days`, in the order in which they ended.
 
     `history` are the entries of one case. `department` is the competent one now. Days count from the last transfer, and
-    not while the case was suspended or while the applicant was asked for a document.
+    not while the case was suspended or while the applicant was asked for a document. `responsible` says who had the
+    work of a department at some time.
     """
     if not history:
         return []
     here = procedure.at(department)
-    replay = _Replay(department, here, calendar, day_of(history[0].at), here.after_acceptance)
+    replay = _Replay(department, here, calendar, day_of(history[0].at), here.after_acceptance, responsible)
     for entry in history:
-        replay.pass_to(day_of(entry.at))
+        replay.pass_to(entry.at)
         _step(replay, entry.event, entry.details or {})
         _wait(replay, entry.event, entry.details or {})
     return replay.slow

@@ -8,10 +8,13 @@ import pytest
 from chassis.domain.working_days import WEEKDAYS
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.successors import Handover, HandoverHistory, HandoverPeriod, Successors
+from services.cases.catalogue.handovers import Handovers
+from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import filters
 from services.cases.lists.queries import scope_of
 from services.cases.reports.findings.domain import Key, read_key
-from services.cases.reports.findings.slow_steps import slow_steps
+from services.cases.reports.findings.slow_steps import list_slow_steps, slow_steps
 from services.cases.rules.workflow.procedure import Procedure
 
 OFFICE = "civil-affairs"
@@ -114,3 +117,27 @@ def test_a_head_who_also_works_at_a_counter_lists_the_cases_of_a_finding():
     assert scope_of(head, filters.read({})).columns == {}
     with pytest.raises(NotPermitted):
         scope_of(Actor(subject="clerk", client="web", roles=("clerk",)), what)
+
+
+@pytest.mark.parametrize(
+    ("successor", "merged_on", "awaited"),
+    [
+        ("heir", 60, ("department", "fire")),
+        (OFFICE, 60, ("department", "fire")),
+        ("heir", -1, ("department", "heir")),
+        (OFFICE, -1, ("staff", "")),
+    ],
+)
+def test_a_slow_step_names_the_department_that_had_it_then(successor, merged_on, awaited):
+    description = shipped().get("residence-permit").description
+    steps = [step | {"department": "fire"} if step["code"] == "decide" else step for step in description["steps"]]
+    handover = Handover("fire", "", "", successor)
+    item = Handovers(Successors([handover])).apply(description | {"department": OFFICE, "steps": steps})
+    periods = HandoverHistory([HandoverPeriod(handover, MONDAY + timedelta(days=merged_on), None)])
+    history = [
+        SimpleNamespace(event=event, at=MONDAY + timedelta(days=day), details=None)
+        for event, day in (("case.submitted", 0), ("case.accepted", 0), ("case.approved", 30))
+    ]
+    case = SimpleNamespace(department=OFFICE, region="511602", item=item.code)
+    [step] = list_slow_steps(case, history, item, WEEKDAYS, periods)
+    assert (step.awaited, step.whom) == awaited
