@@ -79,7 +79,8 @@ def _describe_department(row: Row, report: Report) -> Iterator[Concern]:
         yield describe("overdue", row.open_overdue, "", translate("concern.overdue-why", open=f"{row.open:,}"))
     if current.decided_late:
         reason = translate("concern.late-why", decided=current.format(DECIDED), share=current.format(ON_TIME))
-        yield describe("late", current.decided_late, f"{previous.decided_late:,}", reason)
+        before = f"{previous.decided_late:,}" if previous.cases["decided"] else ""
+        yield describe("late", current.decided_late, before, reason)
     if bad := current.read(BAD).exact:
         reasons = []
         if current.read(GOOD_RATE).number is not None:

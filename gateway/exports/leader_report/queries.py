@@ -15,7 +15,6 @@ from gateway.i18n import Catalogue
 from gateway.rpc.calls import Calls, InternalError, UnknownMethod
 from gateway.rpc_methods import cases, rating
 from onehall.contracts.errors import Fault, InvalidInput, ServiceUnavailable
-from onehall.contracts.region_code import RegionCode
 
 _NO_FIGURES: Final = CaseFigures(
     filed=0,
@@ -153,13 +152,7 @@ async def load_report(rpc: Calls, month: str, region: str, translate: Catalogue,
     if counted["month"] > this_month:
         raise InvalidInput([Fault(pointer="/month", rule="monthBegun", value=this_month)])
     try:
-        ratings = await rpc.call(rating.get_rating_report, counted["month"], _find_rated_region(counted))
+        ratings = await rpc.call(rating.get_rating_report, counted["month"], counted["region"])
     except (ServiceUnavailable, InternalError):
         ratings = None
     return Report(counted, ratings, this_month, translate)
-
-
-def _find_rated_region(counted: CaseReport) -> str | None:
-    """On the platform of a single district, `cases` divides the whole into townships. `rating` must do the same."""
-    codes = [RegionCode(row["region"]) for row in counted["regions"]]
-    return counted["region"] or next((code.county for code in codes if code.township), None)

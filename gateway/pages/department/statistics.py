@@ -122,4 +122,8 @@ def _format_duration(page: Page, seconds: int | None) -> str:
 
 
 def _percent(share: float | None) -> str:
-    return "–" if share is None else f"{share * 100:.1f} %"
+    if share is None:
+        return "–"
+    # one late case among thousands must not read as none
+    shown = min(max(share, 0.001), 0.999) if 0 < share < 1 else share
+    return f"{shown * 100:.1f} %"

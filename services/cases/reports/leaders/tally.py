@@ -9,7 +9,7 @@ from typing import Any, Final
 from chassis.domain.responses.case_report import CaseFigures, Comparison
 from onehall.contracts.events import CaseSubmitted
 from services.cases.reports.document_figures.store import Outcome
-from services.cases.reports.statistics.calculations import count_on_time, counts_of, times_of
+from services.cases.reports.statistics.calculations import count_on_time, counts_of, round_share, times_of
 from services.cases.reports.statistics.store import OpenCount
 
 _ONLINE: Final = ("web", "app")
@@ -43,7 +43,7 @@ class Tally:
         return CaseFigures(
             filed=counts["filed"],
             filed_online=online,
-            online_share=round(online / counts["filed"], 4) if counts["filed"] else None,
+            online_share=round_share(online, counts["filed"]) if counts["filed"] else None,
             decided=times["decided"],
             on_time=count_on_time(decisions),
             on_time_share=times["within_promised"],

@@ -41,11 +41,17 @@ def times_of(decisions: Collection[Any]) -> dict[str, Any]:
         days[row.days] += row.count
     return {
         "decided": total,
-        "within_promised": round(count_on_time(decisions) / total, 4),
-        "within_statutory": round(sum(row.count for row in decisions if row.kept < 2) / total, 4),
+        "within_promised": round_share(count_on_time(decisions), total),
+        "within_statutory": round_share(sum(row.count for row in decisions if row.kept < 2), total),
         "median_days": percentile(days, 50),
         "p90_days": percentile(days, 90),
     }
+
+
+def round_share(part: int, total: int) -> float:
+    """Return a share with four decimals. Only none is 0, and only all is 1."""
+    share = round(part / total, 4)
+    return min(max(share, 0.0001), 0.9999) if 0 < part < total else share
 
 
 def count_on_time(decisions: Iterable[Any]) -> int:

@@ -10,6 +10,7 @@ from chassis.domain.working_days import day_of
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.regions import code_prefix
 from onehall.contracts.successors import ANY_REGION
 from services.cases.catalogue.district_selection import short_names
@@ -136,6 +137,9 @@ def _grouped(
 
 def _subregions(tx: Transaction, rows: list[Any], area: str | None) -> list[dict[str, Any]]:
     by_region = [row for row in rows if row.region is not None]
+    counties = {RegionCode(row.region).county for row in by_region}
+    if area is None and len(counties) == 1:
+        area = counties.pop()
     parts = subregions.divide(area, (row.region for row in by_region))
     groups: dict[subregions.Subregion, list[Any]] = defaultdict(list)
     for row in by_region:

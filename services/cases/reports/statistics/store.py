@@ -65,10 +65,23 @@ _LOCK = text("SELECT position FROM counting_position FOR UPDATE SKIP LOCKED")
 _END = text(
     "SELECT max(position) FROM (SELECT position FROM outbox WHERE position > :begin ORDER BY position LIMIT :most) AS b"
 )
+# Releases up to 0.3 also called cases overdue that waited for their applicant.
+_WAS_OFFICES_TURN: Final = """(
+    SELECT event FROM case_history turn WHERE turn.number = {number} AND turn.sequence < {sequence}
+    AND turn.event = ANY (CAST(:turns AS text[])) ORDER BY turn.sequence DESC LIMIT 1
+) IS DISTINCT FROM 'case.provisionally-accepted'"""
+# They also began some limits too early. Only the correction of this has moved a limit that had passed.
+_WAS_LATE: Final = f"""{_WAS_OFFICES_TURN} AND (
+    SELECT event FROM case_history later WHERE later.number = {{number}} AND later.sequence > {{sequence}} AND (
+        later.event = ANY (CAST(:turns AS text[]))
+        OR (later.event = 'case.limit-moved' AND later.details ->> 'due_on' IS NOT NULL)
+    ) ORDER BY later.sequence LIMIT 1
+) IS DISTINCT FROM 'case.limit-moved'"""  # noqa: S608
 # A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. A reopening subtracts the end before it, whose
-# event may be gone. `is_carried` says that release 0.6 has counted an event in a month that was carried over.
+# event may be gone. `is_carried` says that release 0.6 has counted an event in a month that was carried over. In
+# those months, any `case.overdue` has made a late case.
 _HAPPENED = text(
-    """
+    f"""
     WITH batch AS (
         SELECT * FROM (
             SELECT subject, sequence, created_at, position, routing_key,
@@ -79,9 +92,13 @@ _HAPPENED = text(
         SELECT *, 1 AS change, position AS cause FROM batch
         UNION ALL
         SELECT subject, sequence, created_at, position, routing_key, :late, 1, position FROM batch
-        WHERE event = 'case.overdue' AND NOT EXISTS (
+        WHERE event = 'case.overdue' AND {_WAS_LATE.format(number="batch.subject", sequence="batch.sequence")}
+        AND NOT EXISTS (
             SELECT FROM case_history AS earlier WHERE earlier.number = batch.subject AND earlier.event = batch.event
-            AND earlier.sequence BETWEEN 1 AND batch.sequence - 1
+            AND earlier.sequence BETWEEN 1 AND batch.sequence - 1 AND (
+                {_WAS_LATE.format(number="earlier.number", sequence="earlier.sequence")}
+                OR date_trunc('month', earlier.at AT TIME ZONE :zone) <= (SELECT carried_month FROM counting_position)
+            )
         )
         UNION ALL
         SELECT batch.subject, ended.sequence, coalesce(told.created_at, ended.at), coalesce(told.position, 0),
@@ -102,12 +119,12 @@ _HAPPENED = text(
         LATERAL (SELECT date_trunc('month', created_at AT TIME ZONE :zone)::date AS month) AS dated,
         LATERAL (SELECT month <= carried_month AND happened.position <= carried_position AS is_carried) AS carried
     WHERE NOT (is_carried AND cause <= carried_position)
-    """
+    """  # noqa: S608
 )
 # The days of a decision are counted from the filing, or from the last reopening before it. `kept` says which deadlines
 # passed in between.
 _COUNT = text(
-    """
+    f"""
     WITH counted AS (
         SELECT happened.*, c.channel, timed.days, timed.kept
         FROM jsonb_to_recordset(CAST(:happened AS jsonb)) AS happened (subject text, sequence integer,
@@ -118,18 +135,14 @@ _COUNT = text(
                 SELECT coalesce(sum(DISTINCT CASE details ->> 'limit' WHEN 'statutory' THEN 2 ELSE 1 END), 0)
                 FROM case_history late WHERE late.number = h.number AND late.event = 'case.overdue'
                 AND late.sequence > h.sequence AND late.sequence < happened.sequence
-                -- releases up to 0.3 also called cases overdue that waited for their applicant, and a limit that moved
-                -- later had not passed
-                AND (
-                    SELECT event FROM case_history turn WHERE turn.number = h.number AND turn.sequence < late.sequence
-                    AND turn.event = ANY (CAST(:turns AS text[])) ORDER BY turn.sequence DESC LIMIT 1
-                ) <> 'case.provisionally-accepted'
+                AND {_WAS_OFFICES_TURN.format(number="late.number", sequence="late.sequence")}
                 -- before the acceptance, the promised limit is that of the acceptance, also after a reopening
                 AND (late.details ->> 'limit' = 'statutory' OR NOT EXISTS (
                     SELECT FROM case_history accepted WHERE accepted.number = h.number
                     AND accepted.event IN ('case.accepted', 'case.provisionally-accepted')
                     AND accepted.sequence > late.sequence AND accepted.sequence < happened.sequence
                 ))
+                -- a limit that moved later had not passed
                 AND NOT EXISTS (
                     SELECT FROM case_history moved WHERE moved.number = h.number AND moved.event = 'case.limit-moved'
                     AND moved.sequence > late.sequence AND moved.sequence < happened.sequence
@@ -149,7 +162,7 @@ _COUNT = text(
     INSERT INTO event_counts AS known (department, month, region, item, channel, event, count)
     SELECT department, month, region, item, channel, event, sum(change) FROM counted GROUP BY 1, 2, 3, 4, 5, 6
     ON CONFLICT (department, month, region, item, channel, event) DO UPDATE SET count = known.count + excluded.count
-    """
+    """  # noqa: S608
 )
 # an end whose event was dropped before anybody counted it leaves nothing to subtract
 _DELETE_NEGATIVE = text(
@@ -172,12 +185,12 @@ def count_batch(session: Session) -> int:
     end = None if begin is None else session.execute(_END, {"begin": begin, "most": BATCH_SIZE}).scalar_one()
     if begin is None or end is None:
         return 0
-    values = {"begin": begin, "end": end, "zone": "Asia/Shanghai", "late": LATE}
+    values = {"begin": begin, "end": end, "zone": "Asia/Shanghai", "late": LATE, "turns": list(_TURNS)}
     rows = session.execute(_HAPPENED, values | {"events": list(COUNTED), "revocable": list(REVOCABLE)}).all()
     if rows:
         history = handovers.load_history(session)
         happened = [row._asdict() | {"department": _find_responsible(row, history)} for row in rows]
-        listed = {"happened": json.dumps(happened, default=str), "decisions": list(DECISIONS), "turns": list(_TURNS)}
+        listed = {"happened": json.dumps(happened, default=str), "decisions": list(DECISIONS)}
         session.execute(_COUNT, values | listed)
     if reduced := [row.month for row in rows if row.change < 0]:
         session.execute(_DELETE_NEGATIVE, {"months": reduced})

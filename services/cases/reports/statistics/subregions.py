@@ -17,12 +17,8 @@ class Subregion(NamedTuple):
 
 def divide(area: str | None, regions: Iterable[str]) -> dict[str, Subregion]:
     """Map each of the regions in an area to its row. Without an area, they are all regions of the platform."""
-    codes = [RegionCode(region) for region in set(regions)]
-    counties = {code.county for code in codes}
-    if area is None and len(counties) == 1:
-        area = counties.pop()
     rows = {}
-    for code in codes:
+    for code in map(RegionCode, set(regions)):
         part = code.part_of(area)
         is_above_counties = len(part) == 6 and part.endswith("00")
         rows[code.written] = Subregion(part, is_above_counties or (area is not None and part == RegionCode(area).short))

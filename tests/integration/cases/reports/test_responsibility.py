@@ -245,6 +245,46 @@ def test_a_case_that_passes_both_limits_is_one_late_case(city):
     assert city.report()["total"]["current"]["late"] == 2
 
 
+def test_a_case_that_was_wrongly_called_overdue_is_not_late(city):
+    """Releases up to 0.3 did so while the applicant was awaited, and began the limit too early."""
+    number = city.file()
+
+    def add(event, **details):
+        city.run(
+            "WITH next AS (UPDATE cases SET sequence = sequence + 1 WHERE number = :n RETURNING number, sequence)"
+            " INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, details)"
+            " SELECT number, sequence, :at, :event, 'web', 'system', 'system', CAST(:details AS jsonb) FROM next",
+            n=number,
+            at=NOW,
+            event=event,
+            details=json.dumps(details),
+        )
+
+    def count_late():
+        city.publish()
+        city.count()
+        return city.statistics(city.name)["total"]["late_cases"]
+
+    add("case.provisionally-accepted")
+    city.pass_limits(number)
+    assert count_late() == 0
+    add("case.supplied")
+    city.pass_limits(number)
+    add("case.limit-moved", due_on="2026-03-20")
+    assert count_late() == 0
+    city.pass_limits(number)
+    assert count_late() == 1
+
+
+def test_the_report_on_all_regions_has_districts_even_if_only_one_has_cases(city):
+    city.run("DELETE FROM event_counts; DELETE FROM decision_counts; DELETE FROM document_figures")
+    city.run("DELETE FROM open_figures")
+    city.file(region=EAST)
+    city.publish()
+    city.count()
+    assert [row["region"] for row in get_report(city.tx(OPERATOR), "2026-03")["regions"]] == [DISTRICT]
+
+
 def test_townships_add_up_to_their_district_and_districts_to_the_city(city):
     city.file(NOW - timedelta(days=30), EAST)
     city.publish(NOW - timedelta(days=30))

@@ -35,5 +35,10 @@ def test_shares_are_of_decisions_and_separate_for_each_deadline():
     }
 
 
+def test_one_late_decision_is_never_rounded_away():
+    times = times_of([row(count=50_000), row(kept=3)])
+    assert (times["within_promised"], times["within_statutory"]) == (0.9999, 0.9999)
+
+
 def test_without_a_decision_there_is_no_share():
     assert times_of([])["within_promised"] is None

@@ -162,6 +162,10 @@ def test_counts_that_are_too_low_become_no_workbook() -> None:
     assert gateway.get("/work/statistics.xlsx").status_code == 503
 
 
+def test_one_late_decision_among_thousands_is_not_rounded_away() -> None:
+    assert "99.9 %" in page_of(total=COUNTS | TIMES | {"within_promised": 0.9999})
+
+
 def test_the_page_shows_late_cases_and_not_passed_limits() -> None:
     page = page_of(channels=[{"channel": "web", **COUNTS, "overdue": 10, "late_cases": 5}])
     assert '<td class="oh-numeric">5</td>' in page

@@ -60,7 +60,7 @@ def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
 
     rpc, gateway = as_leader(case_report(region=None, regions=[region("511602001", named("浓洄街道", "Nonghui"))]))
     gateway.get("/report")
-    assert rpc.of("rating.get_rating_report") == [("2026-11", "511602")]
+    assert rpc.of("rating.get_rating_report") == [("2026-11", None)]
 
 
 def test_broken_promises_have_a_place_among_the_five_beside_larger_counts():
@@ -107,6 +107,15 @@ def test_a_row_has_both_months_and_marks_hidden_ratings():
 def test_one_late_case_among_thousands_is_not_rounded_away():
     cases = BUSY | {"total": comparison(month_of_cases(5_000, 5_000, late=1))}
     assert read_row(open_page(cases), "总计")[2] == "↓ 99.9% 100%"
+
+
+def test_late_decisions_are_not_compared_with_a_month_without_decisions():
+    def describe(previous):
+        row = department("health", named("卫健委", "Health"), current=month_of_cases(late=3), previous=previous)
+        return re.search(r'oh-concerns__who">.*?</li>', open_page(case_report(departments=[row]), None), re.DOTALL)[0]
+
+    assert "上月 0" in describe(month_of_cases())
+    assert "上月" not in describe(month_of_cases(decided=0))
 
 
 def test_counts_have_no_trend_until_the_month_is_over():
