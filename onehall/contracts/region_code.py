@@ -8,6 +8,9 @@ from dataclasses import dataclass
 from typing import Final, TypeVar
 
 PATTERN: Final = re.compile("[1-9][0-9]{5}(?:[0-9]{3}){0,2}")
+MUNICIPALITIES: Final = ("11", "12", "31", "50")
+"""The provinces that are one city: 北京, 天津, 上海 and 重庆. The codes of their districts and counties differ in the
+third and fourth digit."""
 
 _T = TypeVar("_T")
 
@@ -26,6 +29,11 @@ class RegionCode:
         while len(code) in (9, 12) and code.endswith("000"):
             code = code[:-3]
         return code
+
+    @property
+    def city(self) -> str:
+        digits = 2 if self.written.startswith(MUNICIPALITIES) else 4
+        return self.written[:digits].ljust(6, "0")
 
     @property
     def county(self) -> str:

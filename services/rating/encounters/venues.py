@@ -17,12 +17,12 @@ from sqlalchemy import Row, text
 
 from chassis.db import cooldown_keys
 from chassis.domain.department_filter import department_values, in_department
-from chassis.domain.region_filter import in_area
+from chassis.domain.region_filter import township_or_area
 from chassis.util import readable_codes
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import typed
 from onehall.contracts.errors import CaseAlreadyRated, Fault, InvalidInput, NotFound, NotPermitted
-from onehall.contracts.regions import area_of, is_competent
+from onehall.contracts.regions import is_competent, is_of_other_township
 from services.rating import domain
 from services.rating.encounters import anonymous_store
 from services.rating.encounters.anonymous_commands import save
@@ -31,6 +31,8 @@ from services.rating.encounters.rating_content import require_content
 from services.rating.encounters.score_reasons import VISIT
 from services.rating.encounters.views import reasons_view
 from services.rating.pictures.commands import require_pictures
+from services.rating.township_filter import in_township
+from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 
 LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
@@ -38,7 +40,10 @@ MAX_NAME: Final = 100
 MAX_CODE: Final = 64
 
 _DAY: Final = timedelta(days=1)
-_IS_OWN: Final = in_department(item="NULL")
+_IS_OWN: Final = (
+    f"{in_department(item='NULL')} AND {in_township('NULL')}"
+    " AND coalesce(hall, '') <> ALL (CAST(:neighbours_halls AS text[]))"
+)
 _COLUMNS: Final = "id, department, region, hall, name"
 _ADD = text(
     "INSERT INTO places (id, department, region, hall, name)"
@@ -47,12 +52,12 @@ _ADD = text(
 _GET = text(f"SELECT {_COLUMNS} FROM places WHERE id = :id AND removed_at IS NULL")  # noqa: S608
 _REMOVE = text(
     "UPDATE places SET removed_at = :now"  # noqa: S608
-    f" WHERE id = :id AND {_IS_OWN} AND {in_area()} AND removed_at IS NULL RETURNING id"
+    f" WHERE id = :id AND {_IS_OWN} AND removed_at IS NULL RETURNING id"
 )
 _PAGE = text(
     f"""
     SELECT {_COLUMNS} FROM places
-    WHERE {_IS_OWN} AND {in_area()} AND id > :after AND removed_at IS NULL ORDER BY id LIMIT :limit
+    WHERE {_IS_OWN} AND id > :after AND removed_at IS NULL ORDER BY id LIMIT :limit
     """  # noqa: S608 - the names are our own
 )
 
@@ -71,11 +76,13 @@ def add_place(tx: Transaction, name: Mapping[str, Any], region: object, hall: ob
     names = {language: _require_text(name.get(language), f"/name/{language}", MAX_NAME) for language in LANGUAGES}
     where = _require_text(region, "/region", MAX_CODE)
     department = str(tx.actor.department)
-    if not is_competent(tx.actor, department, where):
+    if not is_competent(tx.actor, department, where, township=find_township(where, None)):
         raise InvalidInput([Fault(pointer="/region", rule="ownRegion", value=None)])
     venue = Venue(
         readable_codes.new(), department, where, _require_text(hall, "/hall", MAX_CODE) if hall else None, names
     )
+    if is_of_other_township(tx.actor, tx.places.township_of(venue.hall)):
+        raise InvalidInput([Fault(pointer="/hall", rule="ownRegion", value=None)])
     values = {field: getattr(venue, field) for field in Venue.__slots__}
     tx.session.execute(_ADD, values | {"name": json.dumps(names)})
     return _view(venue)
@@ -132,13 +139,15 @@ def _require_venue(tx: Transaction, venue_id: object) -> Venue:
     return replace(venue, department=tx.places.successors.current(venue.department, venue.region))
 
 
-def _require_officer(tx: Transaction, action: str) -> dict[str, str | None]:
+def _require_officer(tx: Transaction, action: str) -> dict[str, Any]:
     """Return the department and the area whose venues the officer may manage. Raise `NotPermitted` for everybody but
     officers."""
     actor = tx.actor
     if actor.department is None or actor.act is not None or not actor.has_role("officer"):
         raise NotPermitted(action)
-    return department_values(actor) | {"area": area_of(actor)}
+    # pages offer only counties as regions, so it is mostly the hall that says to which township a venue belongs
+    halls = [hall.code for hall in tx.places.halls.values() if is_of_other_township(actor, hall.township)]
+    return {**department_values(actor), "area": township_or_area(actor), "neighbours_halls": halls}
 
 
 def _require_text(given: object, pointer: str, max_length: int) -> str:

@@ -27,6 +27,7 @@ from onehall.contracts.events import (
     MessagePublished,
     MessageReferred,
 )
+from onehall.contracts.region_code import are_different_townships
 from onehall.contracts.regions import is_within
 from onehall.contracts.successors import office_region
 from services.rating.domain import is_name
@@ -199,11 +200,20 @@ def _hand_on(ctx: ActionContext) -> None:
         store.save(ctx.tx.session, handed_on)
         assignment = {"department": department, "handler": None}
         # within its county a township's message stays its own, or the neighbours could read it
-        stays = find_township(ticket.region, ticket.township) and office_region(region) == office_region(ticket.region)
-        if region != ticket.region and not stays:
+        township = find_township(ticket.region, ticket.township)
+        stays = township and office_region(region) == office_region(ticket.region)
+        if stays and _sits_only_with_neighbours(ctx.tx, department, region, township):
+            assignment |= {"region": office_region(region), "township": COUNTY}
+        elif region != ticket.region and not stays:
             assignment |= {"region": region, "township": COUNTY}
         step = replace(ctx.step, to=ticket.status)
         emit(ctx.tx, _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment), MessageHandedOn)
+
+
+def _sits_only_with_neighbours(tx: Transaction, department: str, region: str, township: str | None) -> bool:
+    """Nobody of such a department could open a message that stays with `township`."""
+    halls = [hall for hall in tx.places.halls.values() if hall.hosts(department) and is_within(region, hall.region)]
+    return bool(halls) and all(are_different_townships(hall.township, township) for hall in halls)
 
 
 def _is_front_office(ctx: ActionContext, department: str) -> bool:

@@ -116,7 +116,7 @@ def _list_coarser(dimensions: Dimensions) -> list[Dimensions]:
     of_item = in_hall._replace(hall="")
     of_office = of_item._replace(item=dimensions.item and UNNAMED)
     in_district = _pool(of_office, RegionCode(dimensions.region).county)
-    in_city = _pool(of_office, f"{dimensions.region[:4]}00")
+    in_city = _pool(of_office, RegionCode(dimensions.region).city)
     of_nobody = [group._replace(department="") for group in (in_district, in_city, of_office._replace(region=""))]
     return [dimensions, in_hall, of_item, of_office, in_district, in_city, *of_nobody]
 

@@ -101,8 +101,7 @@ def list_known(session: Session, since: date, until: date) -> tuple[list[str], l
     regions = {row.region for row in rows if row.region}
     for region in list(regions):
         code = RegionCode(region)
-        # a platform is that of one city, so the first parent, the province, would be no choice
-        regions.update((code.short, *code.parents[1:]))
+        regions.update((code.short, code.township or code.county, code.county, code.city))
     return [row.department for row in rows if row.department], sorted(regions)
 
 

@@ -121,6 +121,16 @@ def test_small_townships_count_in_their_district_but_not_as_its_own_services(giv
     assert district["districts"] == city["regions"] == city["halls"] == []
 
 
+def test_a_municipality_is_the_city_of_its_districts_and_counties(give, ask, publish_snapshot):
+    for region in ("500103", "500229"):
+        give(3, 5, region=region, month=MAY)
+    give(5, 5, region="500103")
+    publish_snapshot(smallest=5)
+    figures = ask(smallest=1, region="500000")["figures"]
+    assert figures["total"]["rated"] == 11
+    assert [code for code in figures["known"]["regions"] if code.startswith("50")] == ["500000", "500103"]
+
+
 def test_small_departments_count_in_their_district(give, publish_snapshot, rating_database):
     for _ in range(4):
         give(3, 5, department=str(uuid.uuid4()), region="650202", month=MAY)

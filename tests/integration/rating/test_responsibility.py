@@ -7,12 +7,12 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.domain.places import Places
+from chassis.domain.places import Hall, Places
 from onehall.contracts.actors import SYSTEM, Actor
-from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.successors import Handover, HandoverHistory, HandoverPeriod, Successors
 from services.rating import queries as ratings
-from services.rating.encounters import anonymization, case_rating_commands
+from services.rating.encounters import anonymization, case_rating_commands, venues
 from services.rating.encounters.queries import list_anonymous_ratings
 from services.rating.encounters.responsibility_backfill import fill_responsible
 from services.rating.feedback_tickets.queries import count_work
@@ -35,6 +35,7 @@ class City:
         self.database = database
         self.former, self.successor = f"former-{uuid.uuid4()}", f"successor-{uuid.uuid4()}"
         self.periods = []
+        self.halls = {}
 
     @property
     def successors(self):
@@ -43,13 +44,18 @@ class City:
     def hand_over(self, item="", since=MORNING):
         self.periods.append(HandoverPeriod(Handover(self.former, "", item, self.successor), since, None))
 
+    def add_hall(self, township, *departments):
+        self.halls[township] = Hall(township, COUNTY, {}, departments=departments, township=township)
+
     def officer(self, department, **place):
         return Actor(str(uuid.uuid4()), "web", roles=("officer",), department=department, **place)
 
     def call(self, actor, use_case, *arguments, now=MORNING, **settings):
         with self.database.transaction() as session:
             tx = rating_transaction(session, replace(actor, successors=self.successors), now, **settings)
-            tx = replace(tx, places=Places(successors=self.successors), handovers=HandoverHistory(self.periods))
+            tx = replace(
+                tx, places=Places(self.halls, successors=self.successors), handovers=HandoverHistory(self.periods)
+            )
             return use_case(tx, *arguments)
 
     def listed(self, actor, use_case, *arguments):
@@ -203,6 +209,32 @@ def test_a_complaint_stays_its_townships_when_it_is_handed_on_with_a_neighbours(
     with pytest.raises(NotPermitted):
         city.call(neighbour, messages.get_message, own)
     assert city.call(officer, messages.get_message, own)["region"] == TOWNSHIP
+
+
+def test_a_department_that_sits_only_in_another_township_gets_what_is_handed_on_to_it(city):
+    city.add_hall(TOWNSHIP, city.former)
+    city.add_hall(NEIGHBOUR, city.successor)
+    complaint = city.complain(Case(city.database, department=city.former, region=TOWNSHIP))
+    own = city.officer(city.former, region=COUNTY, township=TOWNSHIP)
+    city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", {"to": {"department": city.successor}})
+    officer = city.officer(city.successor, region=COUNTY, township=NEIGHBOUR)
+    assert city.call(officer, count_work)["message"] == 1
+    assert "answer" in city.call(officer, messages.get_message, complaint)["actions"]
+
+
+@pytest.mark.parametrize("where", [(TOWNSHIP, None), (COUNTY, TOWNSHIP)], ids=["region", "hall"])
+def test_a_neighbouring_township_neither_adds_nor_removes_a_venue(city, where):
+    city.add_hall(TOWNSHIP)
+    name = dict.fromkeys(venues.LANGUAGES, "Clinic")
+    own, neighbour = (city.officer(city.former, region=COUNTY, township=code) for code in (TOWNSHIP, NEIGHBOUR))
+    venue, of_county = (city.call(own, venues.add_place, name, *place)["id"] for place in (where, (COUNTY, None)))
+    with pytest.raises(NotFound):
+        city.call(neighbour, venues.remove_place, venue)
+    with pytest.raises(InvalidInput):
+        city.call(neighbour, venues.add_place, name, *where)
+    assert [row["id"] for row in city.listed(neighbour, venues.list_places)] == [of_county]
+    assert len(city.listed(city.officer(city.former, region=COUNTY), venues.list_places)) == 2
+    city.call(own, venues.remove_place, venue)
 
 
 def test_an_encounter_stays_its_townships_when_it_is_rated_after_a_transfer(city):

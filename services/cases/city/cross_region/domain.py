@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
+from onehall.contracts.region_code import MUNICIPALITIES
 from onehall.contracts.regions import is_within
 
 NONE: Final = "none"
@@ -17,9 +18,6 @@ NATION: Final = "nation"
 REGIONS: Final = "regions"
 
 _DIGITS: Final = {PROVINCE: 2, NATION: 0}
-_MUNICIPALITIES: Final = ("11", "12", "31", "50")
-"""The provinces that are one city: 北京, 天津, 上海 and 重庆. The codes of their districts and counties differ in the
-third and fourth digit."""
 _UNDER_PROVINCE: Final = "90"
 """The third and fourth digit of counties that belong to no city (省直辖县). Each counts as a city of its own."""
 
@@ -38,6 +36,6 @@ def is_open_to(region: str, competent: str, cross_region: Mapping[str, Any]) -> 
 
 def _digits_of_city(region: str) -> int:
     """Return how many digits the codes of all regions in the same city have in common."""
-    if region.startswith(_MUNICIPALITIES):
+    if region.startswith(MUNICIPALITIES):
         return 2
     return 6 if region[2:4] == _UNDER_PROVINCE else 4
