@@ -38,7 +38,7 @@ async def choices(page: Page, member: Mapping[str, Any] | None = None) -> Choice
 
 def unknown(offered: Choices, entered: Mapping[str, Any]) -> list[str]:
     """Return the fields of a form whose value is not in their list."""
-    return [field for field, names in offered.items() if entered[field] and entered[field] not in names]
+    return [field for field, names in offered.items() if entered.get(field) and entered[field] not in names]
 
 
 def office_hint(page: Page, member: Mapping[str, Any]) -> str:
