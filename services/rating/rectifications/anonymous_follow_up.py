@@ -67,7 +67,7 @@ _SERVED = text(
 def ask_again(tx: Transaction) -> None:
     """Ask people who have rated anonymously whether they are satisfied now. This starts the time limit for their
     replies to all ratings that departments have settled, and schedules the notices."""
-    groups = set()
+    groups: set[tuple[str, str, date]] = set()
     for ticket_id, month in tx.session.execute(_WAITING).all():
         ticket = store.load(tx.session, ticket_id)
         if ticket is not None:
