@@ -100,7 +100,7 @@ class CaseReport(TypedDict):
     region_name: dict[str, str] | None
     as_of: str
     is_counting: bool
-    """Earlier events are still being counted, as after an upgrade. The counts are then too low."""
+    """Earlier events are still being counted, as after an upgrade. Counts may be too low, or a predecessor's."""
     total: Comparison
     departments: list[DepartmentRow]
     """Those with any figure in either month, most filings first."""

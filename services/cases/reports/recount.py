@@ -16,6 +16,19 @@ from services.cases.reports.findings import store as findings
 
 _LOCK_IF_DUE: Final = text("SELECT FROM counting_position WHERE NOT has_restarted_reports FOR UPDATE")
 _MARK: Final = text("UPDATE counting_position SET has_restarted_reports = true")
+# only a handover before the end of the upgrade can have been counted wrongly, so a new platform never waits
+_IS_COUNTING: Final = text(
+    """
+    SELECT FROM counting_position, findings_counted WHERE (NOT has_restarted_reports OR older <> '')
+    AND EXISTS (SELECT FROM handover_periods WHERE since < (SELECT max(finished_at) FROM finished_releases))
+    """
+)
+
+
+def is_counting(session: Session) -> bool:
+    """Return whether the findings are being counted again, or are about to be. They may name a predecessor until
+    then."""
+    return session.execute(_IS_COUNTING).first() is not None and feature_gates.is_finished(session, "0.7")
 
 
 def restart_reports(session: Session) -> None:

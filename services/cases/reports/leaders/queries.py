@@ -18,6 +18,7 @@ from onehall.contracts.regions import code_prefix
 from onehall.contracts.successors import ANY_REGION
 from services.cases.catalogue.district_selection import short_names
 from services.cases.core.transaction import Transaction
+from services.cases.reports import recount
 from services.cases.reports.document_figures import store as documents
 from services.cases.reports.findings import totals
 from services.cases.reports.findings.queries import describe_finding
@@ -69,7 +70,7 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
         region=where,
         region_name=tx.places.name_of(where) if where else None,
         as_of=time_view(tx.now),
-        is_counting=statistics.is_counting(tx.session) or documents.is_counting(tx.session),
+        is_counting=_is_counting(tx),
         total=total.compare(current, previous),
         departments=sorted(departments, key=lambda row: (-row["current"]["filed"], row["department"])),
         regions=[
@@ -83,6 +84,10 @@ def get_report(tx: Transaction, month: object = None, region: object = None) -> 
         ],
         findings=[_describe(tx, row, current) for row in findings],
     )
+
+
+def _is_counting(tx: Transaction) -> bool:
+    return statistics.is_counting(tx.session) or documents.is_counting(tx.session) or recount.is_counting(tx.session)
 
 
 def _choose_region(actor: Actor, requested: object) -> str | None:

@@ -191,9 +191,34 @@ def test_the_report_says_that_documents_are_being_counted_again(city):
     city.file()
     city.publish()
     city.count()
+    city.run("DELETE FROM handover_periods")
     for position, is_counting in ((city.position - 1, False), (0, True)):
         document_store.save_position(city.session, position)
         assert city.report()["is_counting"] is is_counting
+
+
+def test_the_report_says_that_findings_may_still_name_a_predecessor(city):
+    city.run("DELETE FROM handover_periods; DELETE FROM finished_releases")
+    hand_over_with_open_cases(city, is_recorded=False)
+    city.run("UPDATE findings_counted SET position = :end, older = ''", end=city.position)
+    city.run("UPDATE counting_position SET has_restarted_reports = false")
+
+    def is_counting():
+        document_store.save_position(city.session, city.position)
+        return city.report()["is_counting"]
+
+    city.run("INSERT INTO finished_releases VALUES ('0.6.0', :at)", at=NOW)
+    assert not is_counting(), "nothing is counted again before the upgrade is finished"
+    city.run("INSERT INTO finished_releases VALUES ('0.7.0', :at)", at=NOW)
+    assert is_counting(), "the count is about to begin"
+    recount.restart_reports(city.session)
+    assert is_counting()
+    city.run("UPDATE findings_counted SET older = ''")
+    assert not is_counting()
+
+    city.run("UPDATE findings_counted SET older = '99'")
+    city.run("UPDATE finished_releases SET finished_at = :at", at=NOW - 2 * HOUR)
+    assert not is_counting(), "release 0.6 has not seen this handover"
 
 
 def test_a_finding_counts_for_whoever_was_slow(city):
