@@ -75,6 +75,7 @@ cases = Table(
     Column("form", JSONB, nullable=False),
     Column("idempotency_key", Text),
     Column("request_digest", LargeBinary, nullable=False),
+    Column("origins", JSONB),  # see `origins.py`
 )
 
 case_history = Table(
@@ -95,7 +96,7 @@ case_history = Table(
 
 _FIELDS = tuple(field.name for field in fields(Case))
 _CASE = tuple(cases.c[name] for name in _FIELDS)
-_COLUMNS = tuple(cases.c.keys())
+_COLUMNS = tuple(column.name for column in cases.c if column is not cases.c.origins)
 _FILED_AS = {"number": "next_case_number(:day)", "form": "CAST(:form AS jsonb)"}
 """Maps columns of a new case to the SQL expressions that compute or convert their values."""
 
