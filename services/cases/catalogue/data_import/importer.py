@@ -6,7 +6,7 @@ What identifies a service must be right in every row, or nothing is imported. Th
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from typing import Final
@@ -58,9 +58,12 @@ class ListReader:
         files: Iterable[tuple[str, Content]],
         published: Iterable[Description] = (),
         former_departments: Mapping[str, str] | None = None,
-        foreign_codes: Collection[str] = (),
+        select_foreign: Callable[[Collection[str]], Collection[str]] = lambda _: (),
     ) -> ReadList:
-        """Read the files, each with its name, as one list. Raise `BrokenList` with all errors."""
+        """Read the files, each with its name, as one list. Raise `BrokenList` with all errors.
+
+        `select_foreign` gets the published codes that the files have, and returns those that belong to other lists.
+        """
         reader = TableReader(self._words.mapping, self._report)
         collector = GuideCollector(self._words)
         guides = collector.collect([reader.read(name, content) for name, content in files])
@@ -71,6 +74,7 @@ class ListReader:
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
+        foreign_codes = select_foreign({source["code"] for _, source in listed} & by_code.keys())
         recognise_moved(listed, by_code, former_departments or {}, foreign_codes, self._report)
         lines: dict[str, Line] = {}
         for head, source in listed:

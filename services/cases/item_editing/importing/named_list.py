@@ -33,8 +33,13 @@ class NamedList:
         return {code for code in codes if not self.has(code)}
 
     def has_forgotten_name(self, published_codes: Collection[str]) -> bool:
-        """Whether an import without a name has, apart from new services, only those of named lists."""
-        return not self.name and bool(published_codes) and not any(map(self.has, published_codes))
+        """Whether an import without a name has, apart from new services, mostly those of named lists. Services that
+        both have count, too, because an import that forgot its name has added its own to the list without one."""
+        return not self.name and sum(map(self.is_in_another, published_codes)) > len(published_codes) / 2
+
+    def select_immovable(self, codes: Collection[str], published_codes: Collection[str]) -> set[str]:
+        """Return those of `codes` that a file must not hand over, which has the `published_codes`."""
+        return set(codes) if self.has_forgotten_name(published_codes) else self.select_foreign(codes)
 
     @property
     def known_names(self) -> list[str]:

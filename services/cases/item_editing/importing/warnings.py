@@ -30,6 +30,10 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         implied, _ = read_directory(database, checked.catalogue)
         _warn_of_departments(report, read.sources, implied)
     _warn_of_new_list(report, checked.own, read.lines)
+    if checked.own.has_forgotten_name(read.lines.keys() & checked.plan.current.keys()):
+        report.warn_of_directory(
+            "most of these services are in a named list, so no other service counts as missing or moved; name this list"
+        )
     if report.is_partial:
         report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")
     for code, reason in checked.plan.skipped.items():

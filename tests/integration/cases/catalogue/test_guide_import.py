@@ -156,6 +156,33 @@ def test_a_forgotten_name_withdraws_nothing_of_the_list_without_a_name(run):
     assert "this import names no list" in notes
 
 
+def test_a_forgotten_name_withdraws_nothing_although_the_lists_share_a_service(run):
+    monthly, shared, own = (row | {"实施主体": "区码头办"} for row in guides(3))
+    run([shared, own], "--list", "city")
+    run([monthly, shared])
+    # the first of these gives the list without a name all services of the file
+    for _ in range(2):
+        notes = run([shared, own], "--withdraw-missing")[1]
+        assert "0 services were withdrawn" in notes
+        assert "no other service counts as missing or moved" in notes
+
+
+def test_a_forgotten_name_hands_over_nothing_of_the_list_without_a_name(run):
+    place = {"区划": "广安区", "实施主体": "区船闸办"}
+    monthly, own = (place | {"事项名称": name} for name in ("船闸信息公开", "船舶过闸"))
+    run([monthly])
+    run([own], "--list", "city")
+    assert "1 new, 0 changed" in run([own, monthly | {"实施主体": "区航标办"}])[0]
+
+
+def test_a_new_list_does_not_call_the_services_of_another_gone(run):
+    first, second = (row | {"实施主体": "区人才办"} for row in guides(2))
+    run([first], "--list", "province")
+    options = ("--withdraw-missing", "--dry-run")
+    assert first["实施编码"] not in run([second], "--list", "city", *options)[0]
+    assert first["实施编码"] in run([second], "--list", "province", *options)[0]
+
+
 def test_another_list_does_not_hide_that_the_services_of_a_list_have_moved(run):
     records = [{"区划": "广安区", "实施主体": "区河道办", "事项名称": f"河道采砂{number}"} for number in range(5)]
     run(records[:3], "--list", "province")
