@@ -132,8 +132,11 @@ class OfficeObjects:
         return {"subject": _last_segment(found), "change": "enable"}
 
     def managed_client(self) -> Parameters:
-        """Return a client that is enabled already."""
-        return {"client_id": self._register(), "change": "enable"}
+        """Make a website, which is enabled already. Nobody may edit a client that has registered itself."""
+        client_id = f"museum-{uuid.uuid4().hex[:12]}"
+        form = {"id": client_id, "name": "Museum", "redirect_uris": "https://museum.example/callback"}
+        self._browser("operator").post("/operator/clients/new/website", data=form).raise_for_status()
+        return {"client_id": client_id, "change": "enable"}
 
     def person(self) -> Parameters:
         """Return a citizen, with the subject that API clients use and the ID number that clerks use."""
