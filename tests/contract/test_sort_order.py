@@ -25,6 +25,7 @@ OTHER_KEYS = {
     "cli/doctor/hardening.py": {"1"},
     "services/notify/bulletins/public_search.py": {"1"},
     "services/cases/documents/results/store.py": {"paper"},
+    "services/cases/reports/findings/totals.py": {"responsible"},
     "services/cases/reports/statistics/evidence.py": {"paper"},
     "services/identity/delegation/mandates/store.py": {"principal"},
     "services/rating/encounters/burst_detection.py": {"burst"},
