@@ -443,6 +443,12 @@ ALTER TABLE changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE checked_forms (
+    id text NOT NULL,
+    form json NOT NULL,
+    proposal json NOT NULL
+);
+
 CREATE TABLE city_announcement (
     id boolean DEFAULT true NOT NULL,
     edition bigint NOT NULL,
@@ -793,6 +799,34 @@ CREATE TABLE findings_counted (
 CREATE TABLE finished_releases (
     version text NOT NULL,
     finished_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE form_drafts (
+    department text NOT NULL,
+    file text NOT NULL,
+    revision integer NOT NULL,
+    status text NOT NULL,
+    proposal json,
+    demands_paper boolean NOT NULL,
+    unreadable text NOT NULL,
+    questions integer NOT NULL,
+    doubts integer NOT NULL,
+    authors text[] NOT NULL,
+    review json NOT NULL
+);
+
+CREATE TABLE form_layouts (
+    sha256 text NOT NULL,
+    layout json NOT NULL
+);
+
+CREATE TABLE form_links (
+    item text NOT NULL,
+    document text NOT NULL,
+    name text NOT NULL,
+    file text NOT NULL,
+    form text NOT NULL,
+    published_at timestamp with time zone NOT NULL
 );
 
 CREATE TABLE outbox (
@@ -1525,7 +1559,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0134');
+INSERT INTO alembic_version VALUES ('0135');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1631,6 +1665,9 @@ ALTER TABLE ONLY catalogue_revision
 
 ALTER TABLE ONLY changes
     ADD CONSTRAINT changes_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY checked_forms
+    ADD CONSTRAINT checked_forms_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY city_announcement
     ADD CONSTRAINT city_announcement_pkey PRIMARY KEY (id);
@@ -1754,6 +1791,15 @@ ALTER TABLE ONLY findings
 
 ALTER TABLE ONLY finished_releases
     ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
+
+ALTER TABLE ONLY form_drafts
+    ADD CONSTRAINT form_drafts_pkey PRIMARY KEY (department, file);
+
+ALTER TABLE ONLY form_layouts
+    ADD CONSTRAINT form_layouts_pkey PRIMARY KEY (sha256);
+
+ALTER TABLE ONLY form_links
+    ADD CONSTRAINT form_links_pkey PRIMARY KEY (item, document);
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_pkey PRIMARY KEY (id);
@@ -2275,6 +2321,9 @@ ALTER TABLE ONLY evidence
 
 ALTER TABLE ONLY evidence_to_recheck
     ADD CONSTRAINT evidence_to_recheck_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY form_links
+    ADD CONSTRAINT form_links_form_fkey FOREIGN KEY (form) REFERENCES checked_forms(id);
 
 ALTER TABLE ONLY former_filters
     ADD CONSTRAINT former_filters_agreement_fkey FOREIGN KEY (agreement) REFERENCES agreements(id);

@@ -1,0 +1,90 @@
+"""The blanks of a department and the questions that editors make of them. A `file` is the SHA-256 of a blank."""
+
+from typing import Any, Final, Literal, TypedDict
+
+from chassis.domain.responses import LanguageText
+
+MAX_SERVICES: Final = 100
+"""How many services one review covers, so that its check ends within the gateway's timeout."""
+
+FormState = Literal["unread", "unreadable", "draft", "submitted", "published"]
+FormAction = Literal["save", "discard", "submit", "take-back", "approve", "return", "unpublish"]
+"""`take-back` ends a review, as for an item's draft. `unpublish` makes the form an upload again."""
+
+
+class FormService(TypedDict):
+    item: str
+    name: LanguageText
+    region: str
+    document: str
+    has_blank: bool
+    """Whether the file is its blank today. If not, the blank was replaced or removed after publication."""
+    is_published: bool
+    """Whether it asks questions of this file."""
+    has_other_form: bool
+    """Whether it asks those of an earlier blank, which publication replaces."""
+
+
+class CheckedService(FormService):
+    is_included: bool
+    """Whether the review covers it. Before the review: whether it can be submitted."""
+    refusal: LanguageText | None
+    """Why it cannot take the form."""
+
+
+class FormSummary(TypedDict):
+    file: str
+    file_name: str
+    name: LanguageText
+    """The name of the document."""
+    state: FormState
+    unreadable: str
+    """The reason, if that is the state."""
+    revision: int
+
+
+class PaperFormRow(FormSummary):
+    services: list[FormService]
+    """The first few, beginning with those that have the blank."""
+    service_count: int
+    published_count: int
+    is_replaced: bool
+    """Whether a service still asks these questions, but has another blank or none."""
+    questions: int
+    doubts: int
+    filed: int
+
+
+class PaperFormList(TypedDict):
+    items: list[PaperFormRow]
+    counts: dict[FormState, int]
+    page: int
+    pages: int
+
+
+class FormProblem(TypedDict):
+    """What keeps a form from being submitted."""
+
+    question: str | None
+    message: LanguageText
+
+
+class PaperFormView(FormSummary):
+    proposal: dict[str, Any] | None
+    """The `Proposal` of the draft, or else the published one."""
+    demands_paper: bool
+    is_signed_on_paper: bool
+    """Whether the editor demands it, or somebody else signs."""
+    services: list[CheckedService]
+    problems: list[FormProblem]
+    actions: list[FormAction]
+    reason: str
+    """Why a reviewer has returned it."""
+
+
+class PaperFormSample(TypedDict):
+    """A form by itself in a made-up service, whose description has sample answers in `example`."""
+
+    description: dict[str, Any]
+    document: str
+    layout: dict[str, Any]
