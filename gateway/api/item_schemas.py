@@ -57,6 +57,17 @@ class ItemDocument(BaseModel):
     may_be_declared: bool | None = None
     hint: LanguageText | None = None
     is_form: bool | None = Field(default=None, description="whether it is a form of the office that people fill in")
+    filled_online: bool | None = Field(
+        default=None, description="whether confirmed answers replace this form. It may still be uploaded instead"
+    )
+    statement: LanguageText | None = Field(default=None, description="the statement of truth that people confirm")
+    questions: list[str] | None = Field(
+        default=None, description="the fields that exist only for this form. If you upload it, you may omit all of them"
+    )
+    signed_on_paper: bool | None = Field(
+        default=None, description="whether the answers must be printed, signed and uploaded, and cannot be confirmed"
+    )
+    layout: str | None = Field(default=None, description="identifies the layout in which the answers are printed")
     blank: FormFile | None = Field(default=None, description="the office's form to fill in")
     sample: FormFile | None = Field(default=None, description="a filled-in example of the form")
     may_be_absent: bool | None = Field(

@@ -128,6 +128,16 @@ class ItemDocument(TypedDict):
     hint: NotRequired[LanguageText | None]
     is_form: NotRequired[bool | None]
     """whether it is a form of the office that people fill in"""
+    filled_online: NotRequired[bool | None]
+    """whether confirmed answers replace this form. It may still be uploaded instead"""
+    statement: NotRequired[LanguageText | None]
+    """the statement of truth that people confirm"""
+    questions: NotRequired[list[str] | None]
+    """the fields that exist only for this form. If you upload it, you may omit all of them"""
+    signed_on_paper: NotRequired[bool | None]
+    """whether the answers must be printed, signed and uploaded, and cannot be confirmed"""
+    layout: NotRequired[str | None]
+    """identifies the layout in which the answers are printed"""
     blank: NotRequired[FormFile | None]
     """the office's form to fill in"""
     sample: NotRequired[FormFile | None]

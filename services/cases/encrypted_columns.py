@@ -32,6 +32,7 @@ _FILES = table(
 )
 _ABSENT = table("absent_documents", column("id", UUID(as_uuid=False)), column("reason", LargeBinary))
 _FILERS = table("case_filers", column("number", Text), column("content", LargeBinary))
+_CONFIRMATIONS = table("form_confirmations", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _GROUNDS = table("decision_grounds", column("result", UUID(as_uuid=False)), column("content", LargeBinary))
@@ -55,6 +56,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_FILES, "metadata", "id", encryption.FILES, associated_data=_by_id, is_long_lived=False),
     EncryptedColumn(_ABSENT, "reason", "id", encryption.FILES, associated_data=_by_id),
     EncryptedColumn(_FILERS, "content", "number", encryption.FILERS, associated_data=_by_id),
+    EncryptedColumn(_CONFIRMATIONS, "content", "id", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),
     EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
     EncryptedColumn(_GROUNDS, "content", "result", encryption.RESULTS, associated_data=grounds.bind_to),

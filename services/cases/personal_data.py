@@ -122,6 +122,7 @@ TABLES: Final[Tables] = {
     "case_addresses": _of_case("cases.items.contact"),
     "case_filers": _of_case("cases.items.filed_as"),
     "case_form_versions": _of_case("cases.items.answer_changes"),
+    "form_confirmations": _of_case("cases.items.confirmations"),
     "case_holders": _of_case(_DERIVED),
     "case_history": _of_case("cases.items.history", mentions="actor_subject"),
     "case_notes": _of_case(_INTERNAL, mentions="author"),

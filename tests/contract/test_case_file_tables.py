@@ -21,6 +21,7 @@ PACKED = {
     "declarations": "documents",
     "evidence": "documents",
     "evidence_checks": "documents",
+    "form_confirmations": "documents",
     "joint_part_history": "corrections",
     "offers": "offer",
     "opinions": "entries",

@@ -25,6 +25,11 @@ BUSINESS_LICENCE: Final = "company-licence"
 
 _DOCUMENT_RULES: Final = ("only_if", "only_within", "only_any", "required_then", "for_each", "own_in")
 _SITUATION: Final = "situation"
+_STATEMENT: Final = {
+    "zh-Hans": "本人承诺所填内容真实、准确、完整，如有不实，愿承担相应的法律责任。",
+    "zh-Hant": "本人承諾所填內容真實、準確、完整，如有不實，願承擔相應的法律責任。",
+    "en": "I confirm that these answers are true, accurate and complete, and I accept legal responsibility for them.",
+}
 
 
 def cell_key(group: str, row_id: str, column: str) -> str:
@@ -139,6 +144,31 @@ class Document:
     @property
     def is_form(self) -> bool:
         return bool(self.described.get("is_form"))
+
+    @property
+    def is_filled_online(self) -> bool:
+        """Whether it is a form whose content are the application's answers."""
+        return bool(self.described.get("filled_online"))
+
+    @property
+    def is_signed_on_paper(self) -> bool:
+        """Whether the answers must be printed, signed and uploaded, because no confirmation suffices."""
+        return self.is_filled_online and bool(self.described.get("signed_on_paper"))
+
+    @property
+    def statement(self) -> dict[str, str]:
+        """The statement of truth of a form that is filled in online."""
+        return dict(self.described.get("statement", _STATEMENT))
+
+    @property
+    def questions(self) -> tuple[str, ...]:
+        """The questions that exist only for this form."""
+        return tuple(self.described.get("questions", ()))
+
+    @property
+    def layout(self) -> str | None:
+        """The SHA-256 of the redrawn blank into which the answers are printed."""
+        return self.described.get("layout")
 
     @property
     def is_own_id(self) -> bool:

@@ -182,6 +182,15 @@ properties:
         needed: {enum: [filing, acceptance]}
         # it is a form of the office, which may attach a blank and a sample. Word, WPS and Excel files are accepted, too
         is_form: {type: boolean}
+        # the answers replace the form, once the applicant has confirmed its statement of truth
+        filled_online: {type: boolean}
+        statement: {$ref: "#/$defs/languages"}
+        # the questions that exist only for this form. Whoever uploads the form may leave all of them out
+        questions: {$ref: "#/$defs/names"}
+        # no confirmation suffices: the answers are printed, signed and uploaded
+        signed_on_paper: {type: boolean}
+        # the SHA-256 of the redrawn blank into which the answers are printed
+        layout: {type: string, pattern: "^[0-9a-f]{64}$"}
         # it is the applicant's own ID card, which is not asked of an account of level 3
         is_own_id: {type: boolean}
         # applicants may say why they do not have it, and file. An import sets it where it has guessed the necessity

@@ -158,6 +158,11 @@ class ServiceItem:
         # not cached, because this is asked of thousands of items at once
         return [Document.of(described) for described in self.description.get("documents", ())]
 
+    @cached_property
+    def online_forms(self) -> tuple[Document, ...]:
+        """The office's forms that are filled in online."""
+        return tuple(document for document in self.documents if document.is_filled_online)
+
     @property
     def result(self) -> ItemResult | None:
         if "result" not in self.description:

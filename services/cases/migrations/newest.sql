@@ -801,6 +801,16 @@ CREATE TABLE finished_releases (
     finished_at timestamp with time zone DEFAULT now() NOT NULL
 );
 
+CREATE TABLE form_confirmations (
+    id uuid NOT NULL,
+    number text NOT NULL,
+    document text NOT NULL,
+    sequence integer NOT NULL,
+    at timestamp with time zone NOT NULL,
+    is_current boolean NOT NULL,
+    content bytea NOT NULL
+);
+
 CREATE TABLE form_drafts (
     department text NOT NULL,
     file text NOT NULL,
@@ -1559,7 +1569,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0135');
+INSERT INTO alembic_version VALUES ('0136');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1791,6 +1801,12 @@ ALTER TABLE ONLY findings
 
 ALTER TABLE ONLY finished_releases
     ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
+
+ALTER TABLE ONLY form_confirmations
+    ADD CONSTRAINT form_confirmations_number_sequence_document_key UNIQUE (number, sequence, document);
+
+ALTER TABLE ONLY form_confirmations
+    ADD CONSTRAINT form_confirmations_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY form_drafts
     ADD CONSTRAINT form_drafts_pkey PRIMARY KEY (department, file);
@@ -2321,6 +2337,9 @@ ALTER TABLE ONLY evidence
 
 ALTER TABLE ONLY evidence_to_recheck
     ADD CONSTRAINT evidence_to_recheck_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
+
+ALTER TABLE ONLY form_confirmations
+    ADD CONSTRAINT form_confirmations_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY form_links
     ADD CONSTRAINT form_links_form_fkey FOREIGN KEY (form) REFERENCES checked_forms(id);

@@ -94,7 +94,7 @@ def _compile_document(code: str, own: dict[str, Any], service: ServiceContext, l
     if document.keys() & {"only_if", "only_within", "only_any", "for_each"}:
         document = {"required_then": document["required"]} | document | {"required": False}
     if document["source"] == "applicant":
-        if document_name_detection.is_form(name):
+        if document.get("filled_online") or document_name_detection.is_form(name):
             document.setdefault("is_form", True)
         # the 身份证 of a row is somebody else's
         if "for_each" not in document and meaning.is_own_id:
