@@ -42,6 +42,8 @@ class Proposal(Model):
     questions: tuple[ProposedQuestion, ...]
     statement: str = ""
     """The office's statement of truth, if the blank has one."""
+    signed_on_paper: bool = False
+    """Whether the editor demands a signed print, even if only the applicant signs."""
     pasted_documents: tuple[str, ...] = ()
     """The names of photos and copies that the blank wants pasted in. They become ordinary documents."""
     doubts: tuple[Doubt, ...] = ()

@@ -3,12 +3,13 @@
 from typing import Any, Final, Literal, TypedDict
 
 from chassis.domain.responses import LanguageText
+from onehall.contracts.responses.item_editing import Problem
 
 MAX_SERVICES: Final = 100
 """How many services one review covers, so that its check ends within the gateway's timeout."""
 
 FormState = Literal["unread", "unreadable", "draft", "submitted", "published"]
-FormAction = Literal["save", "discard", "submit", "take-back", "approve", "return", "unpublish"]
+FormAction = Literal["save", "undo", "discard", "submit", "take-back", "approve", "return", "unpublish"]
 """`take-back` ends a review, as for an item's draft. `unpublish` makes the form an upload again."""
 
 
@@ -62,24 +63,21 @@ class PaperFormList(TypedDict):
     pages: int
 
 
-class FormProblem(TypedDict):
-    """What keeps a form from being submitted."""
-
-    question: str | None
-    message: LanguageText
-
-
 class PaperFormView(FormSummary):
     proposal: dict[str, Any] | None
     """The `Proposal` of the draft, or else the published one."""
-    demands_paper: bool
+    published: dict[str, Any] | None
+    """The `Proposal` that the draft would replace."""
     is_signed_on_paper: bool
     """Whether the editor demands it, or somebody else signs."""
     services: list[CheckedService]
-    problems: list[FormProblem]
+    problems: list[Problem]
+    """The keys of a question's problem begin with `asks`, the code of its part, and its own."""
     actions: list[FormAction]
     reason: str
     """Why a reviewer has returned it."""
+    next_file: str
+    """The next file that the reader can check or review, if any. Saving does not look for it."""
 
 
 class PaperFormSample(TypedDict):
