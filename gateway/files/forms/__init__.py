@@ -1,0 +1,1 @@
+"""Reads the text and tables of blank forms from Word files."""
