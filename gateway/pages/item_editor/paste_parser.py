@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
-from collections.abc import Collection
 from typing import Any, Final
 
-from onehall.contracts.questions.unit_conversion import MONEY_IN_TITLE
+from gateway.questions.guessing import choice_code, guess_kind
 from onehall.contracts.responses.item_editing import new_code
 
 _BOXES: Final = "□☐☑○◯"
@@ -21,33 +19,6 @@ _LABELS_AND_BLANKS: Final = re.compile(r"(?!.*(?:[必选不]填|[单多]选))(?:
 _END_OF_TITLE: Final = re.compile(rf"(?<![(（]单位)[:：]|\t|(?=[{_BOXES}])")
 _OPTIONAL: Final = "选填|可不填|非必填"
 _ON_HELD_LICENCE: Final = re.compile("变更|延[续期]|续期|注销|[补换][办发证领]")
-_COUNTED: Final = (*"人个台间天份户套辆张次岁月", "个月")
-_UNIT: Final = re.compile(
-    r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
-    rf"|{'|'.join(_COUNTED)})[)）]$"
-)
-_KINDS: Final = {
-    "^(是否|有无|能否)|是否|吗[?？]?$": {"kind": "yes-no"},
-    "身份证号|身份号码": {"kind": "id-number"},
-    "信用代码": {"kind": "credit-code"},
-    "电话|手机": {"kind": "phone"},
-    "邮箱|电子邮件": {"kind": "email"},
-    "邮编|邮政编码": {"kind": "postal-code"},
-    "银行卡号": {"kind": "bank-card"},
-    "银行账号|收款账号": {"kind": "bank-account"},
-    "开户银?行$": {"list": "banks"},
-    "国籍|国家$": {"list": "countries"},
-    "民族$": {"kind": "ethnicity"},
-    "起止年月$": {"kind": "month-period"},
-    "年月$|月份$": {"kind": "month"},
-    "起止|期限$|租期$": {"kind": "period"},
-    "日期$|时间$|有效期至$": {"kind": "date"},
-    "额$|资本$|资金$|收入$|费用$|租金$|预算$": {"kind": "amount"},
-    "面积$|长度$|宽度$|重量$": {"kind": "decimal"},
-    "数量?$|年龄$": {"kind": "number"},
-    "说明$|理由$|原因$|范围$|备注$|内容$|简历$": {"kind": "long-text"},
-}
-"""The first pattern that a title matches gives its kind."""
 
 
 def lines_of(text: str) -> list[str]:
@@ -94,7 +65,7 @@ def question_in(line: str) -> dict[str, Any]:
         question["choices"] = {choice_code(label): label for label in labels if label != "其他"}
         question |= {key: True for key, is_set in (("several", is_several), ("other", "其他" in labels)) if is_set}
     else:
-        question |= _guess(question["title"]) | ({"hint": entries[0]} if entries else {})
+        question |= guess_kind(question["title"]) | ({"hint": entries[0]} if entries else {})
     return question | ({"optional": True} if is_optional else {})
 
 
@@ -117,12 +88,6 @@ def _table_in(line: str) -> dict[str, Any]:
     return {"title": title, "rows": columns} | ({"optional": True} if is_optional else {})
 
 
-def choice_code(label: str, taken: Collection[str] = ()) -> str:
-    """The code follows from the label, so that a line which is cut and pasted between two saves gets it back."""
-    code = "c" + hashlib.sha256(label.encode()).hexdigest()[:12]
-    return new_code("c") if code in taken else code
-
-
 def entries_in(text: str) -> list[str]:
     # other commas are those of a sentence
     if re.fullmatch(r"\w{1,4}(?:[，,] ?\w{1,4}){2,}", without_note(text, f"必填|{_OPTIONAL}")[0]):
@@ -130,12 +95,3 @@ def entries_in(text: str) -> list[str]:
     has_cells = re.search(rf"[{_BOXES}\t]", text.strip())
     separator = rf"[{_BOXES}\t]" if has_cells else r"[、/；;](?![^(（)）]{0,100}[)）])"
     return [entry for each in re.split(separator, text) if (entry := each.strip(" \u3000、；;，_"))]
-
-
-def _guess(title: str) -> dict[str, Any]:
-    if (money := MONEY_IN_TITLE.search(title)) and money.end() == len(title):
-        return {"title": title[: money.start()], "kind": "amount"} | ({} if money[1] == "元" else {"unit": money[1]})
-    if found := _UNIT.search(title):
-        kind = "number" if found[1] in _COUNTED else "decimal"
-        return {"title": title[: found.start()], "kind": kind, "unit": found[1]}
-    return next((dict(keys) for pattern, keys in _KINDS.items() if re.search(pattern, title)), {})

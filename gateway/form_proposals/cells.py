@@ -1,0 +1,146 @@
+"""Reads the fields of a table: labels with a cell beside them, lists under a header, and matrices."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from chassis.domain.paper_forms.blank import BOX
+from gateway.form_proposals.fields import Condition, Field, Line, Place
+from gateway.form_proposals.grid import GridCell, Role
+from gateway.form_proposals.running_text import TextReader
+from gateway.form_proposals.words import PARTY, make_title
+
+_MAX_COLUMNS: Final = 25
+_ROW_NUMBER: Final = re.compile(r"[\d.、…()（）一二三四五六七八九十]{0,6}")
+_DIGIT_WIDTH: Final = 26
+_ROOMY_HEIGHT: Final = 70
+
+
+class TableReader:
+    def __init__(self, grid: Sequence[GridCell], lines: Mapping[GridCell, list[Line]]) -> None:
+        """`lines` has the cells that the applicant may fill in, with their text apart from signatures."""
+        self._grid = grid
+        self._lines = dict(lines)
+
+    def read(self) -> Iterator[Field]:
+        headers: dict[int, list[GridCell]] = defaultdict(list)
+        for node in self._grid:
+            if node.is_column_header:
+                headers[node.end_row].append(node)
+        for row in headers.values():
+            yield from self._read_columns(sorted(row, key=lambda header: header.cell.column))
+        yield from self._read_pairs()
+
+    def _read_pairs(self) -> Iterator[Field]:
+        labels: dict[GridCell, GridCell] = {}
+        readers: dict[GridCell, TextReader] = {}
+        for node in self._grid:
+            if node not in self._lines or not node.is_answer:
+                continue
+            label = node.left if node.left and node.left.is_label else None
+            if not label and node.left and BOX in node.text:
+                label = labels.get(node.left)
+            if label is None:
+                yield from TextReader().read(self._lines[node])
+                continue
+            labels[node] = label
+            if node.role is Role.ENTRY:
+                yield from readers.setdefault(label, TextReader(label.text)).read(self._lines[node])
+            elif label.right is node and not _ROW_NUMBER.fullmatch(label.text):
+                yield from self._read_cell(node, label.text)
+
+    def _read_cell(self, node: GridCell, label: str) -> list[Field]:
+        lines = self._lines.pop(node, None)
+        if lines is None:
+            return []
+        if node.role is Role.ENTRY:
+            return list(TextReader(label).read(lines))
+        line = node.lines[0]
+        note = node.text.strip("_")
+        field = Field(label, line.paragraph, [Place(line.span(0, len(line.text)))], hint=note[1:-1])
+        field.is_roomy = node.height >= _ROOMY_HEIGHT or len(node.lines) > 3
+        if node.right and not node.right.text and max(node.width, node.right.width) < _DIGIT_WIDTH:
+            field.places = []
+            field.doubt = "no-place"
+        return [field]
+
+    def _read_columns(self, headers: list[GridCell]) -> Iterator[Field]:
+        rows = list(_iter_rows(headers))
+        if len(headers) == 1 and not (headers[0].left and headers[0].left.is_label and len(rows) > 1):
+            if rows and not _find_row_label(rows[0][0], headers[0]):
+                yield from self._read_cell(rows[0][0], headers[0].text)
+            return
+        titles = [_title_column(header) for header in headers]
+        unnamed = []
+        corner = headers[0].left
+        ticked = Field(corner.text if corner else "事项", headers[0].lines[0].paragraph, kind="several")
+        for row in rows:
+            if label := _find_row_label(row[0], headers[0]):
+                yield from self._read_named_row(label, row, titles, ticked)
+            else:
+                unnamed.append(row)
+        if ticked.places:
+            yield ticked
+        if len(unnamed) > 1 and len(headers) <= _MAX_COLUMNS:
+            yield from self._read_list(unnamed, titles)
+            return
+        for row in unnamed:
+            for node, title in zip(row, titles, strict=True):
+                yield from self._read_cell(node, title)
+
+    def _read_named_row(
+        self, label: GridCell, row: list[GridCell], titles: list[str], ticked: Field
+    ) -> Iterator[Field]:
+        name = make_title(label.text)
+        condition = None
+        if label.text.startswith(BOX) and self._lines.pop(label, None):
+            line = next(line for line in label.lines if BOX in line.text)
+            ticked.places.append(Place(line.cut(line.text.index(BOX)).span(0, 1), name))
+            condition = Condition(ticked, name)
+        for node, title in zip(row, titles, strict=True):
+            separator = "" if PARTY.fullmatch(name) or name in ("本人", "申请人") else "："
+            for field in self._read_cell(node, f"{name}{separator}{title}"):
+                field.condition = field.condition or condition
+                field.is_optional = field.condition is None
+                yield field
+
+    def _read_list(self, rows: list[list[GridCell]], titles: list[str]) -> Iterator[Field]:
+        columns: dict[tuple[int, str], Field] = {}
+        for number, row in enumerate(rows):
+            for index, (node, title) in enumerate(zip(row, titles, strict=True)):
+                for field in self._read_cell(node, title):
+                    if title == "序号" or field.condition or len(columns) > _MAX_COLUMNS:
+                        continue
+                    column = columns.setdefault((index, field.label), replace(field, places=[], is_roomy=False))
+                    column.places += [replace(place, row=number) for place in field.places]
+        if found := list(columns.values()):
+            yield Field("", found[0].paragraph, columns=found)
+
+
+def _iter_rows(headers: list[GridCell]) -> Iterator[list[GridCell]]:
+    row = headers
+    while True:
+        below = [node.below for node in row if node.below]
+        if len(below) < len(row) or not all(node.is_answer or node.text in "——/" for node in below):
+            return
+        yield below
+        row = below
+
+
+def _find_row_label(first: GridCell, header: GridCell) -> GridCell | None:
+    label = first.left
+    if label is None or label.cell.row < header.end_row or _ROW_NUMBER.fullmatch(make_title(label.text)):
+        return None
+    return label if label.end_row == first.end_row and label.cell.row == first.cell.row else None
+
+
+def _title_column(header: GridCell) -> str:
+    upper = header.above
+    if upper and upper.is_label and upper.width > header.width and not upper.has_answer_beside:
+        if upper.right or (upper.left and upper.left.end_row <= header.end_row):
+            return make_title(upper.text) + header.text
+    return header.text

@@ -1,0 +1,150 @@
+"""Collects what a blank asks for: fields, signatures, statements of truth, and documents to paste in."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise, takewhile
+from typing import Final
+
+from chassis.domain.paper_forms.layout import Signature
+from gateway.form_proposals import words
+from gateway.form_proposals.cells import TableReader
+from gateway.form_proposals.fields import Field, Line
+from gateway.form_proposals.gaps import iter_gaps
+from gateway.form_proposals.grid import GridCell, Role
+from gateway.form_proposals.outline import FORM_NAME, Outline
+from gateway.form_proposals.running_text import TextReader
+from gateway.form_proposals.signatures import SignatureReader, is_date_label, is_signature_label
+
+_STATEMENT: Final = re.compile("真实|属实|法律责任|(?:承诺|声明|保证)(?:如下|：)")
+_FOOTNOTE: Final = re.compile("[(（]?(?:备?注|(?:填[表写])?说明|注意事项)：[^_]|注：$")
+_NO_QUESTION: Final = re.compile("^(?:编号|序号|N[Oo]|.{0,6}(?:承诺|声明|抄录)书?)$")
+
+
+@dataclass(slots=True)
+class Contents:
+    outline: Outline
+    fields: list[Field] = field(default_factory=list)
+    signatures: list[Signature] = field(default_factory=list)
+    statements: dict[int, str] = field(default_factory=dict)
+    """By their first paragraph."""
+    pasted_documents: list[str] = field(default_factory=list)
+
+
+def read_contents(outline: Outline) -> Contents:
+    contents = Contents(outline)
+    for passage in outline.passages:
+        if lines := _read_area(contents, passage):
+            heading = outline.positions[lines[0].paragraph].section.heading
+            contents.fields += TextReader(heading="" if FORM_NAME.search(heading) else heading).read(lines)
+    for grid in outline.grids:
+        signed = _read_signature_cells(contents, grid)
+        cells = {node: _read_area(contents, node.lines) for node in grid if node not in signed}
+        contents.fields += TableReader(grid, {node: lines for node, lines in cells.items() if lines}).read()
+    contents.fields = sorted(filter(_is_question, contents.fields), key=lambda found: found.paragraph)
+    contents.signatures.sort(key=lambda signature: signature.span.paragraph)
+    return contents
+
+
+def _is_question(found: Field) -> bool:
+    if found.condition and not _is_question(found.condition.field):
+        return False
+    return not words.is_for_office(found.label) and bool(
+        found.choices or not _NO_QUESTION.match(words.make_title(found.label))
+    )
+
+
+def _read_area(contents: Contents, lines: Sequence[Line]) -> list[Line]:
+    """Take what is no question out of a cell or a passage, and return the text that may have fields."""
+    if not lines:
+        return []
+    position = contents.outline.positions[lines[0].paragraph]
+    if position.section.use == "dropped":
+        return []
+    if position.cell and position.cell.role is Role.PASTED:
+        _add_pasted(contents, Line(lines[0].paragraph, position.cell.text))
+        return []
+    written = _without_footnotes(lines)
+    reader = SignatureReader(is_closing=position.section.use == "office")
+    rest: list[Line] = []
+    for line, following in pairwise([*written, Line(0, "")]):
+        text = words.compact(line.text)
+        if "贴" in text and words.PASTED.search(text) and len(text) <= words.MAX_LABEL:
+            _add_pasted(contents, line)
+        elif not (position.section.is_notes and words.NUMBERING.match(text)):
+            if _STATEMENT.search(text) or re.match("(?:日期：)?_*+年_*+月", words.compact(following.text)):
+                reader.is_closing = True
+            rest += reader.read(line)
+    contents.signatures += reader.signatures
+    if not position.section.is_asked:
+        return []
+    _add_statement(contents, rest)
+    if reader.signatures and position.cell and position.cell.role is Role.EMPTY:
+        return []
+    return rest if written else list(lines[:1] if not lines[0].text.strip() else ())
+
+
+def _without_footnotes(lines: Sequence[Line]) -> list[Line]:
+    kept = []
+    is_footnote = False
+    for line in lines:
+        if text := words.compact(line.text):
+            is_footnote = bool(_FOOTNOTE.match(text) or (is_footnote and words.NUMBERING.match(text)))
+            if not is_footnote:
+                kept.append(line)
+    return kept
+
+
+def _add_statement(contents: Contents, lines: Sequence[Line]) -> None:
+    prose = [line for line in lines if line.text.strip() and "□" not in line.text and not any(iter_gaps(line.text))]
+    first = next((index for index, line in enumerate(prose) if _STATEMENT.search(line.text)), None)
+    if first is None:
+        return
+    if not contents.outline.positions[prose[first].paragraph].cell:
+        prose = prose[first:]
+    texts = takewhile(lambda text: not re.match(r"附[件表]\d", text), (line.text.strip() for line in prose))
+    # typists break the lines of a sentence by hand
+    statement = re.sub(r"(?<![。；：;])\n(?![\d(（])", "", "\n".join(texts))
+    if len(statement) >= 8:
+        contents.statements[prose[0].paragraph] = statement
+
+
+def _add_pasted(contents: Contents, line: Line) -> None:
+    position = contents.outline.positions[line.paragraph]
+    name = re.sub("[()（）]|请|在?此处|[粘张]?贴[处栏页]?|处$", "", words.compact(line.text).partition("，")[0])
+    subject = words.make_subject(position.headings[-1])
+    if words.PARTY.search(subject) and not words.PARTY.search(name) and not FORM_NAME.search(subject):
+        name = subject + name
+    if name and position.section.is_asked:
+        contents.pasted_documents.append(name)
+
+
+def _read_signature_cells(contents: Contents, grid: Sequence[GridCell]) -> set[GridCell]:
+    """Add the signatures that have a cell of their own, and return the cells that they take."""
+    taken: set[GridCell] = set()
+    for node in grid:
+        if not node.is_label or not is_signature_label(node.text):
+            continue
+        for room in _list_rooms(node):
+            taken |= {node, room}
+            line = room.lines[0]
+            date = None
+            label = room.right
+            if label and is_date_label(label.text) and label.right and label.right.is_answer:
+                taken |= {label, label.right}
+                date = label.right.lines[-1].span(0, len(label.right.lines[-1].text))
+            contents.signatures.append(Signature(span=line.span(0, 0), label=node.text.rstrip("："), date=date))
+    return taken
+
+
+def _list_rooms(label: GridCell) -> list[GridCell]:
+    if label.right and label.right.is_answer:
+        return [label.right] if label.right.text.replace("_", "") in ("", "年月日") else []
+    rooms = []
+    room = label.below
+    while room and room.role is Role.EMPTY:
+        rooms.append(room)
+        room = room.below
+    return rooms

@@ -1,0 +1,67 @@
+"""What the rules find in a blank, before it gets its final title and code."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from chassis.domain.paper_forms.blank import Paragraph
+from chassis.domain.paper_forms.layout import Span
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    span: Span
+    choice: str | None = None
+    row: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    field: Field
+    choice: str
+
+
+@dataclass(eq=False, slots=True)
+class Field:
+    label: str
+    """As it is printed, with its notes."""
+    paragraph: int
+    places: list[Place] = field(default_factory=list)
+    columns: list[Field] = field(default_factory=list)
+    kind: str = ""
+    """Is set if the shape of the place shows it, as 年 月 日 does."""
+    unit: str = ""
+    hint: str = ""
+    listed: tuple[str, ...] = ()
+    """Choices that have no checkboxes."""
+    is_optional: bool = False
+    is_roomy: bool = False
+    condition: Condition | None = None
+    doubt: str = ""
+    title: str = ""
+    owner: str = ""
+    """Whose fact it is, if the blank names somebody who need not be the applicant."""
+    known: str = ""
+
+    @property
+    def choices(self) -> list[str]:
+        return list(dict.fromkeys(self.listed or (place.choice for place in self.places if place.choice)))
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A paragraph, or a piece of one that begins at `offset`."""
+
+    paragraph: int
+    text: str
+    offset: int = 0
+
+    @classmethod
+    def from_paragraph(cls, paragraph: Paragraph) -> Line:
+        return cls(paragraph.id, paragraph.text.replace("＿", "_").replace(":", "："))
+
+    def span(self, start: int, end: int) -> Span:
+        return Span(paragraph=self.paragraph, start=self.offset + start, end=self.offset + end)
+
+    def cut(self, start: int, end: int | None = None) -> Line:
+        return Line(self.paragraph, self.text[start:end], self.offset + start)

@@ -1,0 +1,151 @@
+"""A table's cells with their neighbours, and what each is for."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from enum import Enum, auto
+
+from chassis.domain.paper_forms.blank import BOX, Cell, Paragraph, Table
+from gateway.form_proposals.fields import Line
+from gateway.form_proposals.gaps import is_address, iter_gaps
+from gateway.form_proposals.words import MAX_LABEL, NOTE, PASTED, UNIT, compact, make_title
+
+
+class Role(Enum):
+    EMPTY = auto()
+    """It may have an instruction in brackets."""
+    ENTRY = auto()
+    """It has gaps or checkboxes."""
+    LABEL = auto()
+    HEADING = auto()
+    PASTED = auto()
+    PROSE = auto()
+
+
+@dataclass(eq=False, repr=False, slots=True)
+class GridCell:
+    cell: Cell
+    lines: list[Line]
+    text: str
+    width: float
+    height: float
+    role: Role = Role.PROSE
+    left: GridCell | None = None
+    right: GridCell | None = None
+    above: GridCell | None = None
+    below: GridCell | None = None
+    """Only a cell of the same columns."""
+    groups: list[GridCell] = field(default_factory=list)
+    """The labels further left that cover several fields, the outermost first."""
+
+    @property
+    def end_row(self) -> int:
+        return self.cell.row + self.cell.row_span
+
+    @property
+    def is_answer(self) -> bool:
+        return self.role in (Role.EMPTY, Role.ENTRY)
+
+    @property
+    def is_label(self) -> bool:
+        return self.role is Role.LABEL
+
+    @property
+    def has_answer_beside(self) -> bool:
+        return self.right is not None and self.right.is_answer
+
+    @property
+    def is_column_header(self) -> bool:
+        return self.is_label and not self.has_answer_beside and self.below is not None and self.below.is_answer
+
+    @property
+    def is_group(self) -> bool:
+        if not self.is_label or self.right is None or self.is_column_header or self.text == "序号":
+            return False
+        return self.right.end_row < self.end_row or (self.right.is_label and self.right.has_answer_beside)
+
+
+def build_grid(table: Table) -> list[GridCell]:
+    grid = [_measure(cell, table) for cell in table.cells]
+    grid = _without_margin(grid)
+    starts = {(node.cell.row, node.cell.column): node for node in grid}
+    for node in grid:
+        cell = node.cell
+        end_column = cell.column + cell.column_span
+        node.right = starts.get((cell.row, end_column))
+        for row in range(cell.row, min(node.end_row, len(table.heights))):
+            if neighbour := starts.get((row, end_column)):
+                neighbour.left = node
+        for column in range(cell.column, min(end_column, len(table.widths))):
+            if neighbour := starts.get((node.end_row, column)):
+                neighbour.above = node
+                if _is_aligned(node, neighbour):
+                    node.below = neighbour
+        node.role = _find_role(node)
+    for node in grid:
+        _inherit_groups(node)
+    return grid
+
+
+def _measure(cell: Cell, table: Table) -> GridCell:
+    lines = [Line.from_paragraph(block) for block in cell.blocks if isinstance(block, Paragraph)]
+    width = sum(table.widths[cell.column : cell.column + cell.column_span])
+    height = sum(table.heights[cell.row : cell.row + cell.row_span])
+    return GridCell(cell, lines, compact("".join(line.text for line in lines)), width, height)
+
+
+def _without_margin(grid: list[GridCell]) -> list[GridCell]:
+    """An empty first column only indents the table."""
+    if any(node.text or len(node.lines) < len(node.cell.blocks) for node in grid if node.cell.column == 0):
+        return grid
+    return [node for node in grid if node.cell.column] or grid
+
+
+def _is_aligned(upper: GridCell, lower: GridCell) -> bool:
+    """Lines that were drawn with the mouse miss each other by a few points."""
+    return abs(upper.width - lower.width) < 6 and lower.cell.column - upper.cell.column < max(
+        1, upper.cell.column_span - 1
+    )
+
+
+def _find_role(node: GridCell) -> Role:
+    text = node.text
+    if len(node.lines) < len(node.cell.blocks):
+        return Role.PROSE
+    if len(text) <= MAX_LABEL and PASTED.search(text) and not re.search("[_：□]", text):
+        return Role.PASTED
+    if (
+        re.fullmatch(rf"[(（]?(?:{UNIT}|年月日?|.{{0,8}}[章字名][)）])[)）]?", text)
+        and not make_title(text)[3:]
+        and node.left
+    ):
+        return Role.ENTRY
+    if not text.strip("_") or NOTE.fullmatch(text):
+        return Role.EMPTY
+    is_short = 0 < len(make_title(text)) <= MAX_LABEL and "。" not in make_title(text) and not text.endswith("。")
+    is_before_empty = node.right is not None and not node.right.text and not (node.left and node.left.is_label)
+    if is_short and is_before_empty and not re.search("[_□]|^年月", text[text.startswith(BOX) :]):
+        return Role.LABEL
+    if BOX in text or _has_gaps(node):
+        return Role.ENTRY
+    return Role.LABEL if is_short else Role.PROSE
+
+
+def _has_gaps(node: GridCell) -> bool:
+    if node.text.endswith("：") and node.right and not node.right.text:
+        return False
+    # a label that is written downwards or spread out has units by chance: 申 请 人, 出 生 年 月
+    written = " ".join(line.text for line in node.lines)
+    if re.fullmatch(r"[^\W_年自从至共省市\d][^\W_]{1,20}", node.text) and not re.search(r"\w\w\s{3,99}\w", written):
+        return False
+    return any(is_address(line.text) or any(iter_gaps(line.text)) for line in node.lines)
+
+
+def _inherit_groups(node: GridCell) -> None:
+    if node.left is None:
+        return
+    groups = [*node.left.groups, node.left] if node.left.is_group else node.left.groups
+    if node.is_group and node.left.is_answer:
+        groups = [group for group in groups if group.cell.row_span > node.cell.row_span]
+    node.groups = groups[:4]

@@ -1,0 +1,92 @@
+"""Marks the fields that surely ask for a fact of the applicant or their company. A wrong mark costs more than none."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from gateway.form_proposals.fields import Field
+from gateway.form_proposals.outline import Outline
+from gateway.form_proposals.titles import list_subjects
+from gateway.form_proposals.words import make_title
+
+_OF_PERSON: Final = {
+    "name": "姓名",
+    "id-number": "(?:[公居]民)?身份证?件?号码?(?:（社会保障号码?）)?|证件号码?",
+    "phone": "(?:联系|移动)?(?:电话|手机)(?:号码?)?|联系方式",
+    "mail": "(?:电子)?邮箱",
+    "birth-date": "出生(?:日期|年月日)",
+    "sex": "性别",
+    "age": "年龄",
+    "address": "(?:家庭|现)?住址|现?居住地址?|常住地址",
+    "registered-address": "户[籍口](?:地址|所在地)",
+    "postal-address": "通[讯信]地址",
+    "employer": "工作单位",
+}
+_OF_COMPANY: Final = {
+    "company-name": "(?:申[请报])?(?:企业|公司|单位|机构)(?:名称|全称)|申[请报](?:单位|企业)",
+    "credit-code": "(?:企业|公司|单位)?(?:注册号/)?(?:统一)?社会信用代码",
+    "company-address": "(?:企业|公司)?(?:住所|注册地址)",
+    "representative": "(?:法定代表人|法人代表)(?:姓名)?",
+}
+_SELF: Final = re.compile("^(?:申[请报领]人|本人|个人)")
+_OWN_SUBJECT: Final = re.compile("申[请报领]人?|本人|个人|(?:申[请报])?(?:企业|公司|单位|机构)")
+_ABOUT_OTHERS: Final = re.compile(
+    "死亡|丧葬|抚恤|遗[属体]|火化|儿|出生|子女|学生|入[学园]|转学|未成年|工伤|收养|[员人]信息"
+)
+_FOUNDING: Final = re.compile("设立|开办|开业|名称预先")
+
+
+def mark_known_facts(fields: Sequence[Field], outline: Outline) -> None:
+    own = [field for field in fields if _is_own(field, outline)]
+    # a form begins with whom it is about: on a person's form, 单位名称 is the employer
+    first = next((field for field in own if re.search("姓名|名称|全称|^申[请报](?:人|单位|企业)$", field.title)), None)
+    if first and re.search("姓名|人$", first.title):
+        _mark_person(own, outline)
+    elif first and not _FOUNDING.search(outline.title) and not any(_find_fact(f.title, {"name": "姓名"}) for f in own):
+        _mark_once([(field, _find_fact(field.title, _OF_COMPANY)) for field in own])
+    for field in fields:
+        # the catalogue refuses these beside the applicant's facts unless they are marked
+        if (
+            not field.known
+            and not field.columns
+            and re.search("出生日期|出生年月|生日|邮箱|邮件|(?i:e-?mail)", field.title)
+        ):
+            field.known = "somebody-else"
+
+
+def _is_own(field: Field, outline: Outline) -> bool:
+    if field.columns or field.condition or field.owner not in ("", "法定代表人", "法人代表"):
+        return False
+    return all(map(_OWN_SUBJECT.fullmatch, list_subjects(outline.positions[field.paragraph], field)))
+
+
+def _mark_person(fields: Sequence[Field], outline: Outline) -> None:
+    facts = []
+    is_applicant = not _ABOUT_OTHERS.search(outline.title) and not any(
+        re.fullmatch("申[请报领]人(?:姓名)?", make_title(field.label)) for field in fields
+    )
+    for field in fields:
+        subjects = list_subjects(outline.positions[field.paragraph], field)
+        title = _SELF.sub("", field.title) or "姓名"
+        if any(map(_SELF.match, [field.title, *subjects])):
+            is_applicant = True
+        elif re.search(".姓名|姓名.|名称", title) and not re.search("银行|开户", title):
+            is_applicant = False
+        if is_applicant:
+            facts.append((field, _find_fact(title, _OF_PERSON)))
+    _mark_once(facts)
+
+
+def _find_fact(title: str, patterns: Mapping[str, str]) -> str:
+    return next((fact for fact, pattern in patterns.items() if re.fullmatch(pattern, title)), "")
+
+
+def _mark_once(facts: Sequence[tuple[Field, str]]) -> None:
+    marked = set()
+    for field, fact in facts:
+        fits = field.choices in ([], ["男", "女"]) and field.kind in ("", "text", "date")
+        if fact not in marked and fits:
+            field.known = fact
+            marked.add(fact)

@@ -1,0 +1,112 @@
+"""Gives each field a title that is clear without the paper around it: whose phone, and which address."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+from gateway.form_proposals.fields import Field
+from gateway.form_proposals.outline import FORM_NAME, Outline, Position
+from gateway.form_proposals.words import PARTY, make_subject, make_title, strip_notes
+
+_PERSONAL: Final = re.compile(
+    "姓名(?:或名称)?|性别|民族|国籍|年龄|职[务称业]|学历|文化程度|政治面貌|出生(?:日期|年月日?)|工作单位"
+    "|(?:[公居]民|有效)?(?:身份证?件?|证[件照])(?:号码?|类型|种类|名称)|(?:联系|固定|移动|办公)?(?:电话|手机)(?:号码?)?|联系方式"
+)
+_GENERAL: Final = re.compile(
+    "名称|单位名称|.{0,3}[地住]址|住所|户籍.{0,3}|邮编|邮政编码|(?:电子)?邮箱|传真|注册号|.{0,4}信用代码|资质.{0,4}"
+    "|法定代表人.{0,4}|(?:项目)?负责人|联系人|代理.{1,4}|成员"
+)
+_VAGUE: Final = re.compile(
+    "名称|成员|负责人|日期|时间|编号|号码|类[型别]|数量|金额|事项|其[他它]|[合小]计|[大小]写|变更[前后]|."
+)
+
+
+def name_fields(fields: Sequence[Field], outline: Outline) -> None:
+    previous: Field | None = None
+    for field in fields:
+        position = outline.positions[field.paragraph]
+        subjects = list_subjects(position, field)
+        field.title = _make_own_title(field, position)
+        party = next((subject for subject in reversed(subjects) if PARTY.search(subject)), "")
+        plain = strip_notes(field.label)
+        if previous and previous.owner and _PERSONAL.fullmatch(plain) and _continues(previous, field, outline):
+            party = previous.owner
+        if party and (_PERSONAL.fullmatch(plain) or _GENERAL.fullmatch(plain)):
+            field.title = _join(party, field.title)
+        elif subjects and _VAGUE.fullmatch(plain):
+            field.title = _join(subjects[-1], field.title)
+        named = list(PARTY.finditer(field.title))
+        field.owner = party
+        if named and not _PERSONAL.fullmatch(plain):
+            field.owner = field.title[: named[-1].end()]
+        previous = field
+        for column in field.columns:
+            column.title = make_title(column.label) or "内容"
+        _number_repeats(field.columns)
+    counts = Counter(field.title for field in fields)
+    for field in fields:
+        if counts[field.title] > 1 and (subjects := list_subjects(outline.positions[field.paragraph], field)):
+            field.title = _join(subjects[-1], field.title)
+    _number_repeats(fields)
+
+
+def list_subjects(position: Position, field: Field) -> list[str]:
+    """Return whom or what the headings above a field are about, the outermost first."""
+    subjects = [make_subject(heading) for heading in position.headings if heading != field.label]
+    cell = position.cell
+    if cell and cell.left and cell.left.is_label and "：" in cell.text and cell.left.text != field.label:
+        subjects.append(make_subject(cell.left.text))
+    return [subject for subject in subjects if subject and not FORM_NAME.search(strip_notes(subject))]
+
+
+def make_distinct(titles: Iterable[str]) -> list[str]:
+    counts: Counter[str] = Counter()
+    distinct: dict[str, None] = {}
+    for title in titles:
+        candidate = title
+        while candidate in distinct:
+            counts[title] += 1
+            candidate = f"{title}（{counts[title] + 1}）"
+        distinct[candidate] = None
+    return list(distinct)
+
+
+def _make_own_title(field: Field, position: Position) -> str:
+    title = make_title(field.label)
+    if field.columns:
+        heading = make_title(position.headings[-1])
+        if len(heading) > 2 and not re.search("(?:申[请报]|登记|审批|备案)[表书]|^基本", heading):
+            return heading.removesuffix("表")
+        return re.sub("(?<=..)(?:姓名|名称)$", "", make_title(field.columns[0].label)) + "明细"
+    if len(field.choices) == 1 and field.choices != ["是"]:
+        return f"{title}：{field.choices[0]}"
+    return title[-100:] or "内容"
+
+
+def _continues(previous: Field, field: Field, outline: Outline) -> bool:
+    """In 配偶姓名 | 身份证号 | 电话, all three are the spouse's."""
+    before = outline.positions[previous.paragraph]
+    here = outline.positions[field.paragraph]
+    if previous.columns or before.headings != here.headings or strip_notes(field.label) == "姓名":
+        return False
+    rest = strip_notes(previous.title.removeprefix(previous.owner))
+    if before.cell and here.cell and before.cell.cell.row == here.cell.cell.row:
+        return True
+    return bool(_PERSONAL.fullmatch(rest)) or (not rest and "单位" not in previous.owner)
+
+
+def _join(subject: str, title: str) -> str:
+    if subject in title:
+        return title
+    return subject + title.removeprefix(subject[-2:])
+
+
+def _number_repeats(fields: Sequence[Field]) -> None:
+    for field, title in zip(fields, make_distinct(field.title for field in fields), strict=True):
+        if title != field.title:
+            field.title = title
+            field.doubt = "repeated"
+            field.is_optional = True
