@@ -16,6 +16,8 @@ class Part(Model):
     title: str
     paragraphs: tuple[int, ...]
     use: Literal["applicant", "office", "dropped"] = "applicant"
+    condition: dict[str, Any] | None = None
+    """The `if` of its section, such as the situation in which it is filled in."""
 
 
 class ProposedQuestion(Model):
