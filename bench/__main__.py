@@ -31,6 +31,7 @@ from bench import (
     costs_file,
     event_latency,
     filing_cost,
+    form_prints,
     hall_queue,
     large_database,
     logins,
@@ -104,9 +105,10 @@ def main() -> None:
 
 
 def report_rules(table: Table, state: Path) -> None:
-    """Measure what needs no platform: the check of access tokens, and the catalogue."""
+    """Measure what needs no platform: the check of access tokens, the catalogue, and prints of forms."""
     table.fill("access tokens", 300, token_results)
     table.fill("catalogue", 300, catalogue_results)
+    table.fill("prints", 300, form_prints.measure)
 
 
 def report_start(table: Table, state: Path) -> None:

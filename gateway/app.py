@@ -34,6 +34,7 @@ from gateway.files.service import Files
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.files.virus_scanner import Clamd, NoScanner
+from gateway.form_prints.printer import FormPrinter
 from gateway.home_picture import HomePicture
 from gateway.http.client_ip import ClientIpMiddleware
 from gateway.http.cors import CorsMiddleware
@@ -46,6 +47,7 @@ from gateway.monitoring.poller import Poller
 from gateway.pages.archive.pdf_content import describe_pdfs
 from gateway.pages.auth import oauth_endpoints
 from gateway.pages.cases.worklist import COUNTS_SECONDS
+from gateway.pages.forms.printed_answers import list_printed_answers
 from gateway.pages.routes import ROUTERS
 from gateway.problems import SERVICE_ERRORS
 from gateway.rpc import Rpc
@@ -185,6 +187,7 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.site_pictures = SitePictures(rpc)
     app.state.describe_case_file = describe_pdfs
     app.state.zone = ZoneInfo(settings.time_zone)
+    app.state.form_printer = FormPrinter(app.state.zone, list_printed_answers)
 
 
 def _handle_errors(app: FastAPI) -> None:

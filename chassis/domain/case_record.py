@@ -7,6 +7,8 @@ from typing import Annotated, Any, Final, Literal, NotRequired
 # pydantic cannot read the class of Python 3.11
 from typing_extensions import TypedDict
 
+from chassis.domain.responses.form_prints import FormPrint
+
 SCHEMA_VERSION: Final = 1
 
 Texts = dict[str, str]
@@ -329,6 +331,8 @@ class Export(TypedDict):
     service: dict[str, Any]
     stored: dict[str, StoredFile]
     printed: dict[str, dict[str, Any]]
+    forms: NotRequired[dict[str, FormPrint]]
+    """the confirmed forms by path, if there are any"""
 
 
 class EndedCase(TypedDict):

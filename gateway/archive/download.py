@@ -54,7 +54,12 @@ class Download:
         self._translate = CATALOGUES[language]
         self._zone = state.zone
         self._packer = Packer(
-            state.files.store, self._translate, self._zone, state.settings.base_url, state.describe_case_file
+            state.files.store,
+            self._translate,
+            self._zone,
+            state.settings.base_url,
+            state.describe_case_file,
+            state.form_printer,
         )
         self._zip = ZipStream(clock.now().astimezone(self._zone))
         self._staff_names: dict[str, str | None] = {}

@@ -21,6 +21,7 @@ from gateway.certificates.template_context import template_data
 from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.store import FileStore, ObjectTruncated, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
+from gateway.form_prints.printer import FormPrinter
 from gateway.i18n import Catalogue
 from onehall.contracts.release import VERSION
 
@@ -43,6 +44,7 @@ class Packer:
     base_url: str
     describe_pdfs: Callable[[Export, Catalogue, ZoneInfo], dict[str, dict[str, Any]]]
     """It returns the texts of each PDF by path. They come from the pages, which the API must not import."""
+    form_printer: FormPrinter
 
     async def pack(self, export: Export, bag: Bag) -> AsyncIterator[bytes]:
         """Yield the bag's part of the ZIP. The gaps that are found here are added to the export's records."""
@@ -52,6 +54,9 @@ class Packer:
         if internal:
             files += await self._check_files(internal, export)
         made = await self._render_copies(export)
+        for path, form in export.get("forms", {}).items():
+            made[path] = await self.form_printer.render(form)
+            _add_copy(record, path, form["document"], made[path])
         pdfs = await asyncio.to_thread(self.describe_pdfs, export, self.translate, self.zone)
         for path, data in pdfs.items():
             made[path] = await _render(data, _TEMPLATE)
@@ -115,20 +120,9 @@ class Packer:
             if number in included or number not in export["printed"]:
                 continue
             content = await self._render_copy(record, result, export["printed"][number])
-            file = File(
-                path=f"results/{number}-copy.pdf",
-                name=None,
-                origin="copy",
-                belongs_to=number,
-                at=record["exported_at"],
-                media_type="application/pdf",
-                length=len(content),
-                sha256=hashlib.sha256(content).hexdigest(),
-                is_removed=False,
-                is_included=True,
-            )
-            record["files"].append(file)
-            copies[file["path"]] = content
+            path = f"results/{number}-copy.pdf"
+            _add_copy(record, path, number, content)
+            copies[path] = content
         return copies
 
     async def _render_copy(self, record: CaseRecord, result: Result, printed: dict[str, Any]) -> bytes:
@@ -148,6 +142,22 @@ class Packer:
             return await photos.as_svg(self.store, photo)
         except (FileMissing, FileRefused):
             return None
+
+
+def _add_copy(record: CaseRecord, path: str, belongs_to: str, content: bytes) -> None:
+    file = File(
+        path=path,
+        name=None,
+        origin="copy",
+        belongs_to=belongs_to,
+        at=record["exported_at"],
+        media_type="application/pdf",
+        length=len(content),
+        sha256=hashlib.sha256(content).hexdigest(),
+        is_removed=False,
+        is_included=True,
+    )
+    record["files"].append(file)
 
 
 async def _render(data: dict[str, Any], *template: Path) -> bytes:

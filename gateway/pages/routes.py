@@ -100,6 +100,7 @@ from gateway.pages.documents import (
     bulk_blank_forms,
     evidence,
     evidence_requests,
+    form_prints,
     phone_upload,
     preview,
     resumable_uploads,
@@ -238,6 +239,7 @@ for prefix in ("", APP_CHANNEL.base, VISIT_CHANNEL.base):
     # not at a kiosk, since people do not stay there
     _add(live_updates.router, prefix)
     _add(receipts.router, prefix)
+    _add(form_prints.router, prefix)
     _add(bookings.router, prefix)
 _add(booking_list.router)
 for prefix in ("", APP_CHANNEL.base):

@@ -106,6 +106,7 @@ routes:
   GET /api/v1/cases/{number}/steps: {names: case}
   PUT /api/v1/cases/{number}/steps/{step}/record: {names: case, may: applicant clerk officers system, sends: {form: {}}}
   POST /api/v1/cases/{number}/steps/{step}/files: {names: case, may: applicant clerk officers system, sends: {file: scan.txt}}
+  GET /api/v1/cases/{number}/forms/{document}/print: {names: case, spared: its service has no form that is filled in online}
   GET /api/v1/cases/{number}/documents: {names: case}
   POST /api/v1/cases/{number}/documents: {names: case, may: applicant, sends: {file: scan.txt}}
   POST /api/v1/cases/{number}/declarations: {names: case, may: applicant, sends: {declarations: [x]}}
@@ -141,6 +142,7 @@ routes:
   POST /api/v1/drafts/{draft}/renewal: {names: draft draft-of-partner}
   POST /api/v1/drafts/{draft}/submission: {names: draft, sends: {declarations: []}}
   POST /api/v1/drafts/{draft}/evidence: {names: draft, sends: {documents: {unknown: null}}}
+  GET /api/v1/drafts/{draft}/forms/{document}/print: {names: draft, spared: its service has no form that is filled in online}
   GET /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner}
   PATCH /api/v1/drafts/{draft}/documents: {names: draft, sends: {absent: {}}}
   POST /api/v1/drafts/{draft}/documents: {names: draft draft-of-partner, sends: {file: scan.txt}}
@@ -228,6 +230,7 @@ routes:
   POST /cases/{number}/steps/{step}: {names: case}
   POST /cases/{number}/answer: {names: case, may: applicant clerks officers}
   POST /cases/{number}/notes: {names: case, may: clerks officers}
+  GET /cases/{number}/forms/{document}/print: {names: case, spared: its service has no form that is filled in online}
   POST /cases/{number}/documents/{document}: {names: case, may: applicant, sends: {file: scan.txt}}
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
   POST /cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: x}}
@@ -280,6 +283,8 @@ routes:
   # nobody here stands at a kiosk: `tests/e2e/channels/test_kiosk_filing.py` has who does
   GET /kiosk/sent/{number}: {names: case, may: ""}
   POST /kiosk/cases/{number}/correct/questions: {names: case-to-correct, may: ""}
+  POST /kiosk/cases/{number}/forms/{document}/print: {names: case, may: ""}
+  POST /kiosk/drafts/{draft}/forms/{document}/print: {names: draft, may: ""}
   POST /kiosk/print/results/{number}: {names: result, may: ""}
   POST /kiosk/print/receipts/{number}: {names: case, may: ""}
 
@@ -306,6 +311,7 @@ routes:
   POST /drafts/{draft}/questions/{group}: {names: draft, sends: {item: residence-permit}, tells: begun-by-its-page}
   GET /drafts/{draft}/rows/{group}: {names: draft, spared: its form has no rows}
   POST /drafts/{draft}/rows/{group}: {names: draft, spared: its form has no rows}
+  GET /drafts/{draft}/forms/{document}/print: {names: draft, spared: its service has no form that is filled in online}
   GET /drafts/{draft}/documents: {names: draft}
   POST /drafts/{draft}/documents: {names: draft}
   POST /drafts/{draft}/documents/{document}: {names: draft, sends: {file: scan.txt}}

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from itertools import pairwise
+from typing import Literal, Self
 
-from chassis.domain.paper_forms.blank import Blank, Model
+from pydantic import model_validator
+
+from chassis.domain.paper_forms.blank import Blank, Model, iter_paragraphs
 
 Signer = Literal["applicant", "other", "office"]
 
@@ -47,3 +50,18 @@ class Layout(Model):
     signatures: tuple[Signature, ...] = ()
     omitted: tuple[int, ...] = ()
     """The paragraphs of dropped parts, such as a filled-in sample. They are not printed."""
+
+    @model_validator(mode="after")
+    def _check_spans(self) -> Self:
+        lengths = {paragraph.id: len(paragraph.text) for paragraph in iter_paragraphs(self.blank.blocks)}
+        spans = [slot.span for slot in self.slots]
+        for signature in self.signatures:
+            spans += filter(None, [signature.span, signature.date])
+        spans.sort(key=lambda span: (span.paragraph, span.start, span.end))
+        for span in spans:
+            if not 0 <= span.start <= span.end <= lengths.get(span.paragraph, -1):
+                raise ValueError(f"a span is not inside paragraph {span.paragraph}")
+        for first, second in pairwise(spans):
+            if first.paragraph == second.paragraph and second.start < first.end:
+                raise ValueError(f"two spans overlap in paragraph {first.paragraph}")
+        return self

@@ -1,5 +1,5 @@
-"""Printing at a kiosk: one touch prints a certificate, a decision or a receipt. The browser only gets pictures of the
-pages, so it never opens or stores a file."""
+"""Printing at a kiosk: one touch prints a certificate, a decision, a receipt or a form. The browser only gets
+pictures of the pages, so it never opens or stores a file."""
 
 from __future__ import annotations
 
@@ -13,8 +13,10 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.form_prints import FormPrint
 from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
 from gateway.certificates.template_context import qr, script_of
+from gateway.form_prints.printer import get_document, get_printer
 from gateway.pages.cases import status_text
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
@@ -23,6 +25,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ActionNotAllowed
 
 router = APIRouter(prefix="/print")
+forms = APIRouter()
 
 MAX_LISTED: Final = 20
 SECONDS: Final = 20
@@ -74,6 +77,28 @@ async def print_receipt_of(page: ThisPage, number: str) -> Response:
     return _printing(page, await print_receipt(_receipt(page, file)))
 
 
+@forms.get("/drafts/{draft:code}/forms/{document:code}/print")
+@forms.post("/drafts/{draft:code}/forms/{document:code}/print")
+async def print_draft_form(page: ThisPage, draft: str, document: str) -> Response:
+    form = await page.call(cases.get_draft_print, draft, document)
+    return await _print_form(page, form, f"{page.channel.base}/drafts/{draft}")
+
+
+@forms.get("/cases/{number:code}/forms/{document:code}/print")
+@forms.post("/cases/{number:code}/forms/{document:code}/print")
+async def print_case_form(page: ThisPage, number: str, document: str) -> Response:
+    form = await page.call(cases.get_case_print, number, document)
+    return await _print_form(page, form, f"{page.channel.base}/cases/{number}")
+
+
+async def _print_form(page: Page, form: FormPrint, return_url: str) -> Response:
+    if page.request.method != "POST":
+        name = get_document(form).name
+        return page.render("kiosk/print_form.html", name=name, url=page.request.url.path, return_url=return_url)
+    await page.form()
+    return _printing(page, await get_printer(page.request).draw_pages(form), return_url=return_url)
+
+
 def _receipt(page: Page, file: CaseFile) -> dict[str, Any]:
     """Return the texts and data of the receipt for a case, as the template `receipt.typ` needs them."""
     translate, case = page.translate, file["case"]
@@ -104,12 +129,14 @@ def _rows(page: Page, case: CaseView, code: str | None, filed: date) -> list[lis
     ]
 
 
-def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = False) -> Response:
+def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = False, return_url: str = "") -> Response:
     """Respond with a page that prints these pictures as soon as it is loaded. The browser caches nothing of the page
     (`Cache-Control`), not even the pictures."""
+    next_url = return_url or f"{page.channel.base}/print"
     return page.render(
         "kiosk/sheets.html",
-        headers={"Cache-Control": "no-store", "Refresh": f"{SECONDS}; url={page.channel.base}/print"},
+        headers={"Cache-Control": "no-store", "Refresh": f"{SECONDS}; url={next_url}"},
+        return_url=return_url,
         sheets=list(map(_data_url, sheets)),
         is_in_other_language=is_in_other_language,
     )

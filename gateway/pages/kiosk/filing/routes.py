@@ -17,4 +17,5 @@ ROUTERS: Final = (
     corrections.router,
     confirmation.router,
     printing.router,
+    printing.forms,
 )

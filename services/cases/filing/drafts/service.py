@@ -23,6 +23,7 @@ from services.cases.filing.drafts import (
     offer_form,
     offers,
     prefill_invalidation,
+    prints,
     quick_filing,
     renewal,
 )
@@ -34,6 +35,7 @@ class DraftEntrypoints(CasesBase):
     list_drafts = rpc_of_filer(draft_queries.list_drafts)
     get_draft = rpc_of_filer(draft_queries.get_draft)
     list_documents = rpc_of_filer(draft_queries.list_documents)
+    get_draft_print = rpc_of_filer(prints.get_draft_print)
     save_draft = rpc_of_filer(prefill_invalidation.save_draft)
 
     @rpc

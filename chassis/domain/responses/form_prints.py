@@ -1,0 +1,20 @@
+"""What the gateway needs to print a form that is filled in online."""
+
+from typing import Any, TypedDict
+
+from chassis.domain.responses.confirmations import ConfirmationView
+
+
+class FormPrint(TypedDict):
+    item: dict[str, Any]
+    """the description of the version that was answered"""
+    document: str
+    layout: dict[str, Any] | None
+    answers: dict[str, Any]
+    is_masked: bool
+    number: str | None
+    """of the case; a draft has none"""
+    confirmation: ConfirmationView | None
+    """of exactly these answers"""
+    is_confirmed_by_applicant: bool
+    """whether the person who has confirmed is the one whom the form is about"""

@@ -1,0 +1,114 @@
+"""Turns the response of `cases` into a PDF. It is the office's document, so it is in Chinese for every reader."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Final, TypeVar
+from zoneinfo import ZoneInfo
+
+from starlette.requests import Request
+from starlette.responses import Response
+
+from chassis.domain.paper_forms.layout import Layout
+from chassis.domain.responses.form_prints import FormPrint
+from chassis.util import clock
+from gateway.certificates import pdf
+from gateway.certificates.download import HEADERS
+from gateway.files.download_names import attachment, build_file_name
+from gateway.form_prints.answers import PrintedAnswer
+from gateway.form_prints.template_context import TEMPLATE, PrintedConfirmation, Printout, template_data
+from gateway.http.head_requests import is_head, only_headers
+from gateway.i18n import CATALOGUES, Catalogue
+from onehall.contracts.questions.form import Document, Form
+
+T = TypeVar("T")
+
+PDF: Final = "application/pdf"
+LANGUAGE: Final = "zh-Hans"
+_thread: Final = ThreadPoolExecutor(1, thread_name_prefix="form-prints")
+"""A form with 200 rows takes seconds, so it stays out of the thread in which certificates are printed."""
+
+
+@dataclass(frozen=True, slots=True)
+class FormPrinter:
+    zone: ZoneInfo
+    list_answers: Callable[[dict[str, Any], dict[str, Any], Catalogue], list[PrintedAnswer]]
+    """It words the answers of an item. That is the work of the pages, which the API must not import."""
+
+    async def download(self, form: FormPrint) -> Response:
+        if is_head():
+            return only_headers(media_type=PDF, headers=HEADERS)
+        title = CATALOGUES[LANGUAGE].pick(get_document(form).name)
+        saved = attachment(build_file_name(title, form["number"] or "", extension="pdf"), "form.pdf")
+        return Response(await self.render(form), media_type=PDF, headers=HEADERS | {"Content-Disposition": saved})
+
+    async def render(self, form: FormPrint) -> bytes:
+        return await _in_thread(lambda: pdf.render(self._describe(form), TEMPLATE))
+
+    async def draw_pages(self, form: FormPrint) -> list[bytes]:
+        """Return a PNG of each page."""
+        _, pages = await _in_thread(lambda: pdf.render_with_page_images(self._describe(form), TEMPLATE))
+        return pages
+
+    def _describe(self, form: FormPrint) -> dict[str, Any]:
+        t = CATALOGUES[LANGUAGE]
+        document = get_document(form)
+        layout = Layout.model_validate(form["layout"]) if form["layout"] else None
+        foreign = _list_foreign_questions(form, layout)
+        answers = self.list_answers(form["item"], form["answers"], t)
+        footer = [t.pick(document.name), form["number"]]
+        if confirmation := form["confirmation"]:
+            at = datetime.fromisoformat(confirmation["at"])
+            statement = confirmation["statement"]
+        else:
+            at = clock.now()
+            statement = document.statement
+            footer.append(t("form-print.printed-at", at=t.moment(at.isoformat(), self.zone)))
+        if form["is_masked"]:
+            footer.append(t("form-print.masked"))
+        printout = Printout(
+            title=t.pick(document.name),
+            footer=" · ".join(filter(None, footer)),
+            day=at.astimezone(self.zone).date(),
+            answers=[answer for answer in answers if answer.key.question not in foreign],
+            layout=layout,
+            statement=t.pick(statement),
+            confirmation=self._describe_confirmation(form, t),
+        )
+        return template_data(printout, t)
+
+    def _describe_confirmation(self, form: FormPrint, t: Catalogue) -> PrintedConfirmation | None:
+        confirmation = form["confirmation"]
+        if confirmation is None:
+            return None
+        is_by_applicant = form["is_confirmed_by_applicant"]
+        name = confirmation["name"] or t("form-print.no-name")
+        if not is_by_applicant:
+            name = t(f"form-print.by-{confirmation['capacity']}", name=name)
+        text = t("form-print.confirmed", name=name, at=t.moment(confirmation["at"], self.zone), number=form["number"])
+        return PrintedConfirmation(text, is_by_applicant)
+
+
+def get_printer(request: Request) -> FormPrinter:
+    printer: FormPrinter = request.app.state.form_printer
+    return printer
+
+
+def get_document(form: FormPrint) -> Document:
+    return next(document for document in Form.of(form["item"]).documents if document.code == form["document"])
+
+
+def _list_foreign_questions(form: FormPrint, layout: Layout | None) -> set[str]:
+    """Return the questions of the service's other forms. An employer who signs this one need not read those."""
+    foreign = {question for document in Form.of(form["item"]).documents for question in document.questions}
+    for slot in layout.slots if layout else ():
+        foreign -= {slot.question, f"{slot.question}_from", f"{slot.question}_to"}
+    return foreign.difference(get_document(form).questions)
+
+
+async def _in_thread(work: Callable[[], T]) -> T:
+    return await asyncio.get_running_loop().run_in_executor(_thread, work)

@@ -1,0 +1,23 @@
+"""Downloads of forms that are filled in online. A kiosk prints them (`gateway.pages.kiosk.filing.printing`)."""
+
+from __future__ import annotations
+
+from fastapi import APIRouter
+from starlette.responses import Response
+
+from gateway.form_prints.printer import get_printer
+from gateway.rpc_methods import cases
+from gateway.web.download_fallback import MayBeSaved
+from gateway.web.page import ThisPage
+
+router = APIRouter()
+
+
+@router.get("/drafts/{draft:code}/forms/{document:code}/print", dependencies=[MayBeSaved])
+async def download_draft_form(page: ThisPage, draft: str, document: str) -> Response:
+    return await get_printer(page.request).download(await page.call(cases.get_draft_print, draft, document))
+
+
+@router.get("/cases/{number:code}/forms/{document:code}/print", dependencies=[MayBeSaved])
+async def download_case_form(page: ThisPage, number: str, document: str) -> Response:
+    return await get_printer(page.request).download(await page.call(cases.get_case_print, number, document))

@@ -1,0 +1,90 @@
+"""The data for the print of a form. Nothing is stored: it follows from the item's version and the answers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from chassis.domain.name_comparison import is_same_name
+from chassis.domain.responses.form_prints import FormPrint
+from onehall.contracts import access
+from onehall.contracts.errors import NotFound
+from onehall.contracts.questions.form import Document
+from services.cases.catalogue.applicant_facts import NAME, OF_COMPANY, find_answer
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.paper_forms.layout_store import load_layout
+from services.cases.core import access_log, handler_id_masking
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction
+from services.cases.documents.confirmations import store
+from services.cases.documents.confirmations.domain import Confirmation, find_confirmation, hash_answers
+from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.case import Case
+
+
+def get_case_print(tx: Transaction, number: str, document: str, purpose: str | None = None) -> FormPrint:
+    """Return a form with the case's current answers. It has the readers and the access log of an uploaded file."""
+    found = cases.load_to_show(tx.session, number) if is_case_number(number) else None
+    if found is None or not roles.roles_of(tx.actor, found.case):
+        raise NotFound("case", number[:64])
+    case = found.case
+    if case.joint:
+        raise NotFound("document", document[:64])
+    confirmation = find_confirmation(store.list_for_case(tx, case), document)
+    printed = describe_case_print(tx, case, document, found.form, confirmation)
+    access_log.log_access(tx, case, access.DOCUMENT, purpose)
+    return printed
+
+
+def describe_case_print(
+    tx: Transaction, case: Case, document: str, answers: Mapping[str, Any], confirmation: Confirmation | None
+) -> FormPrint:
+    item = tx.item(case.item, case.item_version)
+    printed = describe_print(tx, item, document, answers, handler_id_masking.masked_fields(tx, item))
+    printed["number"] = case.number
+    if confirmation and confirmation.digest == hash_answers(case, answers):
+        printed["confirmation"] = confirmation.view()
+        printed["is_confirmed_by_applicant"] = _is_by_applicant(item, answers, confirmation)
+    return printed
+
+
+def describe_print(
+    tx: Transaction,
+    item: ServiceItem,
+    document: str,
+    answers: Mapping[str, Any],
+    masked: handler_id_masking.MaskedFields,
+) -> FormPrint:
+    """Raise `NotFound` unless these answers ask for the document, and it is filled in online."""
+    form = _require_online_form(item, document, answers)
+    shown = handler_id_masking.mask(masked, answers)
+    return {
+        "item": item.description,
+        "document": document,
+        "layout": load_layout(tx.session, form.layout) if form.layout else None,
+        "answers": shown,
+        "is_masked": shown != answers,
+        "number": None,
+        "confirmation": None,
+        "is_confirmed_by_applicant": False,
+    }
+
+
+def _require_online_form(item: ServiceItem, code: str, answers: Mapping[str, Any]) -> Document:
+    for applicable in item.form.documents_for(answers):
+        if applicable.code == code and applicable.document.is_filled_online and not item.is_joint:
+            return applicable.document
+    raise NotFound("document", code[:64])
+
+
+def _is_by_applicant(item: ServiceItem, answers: Mapping[str, Any], confirmation: Confirmation) -> bool:
+    """People also use their own account to file for a parent, or for a company whose name they type. The applicant's
+    place on such a form is the parent's, or the legal representative's."""
+    if confirmation.capacity != "applicant" or not confirmation.name:
+        return False
+    schema = item.description["form"]
+    if item.description["audience"] == "organisation" or any(find_answer(schema, answers, fact) for fact in OF_COMPANY):
+        return False
+    name = find_answer(schema, answers, NAME)
+    return name is not None and is_same_name(name, confirmation.name)
