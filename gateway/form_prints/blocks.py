@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, Literal, NamedTuple, TypedDict
 
 from chassis.domain.paper_forms.blank import GAP
@@ -19,7 +19,7 @@ _WHITE_SPACE: Final = re.compile(f"({GAP}{{1,4}}| {{1,4}})")
 
 
 class Run(NamedTuple):
-    style: Literal["text", "answer", "underlined", "gap", "space", "tick"]
+    style: Literal["text", "answer", "underlined", "gap", "space", "tick", "confirmation"]
     text: str
     breaks_anywhere: bool = False
 
@@ -62,13 +62,36 @@ def split_blank_text(text: str) -> Iterator[Run]:
             yield Run("text", piece)
 
 
-def break_long_words(runs: Iterable[Run], ems: float) -> list[Run]:
+def squeeze_spaces(runs: Sequence[Run], ems: float) -> list[Run]:
+    """Shorten the long spaces of a line until it fits. They were the room for what is now written into it."""
+    excess = sum(map(_estimate_run, runs)) - ems
+    kept: list[Run] = []
+    for run in runs:
+        if excess > 0 and kept and kept[-1].style == run.style == "space":
+            excess -= _estimate_run(run)
+        else:
+            kept.append(run)
+    return kept
+
+
+def _estimate_run(run: Run) -> float:
+    if run.style in ("gap", "space"):
+        return len(run.text) / 2
+    return max(map(estimate_ems, run.text.split("\n")))
+
+
+def prepare_runs(runs: Iterable[Run], ems: float) -> list[Run]:
+    """Return runs for a line of this width. The bars keep white space at their ends, which `pdf.render` would strip."""
+    return [run._replace(text=f"|{run.text}|") for run in _break_long_words(runs, ems)]
+
+
+def _break_long_words(runs: Iterable[Run], ems: float) -> list[Run]:
     """Typst lets a word that is wider than its line run over the neighbouring cell, or off the page."""
     broken = []
     for run in runs:
         start = 0
         for word in _WORD.finditer(run.text):
-            if _estimate_ems(word[0]) > ems:
+            if estimate_ems(word[0]) > ems:
                 broken.append(Run(run.style, run.text[start : word.start()]))
                 broken.append(Run(run.style, word[0], breaks_anywhere=True))
                 start = word.end()
@@ -77,8 +100,8 @@ def break_long_words(runs: Iterable[Run], ems: float) -> list[Run]:
 
 
 def count_lines(text: str, ems: float) -> int:
-    return sum(math.ceil(_estimate_ems(line) / max(ems, 1)) or 1 for line in text.split("\n"))
+    return sum(math.ceil(estimate_ems(line) / max(ems, 1)) or 1 for line in text.split("\n"))
 
 
-def _estimate_ems(text: str) -> float:
+def estimate_ems(text: str) -> float:
     return len(text) - 0.4 * len(_NARROW.findall(text))

@@ -8,14 +8,25 @@ from dataclasses import dataclass
 from typing import Final
 
 from chassis.domain.paper_forms.blank import Blank, Paragraph, Table, iter_paragraphs
-from gateway.form_prints.blocks import INSET, Block, DrawnCell, DrawnParagraph, DrawnTable, break_long_words
+from gateway.form_prints.blocks import (
+    INSET,
+    Block,
+    DrawnCell,
+    DrawnParagraph,
+    DrawnTable,
+    estimate_ems,
+    prepare_runs,
+    squeeze_spaces,
+)
 from gateway.form_prints.filling import Filler
 
 _PORTRAIT_WIDTHS: Final = (450, 530)
 _LANDSCAPE_WIDTHS: Final = (700, 775)
 _MAX_ROW_HEIGHT: Final = 400
 """Limits a row's minimum height, which cannot be split over pages. Its text may make it higher."""
-_MIN_SIZE: Final = 6
+_MIN_INDENTED_EMS: Final = 8
+_MIN_SIZE: Final = 8
+_ANSWER_SIZE: Final = 10.5
 _MAX_SIZE: Final = 36
 
 
@@ -57,12 +68,22 @@ class Drawing:
 
     def _draw_paragraph(self, paragraph: Paragraph, width: float) -> DrawnParagraph:
         size = min(max(paragraph.size, _MIN_SIZE), _MAX_SIZE)
-        ems = width / size
+        indent = max(min(paragraph.indent, width - _MIN_INDENTED_EMS * size), 0)
+        if not paragraph.text.strip() and self.filler.has_place(paragraph):
+            # nobody has chosen the format of an empty cell
+            size = _ANSWER_SIZE
+            indent = 0
+        runs = list(self.filler.fill(paragraph, width / size))
+        if len(runs) == 1 and runs[0].style == "answer":
+            # a phone number is easier to read in smaller type than in two lines
+            fitting = width / (estimate_ems(runs[0].text) + 0.1)
+            if _MIN_SIZE <= fitting < size:
+                size = fitting
         return DrawnParagraph(
-            runs=break_long_words(self.filler.fill(paragraph, ems), ems),
+            runs=prepare_runs(squeeze_spaces(runs, (width - indent) / size), width / size),
             size=size,
             align=paragraph.align,
-            indent=max(min(paragraph.indent, width - size), 0),
+            indent=indent,
             is_bold=paragraph.is_bold,
             starts_page=paragraph.starts_page,
         )

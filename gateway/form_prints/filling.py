@@ -16,13 +16,14 @@ from gateway.i18n import Catalogue
 MAX_LINES: Final = 12
 """A longer answer goes into the annex. In a narrow cell, it would stretch one row over many pages."""
 TICKED: Final = "✓"
+_CONFIRMATION_EMS: Final = 14
 
 
 class Mark(NamedTuple):
     """A text that is no answer, such as the confirmation."""
 
     span: Span
-    text: str
+    run: Run
 
 
 class Filler:
@@ -45,6 +46,9 @@ class Filler:
         self._referred: set[AnswerKey] = set()
         self._ticked: defaultdict[AnswerKey, set[str | bool]] = defaultdict(set)
 
+    def has_place(self, paragraph: Paragraph) -> bool:
+        return paragraph.id in self._places
+
     def fill(self, paragraph: Paragraph, ems: float) -> Iterator[Run]:
         """`ems` is the width of a line."""
         position = 0
@@ -53,7 +57,7 @@ class Filler:
                 yield from split_blank_text(paragraph.text[position : place.span.start])
                 yield run
                 position = place.span.end
-                if run.style != "tick" and paragraph.text[position:].strip():
+                if run.style != "tick" and paragraph.text[position : position + 1].strip():
                     yield Run("space", " ")
         yield from split_blank_text(paragraph.text[position:].rstrip())
 
@@ -67,7 +71,7 @@ class Filler:
 
     def _fill_place(self, place: Slot | Mark, paragraph: Paragraph, ems: float) -> Run | None:
         if isinstance(place, Mark):
-            return Run("answer", place.text)
+            return place.run if ems >= _CONFIRMATION_EMS else Run("answer", place.run.text)
         key = AnswerKey(place.question, place.row, place.column)
         if place.choice is not None:
             return self._tick(key, place.choice)

@@ -17,12 +17,17 @@
 #show heading: set text(size: 11pt)
 #show heading: set block(above: 5mm, below: 2mm)
 
-#let draw-runs(runs) = for (style, words, breaks-anywhere) in runs {
+#let draw-runs(runs) = for (style, in-bars, breaks-anywhere) in runs {
+  let words = in-bars.slice(1, -1)
   let body = if breaks-anywhere { words.clusters().map(box).join() } else { words }
   if style == "text" {
     body
   } else if style in ("gap", "space") {
-    box(width: words.len() * 0.5em, outset: (bottom: 0.15em), stroke: (bottom: if style == "gap" { rule }))
+    let line = if style == "gap" { rule }
+    box(width: words.len() * 0.5em, height: 0.88em, outset: (bottom: 0.15em), stroke: (bottom: line))
+  } else if style == "confirmation" {
+    // as running text, it would flow on under the next signer's label
+    box(inset: (right: 1em), align(left, text(size: 8.5pt, fill: ink, weight: "regular", body)))
   } else if style == "tick" {
     // no font has a ticked box
     box(inset: (x: 0.1em), box(width: 0.8em, outset: (y: -0.1em), stroke: rule, text(fill: ink, weight: "bold", words)))
@@ -32,13 +37,24 @@
   }
 }
 
+// A confirmation takes its label along to the next line. Alone, it could stand below somebody else's.
+#let draw-line(runs) = {
+  let end = runs.position(run => run.first() == "confirmation")
+  if end == none { return draw-runs(runs) }
+  let start = range(end).rev().find(index => runs.at(index).first() == "text")
+  if start == none or runs.at(start).at(1).clusters().len() > 40 { start = end }
+  draw-runs(runs.slice(0, start))
+  box(draw-runs(runs.slice(start, end + 1)))
+  draw-line(runs.slice(end + 1))
+}
+
 #let draw(part) = if "runs" in part {
   set text(size: part.size * 1pt, weight: if part.is_bold { "bold" } else { "regular" })
   set align((left: left, center: center, right: right).at(part.align))
   if part.runs == () { v(1.2em) } else {
     par({
       if part.indent > 0 { box(width: part.indent * 1pt) }
-      draw-runs(part.runs)
+      draw-line(part.runs)
     })
   }
 } else {
@@ -62,7 +78,12 @@
 #for part in data.blocks {
   set par(leading: 0.55em, spacing: 0.55em) if "runs" in part
   if part.at("starts_page", default: false) { pagebreak(weak: true) }
-  if part.at("runs", default: none) == () { v(1.5em, weak: true) } else { draw(part) }
+  if part.at("runs", default: none) == () {
+    v(2em, weak: true)
+  } else {
+    // a centred line is the title of what follows
+    block(width: 100%, sticky: part.at("align", default: none) == "center", draw(part))
+  }
 }
 
 #if data.sections != () or data.blocks == () {
@@ -74,4 +95,9 @@
   table(columns: (data.label_width * 1pt, 1fr), inset: 5pt, stroke: rule, ..rows.join().map(draw-runs))
 }
 
-#for runs in data.closing { block(above: 5mm, par(leading: 0.55em, draw-runs(runs))) }
+// the distance and the line keep this apart from a signature at the end of the blank
+#if data.closing != () {
+  set par(leading: 0.55em, spacing: 5mm)
+  block(above: 10mm, below: 3mm, sticky: true, line(length: 100%, stroke: rule))
+  for runs in data.closing { par(draw-runs(runs)) }
+}

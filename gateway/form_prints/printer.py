@@ -89,8 +89,12 @@ class FormPrinter:
         name = confirmation["name"] or t("form-print.no-name")
         if not is_by_applicant:
             name = t(f"form-print.by-{confirmation['capacity']}", name=name)
-        text = t("form-print.confirmed", name=name, at=t.moment(confirmation["at"], self.zone), number=form["number"])
-        return PrintedConfirmation(text, is_by_applicant)
+        lines = [
+            t("form-print.confirmed", name=name),
+            t.moment(confirmation["at"], self.zone),
+            t("form-print.number", number=form["number"]),
+        ]
+        return PrintedConfirmation(lines, is_by_applicant)
 
 
 def get_printer(request: Request) -> FormPrinter:

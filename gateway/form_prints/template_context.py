@@ -13,7 +13,7 @@ from chassis.domain.paper_forms.blank import Blank, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Signature
 from gateway.certificates.template_context import script_of
 from gateway.form_prints.answers import PrintedAnswer
-from gateway.form_prints.blocks import INSET, Run, break_long_words, split_blank_text
+from gateway.form_prints.blocks import INSET, Run, prepare_runs, split_blank_text
 from gateway.form_prints.drawing import Drawing, choose_width
 from gateway.form_prints.extra_rows import add_rows
 from gateway.form_prints.filling import Filler, Mark
@@ -27,7 +27,7 @@ _ANSWER_EMS: Final = 27
 
 @dataclass(frozen=True, slots=True)
 class PrintedConfirmation:
-    text: str
+    lines: Sequence[str]
     is_by_applicant: bool
     """Anybody else's stands at the foot, where it cannot be taken for the applicant's."""
 
@@ -64,7 +64,7 @@ def template_data(printout: Printout, translate: Catalogue) -> dict[str, Any]:
         "list_title": translate("form-print.annex") if blocks else printout.title,
         "label_width": _LABEL_WIDTH,
         "sections": [(title, list(_list_rows(answers, translate))) for title, answers in by_section],
-        "closing": [break_long_words(runs, _ANSWER_EMS) for runs in _list_closing(printout, layout, translate)],
+        "closing": [prepare_runs(runs, _ANSWER_EMS) for runs in _list_closing(printout, layout, translate)],
     }
 
 
@@ -79,9 +79,9 @@ def _list_applicant_places(layout: Layout) -> list[Signature]:
 def _list_marks(printout: Printout, layout: Layout, translate: Catalogue) -> Iterator[Mark]:
     if printout.confirmation and printout.confirmation.is_by_applicant:
         for signature in _list_applicant_places(layout):
-            yield Mark(signature.span, printout.confirmation.text)
+            yield Mark(signature.span, Run("confirmation", "\n".join(printout.confirmation.lines)))
             if signature.date:
-                yield Mark(signature.date, translate.day(printout.day.isoformat()))
+                yield Mark(signature.date, Run("answer", translate.day(printout.day.isoformat())))
 
 
 def _list_rows(answers: Iterable[PrintedAnswer], translate: Catalogue) -> Iterator[tuple[list[Run], list[Run]]]:
@@ -96,7 +96,7 @@ def _list_rows(answers: Iterable[PrintedAnswer], translate: Catalogue) -> Iterat
                 runs.append(Run("text", translate("form-print.label", label=cell.label)))
             runs.append(Run("answer", cell.text))
         label = Run("text", cells[0].row_title or cells[0].label)
-        yield break_long_words([label], _LABEL_EMS), break_long_words(runs, _ANSWER_EMS)
+        yield prepare_runs([label], _LABEL_EMS), prepare_runs(runs, _ANSWER_EMS)
 
 
 def _list_closing(printout: Printout, layout: Layout, translate: Catalogue) -> Iterator[Iterable[Run]]:
@@ -105,7 +105,7 @@ def _list_closing(printout: Printout, layout: Layout, translate: Catalogue) -> I
     if printout.statement and not _has_text(layout, printout.statement):
         yield [Run("text", printout.statement)]
     if confirmation and not (has_place and confirmation.is_by_applicant):
-        yield [Run("answer", confirmation.text)]
+        yield [Run("answer", " · ".join(confirmation.lines))]
     if confirmation is None and not has_place:
         yield split_blank_text(translate("form-print.sign-here"))
 

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from chassis.domain.paper_forms.layout import Layout, Slot, Span
+from chassis.domain.paper_forms.blank import Blank, Paragraph
+from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.domain.responses.paper_forms import PaperFormSample
 from gateway.form_prints.answers import AnswerKey, PrintedAnswer
@@ -71,6 +72,12 @@ def test_a_long_word_stays_in_its_narrow_cell() -> None:
 
     assert len(letters) == 50
     assert all(NARROW_CELL < letter.left < letter.right < RIGHT for letter in letters)
+
+
+def test_the_spaces_of_the_blank_leave_room_for_a_pen() -> None:
+    letters = {letter.text: letter for letter in filter(is_in_body, print_letters(build_form({})))}
+
+    assert letters["月"].left - letters["年"].right > 5
 
 
 def test_a_cell_refers_to_the_annex_for_a_long_answer() -> None:
@@ -144,6 +151,20 @@ def test_the_questions_of_another_form_are_printed_only_where_this_one_asks_them
 )
 def test_a_unit_is_neither_doubled_nor_changed(text: str, unit: str, following: str, expected: str | None) -> None:
     assert PrintedAnswer(AnswerKey("capital"), "", "资金", text, unit).fit_unit(following) == expected
+
+
+@pytest.mark.parametrize("room", [" " * 50, "_" * 50], ids=["spaces", "gap"])
+def test_a_confirmation_at_the_end_of_a_line_stays_beside_its_label(room: str) -> None:
+    text = f"机关盖章：{room}户主："
+    signature = Signature(span=Span(paragraph=0, start=len(text), end=len(text)), label="户主", signer="applicant")
+    layout = Layout(blank=Blank(blocks=(Paragraph(id=0, text=text),)), signatures=(signature,))
+    sample = PaperFormSample(description=build_form({})["item"], document="application", layout=layout.model_dump())
+    form = describe_sample(sample)
+    form["number"] = "202612310000000017"
+    letters = {letter.text: letter for letter in print_letters(form)}
+
+    assert 0 < letters["在"].left - letters["主"].right < 20
+    assert abs(letters["在"].bottom - letters["主"].bottom) < 5
 
 
 def test_a_sample_shows_where_the_confirmation_will_stand() -> None:
