@@ -71,7 +71,7 @@ class Blank(Model):
     blocks: tuple[Paragraph | Table, ...]
     is_landscape: bool = False
     has_unread_text: bool = False
-    """Whether the file shows text that is not in `blocks`, as in footnotes and embedded objects."""
+    """Whether text is missing from `blocks` or out of place: footnotes, embedded objects, or many text boxes."""
 
     @model_validator(mode="after")
     def _require_consistent(self) -> Self:

@@ -4,20 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import count
+from typing import Final
 
 from chassis.domain.paper_forms import blank
 from gateway.files.forms import word
 from gateway.files.forms.grid import Area, Grid
 from gateway.files.forms.text import Fields, join_runs
 
+_MAX_BOXED_BLOCKS: Final = 10
+"""Text boxes lose their position. That does no harm to a few notes, but it does to a form that is drawn with them."""
+
 
 def assemble_blank(document: word.Document) -> blank.Blank:
-    blocks = tuple(_Assembler().convert_blocks(document.blocks))
-    return blank.Blank(blocks=blocks, is_landscape=document.is_landscape, has_unread_text=document.has_unread_text)
+    assembler = _Assembler()
+    blocks = tuple(assembler.convert_blocks(document.blocks))
+    has_unread_text = document.has_unread_text or assembler.boxed_blocks > _MAX_BOXED_BLOCKS
+    return blank.Blank(blocks=blocks, is_landscape=document.is_landscape, has_unread_text=has_unread_text)
 
 
 class _Assembler:
     def __init__(self) -> None:
+        self.boxed_blocks = 0
         self._ids = count()
         self._fields = Fields()
         self._starts_page = False
@@ -26,7 +33,9 @@ class _Assembler:
         for block in blocks:
             if isinstance(block, word.Paragraph):
                 yield from self._convert_paragraph(block)
-                yield from self.convert_blocks(filter(_has_content, block.text_boxes))
+                boxed = list(filter(_has_content, block.text_boxes))
+                self.boxed_blocks += len(boxed)
+                yield from self.convert_blocks(boxed)
             else:
                 yield from self._convert_table([row for row in block.rows if row.cells])
 

@@ -53,10 +53,8 @@ class _Reader:
         }
 
     def read_blocks(self, parent: Element) -> list[word.Block]:
-        blocks: list[word.Block] = []
-        for element in _find(parent, "p", "tbl"):
-            blocks.append(self._read_paragraph(element) if element.tag == "p" else self._read_table(element))
-        return blocks
+        elements = _find(parent, "p", "tbl")
+        return [self._read_paragraph(block) if block.tag == "p" else self._read_table(block) for block in elements]
 
     def _read_paragraph(self, element: Element) -> word.Paragraph:
         styles = self._package.list_styles("paragraph", Properties(element).text("pPr/pStyle")) + self._package.defaults

@@ -43,6 +43,8 @@ class Properties:
 class Package:
     def __init__(self, file: IO[bytes]) -> None:
         self._archive = zipfile.ZipFile(file)
+        # some programs write `word\document.xml`
+        self._parts = {entry.filename.replace("\\", "/").lstrip("/"): entry for entry in self._archive.infolist()}
         main = self._read_part("_rels/.rels")
         targets = [link.get("Target", "") for link in main if link.get("Type", "").endswith("/officeDocument")]
         self.document = self._read_part(posixpath.normpath(targets[0]).lstrip("/") if targets else "word/document.xml")
@@ -75,11 +77,11 @@ class Package:
         return Numbering(lists)
 
     def _read_part(self, name: str) -> Element:
-        if name not in self._archive.namelist():
+        if name not in self._parts:
             return Element("missing")
-        if self._archive.getinfo(name).file_size > MAX_PART_BYTES:
+        if self._parts[name].file_size > MAX_PART_BYTES:
             raise BlankUnreadable("too-large")
-        return _parse(self._archive.read(name))
+        return _parse(self._archive.read(self._parts[name]))
 
 
 def _parse(xml: bytes) -> Element:

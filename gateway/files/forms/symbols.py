@@ -20,7 +20,7 @@ _FONTS: Final = {
         0xFC: "√",
     },
     "wingdings 2": {
-        **dict.fromkeys(b"\x2a\x30\x35\x51\x52\x53\x54\xa3\xa4", BOX),
+        **dict.fromkeys(b"\x2a\x30\x35\x51\x52\x53\x54\xa2\xa3\xa4", BOX),
         **dict.fromkeys(b"\x81\x99", "○"),
         **dict(enumerate(CIRCLED_NUMBERS, 0x6A)),
         0x4F: "×",
@@ -37,7 +37,9 @@ _FONTS: Final = {
 
 
 def translate_symbols(text: str, font: str) -> str:
-    return "".join(_translate(character, font.lower()) for character in text).translate(_BOXES)
+    # LibreOffice appends the substitutes of a font to its name
+    family = font.partition(";")[0].lower()
+    return "".join(_translate(character, family) for character in text).translate(_BOXES)
 
 
 def _translate(character: str, font: str) -> str:
