@@ -61,6 +61,11 @@ def birth_date(number: str) -> date:
     return date.fromisoformat(number[6:14])
 
 
+def sex(number: str) -> str:
+    """Return `male` or `female` for a valid citizen identity number. Men have an odd sequence code (GB 11643)."""
+    return "male" if int(number[16]) % 2 else "female"
+
+
 def _birth_date(number: str) -> date | None:
     try:
         return birth_date(number)

@@ -21,7 +21,18 @@ KINDS: Final = {
 }
 """Each kind with the keys that it has fields for."""
 KNOWN: Final = (
-    *("somebody-else", "name", "identity-document", "id-number", "phone", "mail", "birth-date", "address"),
+    *(
+        "somebody-else",
+        "name",
+        "identity-document",
+        "id-number",
+        "phone",
+        "mail",
+        "birth-date",
+        "sex",
+        "age",
+        "address",
+    ),
     *("registered-address", "postal-address", "postal-code", "here-since", "employer", "bank", "bank-account"),
     *("company-name", "credit-code", "company-address", "representative"),
 )

@@ -11,7 +11,7 @@ from datetime import date
 from itertools import combinations
 from typing import Any, Final
 
-from onehall.contracts import typed
+from onehall.contracts import id_numbers, typed
 from onehall.contracts.doubts.doubt import Doubt
 from onehall.contracts.identity_documents import ID_NUMBER, birth_date, spelled
 from onehall.contracts.questions import kind_of
@@ -24,7 +24,7 @@ TOO_OLD: Final = range(80, 120)
 """The ages at which nobody gives birth any more. The oldest known mother was 74. Higher ages are not included: people
 in demo data have them, so that their ID numbers belong to no real person."""
 
-_FACTS: Final[Mapping[str, str]] = {"name": "name", "id-number": "id_number", "birth-date": "birth_date"}
+_FACTS: Final[Mapping[str, str]] = {"name": "name", "id-number": "id_number", "birth-date": "birth_date", "sex": "sex"}
 """Maps facts about the applicant (`x-known`) to the fields of `Person`."""
 
 
@@ -64,7 +64,7 @@ def persons_in(item: Mapping[str, Any]) -> list[Person]:
         )
         for code, declaration in item.get("persons", {}).items()
     ]
-    taken = {name for each in declared for name in (each.name, each.id_number, each.birth_date)}
+    taken = {name for each in declared for name in (each.name, each.id_number, each.birth_date, each.sex)}
     own = {key: marked[fact] for fact, key in _FACTS.items() if fact in marked and marked[fact] not in taken}
     return [*declared, Person("", **own, is_applicant=True)] if own else declared
 
@@ -110,7 +110,7 @@ def _known(person: Person, properties: Mapping[str, Any], answers: Mapping[str, 
     kind = answers.get(properties.get(person.id_number, {}).get("x-document"), ID_NUMBER)
     is_one = isinstance(number, str) and isinstance(kind, str) and spelled(kind, number) == number
     text = number if is_one and isinstance(number, str) else ""
-    sex = (MALE if int(text[16]) % 2 else FEMALE) if text and kind == ID_NUMBER else ""
+    sex = id_numbers.sex(text) if text and kind == ID_NUMBER else ""
     born = birth_date(kind, text) if text else None
     name = answers.get(person.name)
     stated_born = _day(answers.get(person.birth_date))

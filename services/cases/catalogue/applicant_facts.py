@@ -33,6 +33,8 @@ ID_NUMBER: Final = "id-number"
 PHONE: Final = "phone"
 MAIL: Final = "mail"
 BIRTH_DATE: Final = "birth-date"
+SEX: Final = "sex"
+AGE: Final = "age"
 ADDRESS: Final = "address"
 POSTAL_ADDRESS: Final = "postal-address"
 POSTAL_CODE: Final = "postal-code"
@@ -49,11 +51,13 @@ OF_COMPANY: Final = {
 }
 """The facts about a company, with their keys in `CompanyFacts`."""
 
+DERIVED: Final = (SEX, AGE)
+"""These come only from the ID number. An earlier age is outdated, and each form has its own codes for the sexes."""
 HOME_ADDRESSES: Final = (ADDRESS, "registered-address")
 IDENTIFYING: Final = frozenset({NAME, ID_NUMBER, BIRTH_DATE, *OF_COMPANY})
 """What says who the applicant is."""
 OF_AGENT: Final = frozenset(
-    {NAME, DOCUMENT, ID_NUMBER, PHONE, MAIL, BIRTH_DATE, *HOME_ADDRESSES, "here-since", "employer"}
+    {NAME, DOCUMENT, ID_NUMBER, PHONE, MAIL, BIRTH_DATE, *DERIVED, *HOME_ADDRESSES, "here-since", "employer"}
 )
 """The facts that a company's form asks about the member who acts. Postal address and bank account are the company's."""
 
@@ -110,7 +114,7 @@ def of_answers(source: str, form: Mapping[str, Any], answers: Mapping[str, Any])
     """Return the facts about the applicant that a form's answers contain. `form` is the JSON Schema of the form."""
     marks = {name: field.get(MARK) for name, field in form["properties"].items()}
     # the kind of a document is derived from its number, so it is not a fact of its own
-    left = (None, DOCUMENT, SOMEBODY_ELSE)
+    left = (None, DOCUMENT, SOMEBODY_ELSE, *DERIVED)
     return Known(source, {fact: answers[name] for name, fact in marks.items() if fact not in left and name in answers})
 
 

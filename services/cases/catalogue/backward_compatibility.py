@@ -29,11 +29,15 @@ class NewKeys:
     """Keywords of any question: in the form, its rows, the record of a step, or what is granted."""
     formats: tuple[str, ...] = ()
     kinds: tuple[str, ...] = ()
+    facts: tuple[str, ...] = ()
+    """Values of `x-known`."""
     type_prefixes: tuple[str, ...] = ()
     """What the codes of new shipped document types begin with."""
 
 
-NEW_KEYS: Final[dict[str, NewKeys]] = {"0.7.0": NewKeys(of_item=("documents.own_in", "documents.filled_online"))}
+NEW_KEYS: Final[dict[str, NewKeys]] = {
+    "0.7.0": NewKeys(of_item=("documents.own_in", "documents.filled_online"), facts=("sex", "age"))
+}
 """The keys that the previous release cannot handle, by the release that has brought them."""
 
 
@@ -90,6 +94,8 @@ def _find_keys(description: Description, keys: NewKeys) -> Iterator[str]:
             yield f"$.documents[{index}].proofs"
     for path, question, _ in walk_questions(description):
         yield from (f"{path}.{keyword}" for keyword in keys.of_question if keyword in question.schema)
+        if question.schema.get("x-known") in keys.facts:
+            yield f"{path}.x-known"
         if question.schema.get("format") in keys.formats or question.kind in keys.kinds:
             yield path
 

@@ -687,6 +687,8 @@ $defs:
           - phone
           - mail
           - birth-date
+          - sex
+          - age
           - address
           - registered-address
           - postal-address

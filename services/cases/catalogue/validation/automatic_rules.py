@@ -19,6 +19,7 @@ from onehall.contracts.questions.conditional_documents import QUESTION as SITUAT
 from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue.applicant_facts import (
     CREDIT_CODE,
+    DERIVED,
     ID_NUMBER,
     IDENTIFYING,
     MARK,
@@ -210,7 +211,7 @@ def _describe_only_typed(item: ServiceItem) -> Iterator[ItemError]:
     compared = {name for document in item.description.get("documents", ()) for name in document.get("compare", ())}
     for name, key in needed.items():
         schema = item.description["form"]["properties"][name]
-        if schema.get(MARK) in (None, SOMEBODY_ELSE) and name not in compared:
+        if schema.get(MARK) in (None, SOMEBODY_ELSE, *DERIVED) and name not in compared:
             yield item_error(item.code, "$.automatic", key, name=schema["x-title"])
 
 

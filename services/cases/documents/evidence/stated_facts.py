@@ -12,7 +12,7 @@ from services.cases.catalogue.result_fields import known_in
 from services.cases.documents.evidence.domain import Content, Evidence
 
 _LIBRARY_HOLDER: Final = "holder_name"
-_NO_FACTS: Final = (None, facts.DOCUMENT, facts.SOMEBODY_ELSE)
+_NO_FACTS: Final = (None, facts.DOCUMENT, facts.SOMEBODY_ELSE, *facts.DERIVED)
 
 
 def list_holder_facts(evidence: Evidence) -> tuple[str, str]:

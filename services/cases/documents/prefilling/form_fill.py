@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import date
 from typing import Any
 
 from onehall.contracts.identity_documents import recognized
 from services.cases.catalogue.applicant_facts import (
     BANK_ACCOUNT,
+    DERIVED,
     DOCUMENT,
     ID_NUMBER,
     MARK,
@@ -16,6 +18,7 @@ from services.cases.catalogue.applicant_facts import (
     Known,
 )
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.documents.prefilling.derived_facts import derive_answer
 from services.cases.rules import answer_validation, validation
 
 Answers = dict[str, tuple[Any, str]]
@@ -29,13 +32,14 @@ def fill(
     allowed: Collection[str] | None,
     *,
     is_ahead: bool = False,
+    today: date | None = None,
 ) -> Answers:
     """Return answers for the fields that are not `given`. Each comes from the first of `known` that has a fitting
     value.
 
     `allowed` are the facts that may be used, or None for all. A field that the form does not show with these answers
     stays empty, because the form would refuse an answer to it. With `is_ahead` it is filled in too, because the form
-    may show it later.
+    may show it later. An age is filled in only if `today` is given.
     """
     properties: Mapping[str, Any] = item.description["form"]["properties"]
     filled: Answers = {}
@@ -48,7 +52,8 @@ def fill(
             # the kind of document was chosen already, and the known number may belong to another kind
             continue
         for each in payment if fact in OF_PAYMENT else known:
-            found = fitting(item, name, each.facts[fact]) if fact in each.facts else None
+            answer = derive_answer(field, each, today) if fact in DERIVED else each.facts.get(fact)
+            found = None if answer is None else fitting(item, name, answer)
             if found is not None:
                 filled |= {answered: (value, each.source) for answered, value in found.items()}
                 break

@@ -32,6 +32,7 @@ def load_answers(tx: Transaction, item: ServiceItem, applicant: str, form: Mappi
 def list_answers(tx: Transaction, item: ServiceItem, result: Result, content: Content) -> dict[str, Any]:
     """Return what a licence states as answers to this form. A company's name and its member are those of today."""
     left_out = {*granted_in(item.description), *values.find_day_fields(item).values()}
+    left_out |= holder.list_marked(item, (facts.AGE,))
     if is_company(result.holder):
         left_out |= holder.list_agent_fields(item, result.company)
         left_out |= holder.list_marked(item, (facts.COMPANY_NAME, facts.CREDIT_CODE))

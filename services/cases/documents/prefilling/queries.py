@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any, Final
 
+from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS, Actor
 from onehall.contracts.authorization import Target, is_applicant, may_file
@@ -57,12 +58,12 @@ def known_answers(
     # a company's earlier forms have the personal data of other handlers
     stated = [] if applicant.is_company else _list_stated(tx, applicant.subject, own)
     allowed = list_allowed_facts(tx.actor)
-    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
+    found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead, today=day_of(tx.now))
     answers = {name: value for name, (value, _) in found.items()} | dict(given)
     named = applicant_facts.of_answers(applicant_facts.CASE, offered.description["form"], answers)
     if applicant_facts.names_somebody_else(named, identify_person(tx.actor, account)):
         allowed = applicant_facts.OF_FILER.intersection(allowed or applicant_facts.OF_FILER)
-        found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
+        found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead, today=day_of(tx.now))
     if found:
         access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found

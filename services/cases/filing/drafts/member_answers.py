@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.working_days import day_of
 from services.cases.catalogue import applicant_facts
 from services.cases.core import handler_id_masking
 from services.cases.core.transaction import Transaction
@@ -52,7 +53,7 @@ def prefill(tx: Transaction, draft: Draft, account: Mapping[str, Any] | None) ->
         return draft
     item = tx.item(draft.item, draft.item_version)
     allowed = applicant_facts.OF_AGENT.intersection(list_allowed_facts(tx.actor) or applicant_facts.OF_AGENT)
-    found = fill(item, list(applicant_facts.of_account(account)), draft.form, allowed)
+    found = fill(item, list(applicant_facts.of_account(account)), draft.form, allowed, today=day_of(tx.now))
     entries = {name: Entry(value, 0, tx.actor.channel, source=source) for name, (value, source) in found.items()}
     members = replace(draft.members, prefilled=(*draft.members.prefilled, draft.members.current))
     return replace(draft, entries={**entries, **draft.entries}, members=members)

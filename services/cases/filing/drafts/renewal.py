@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import count
 from typing import Any, Final
 
+from chassis.domain.working_days import day_of
 from onehall.contracts import access
 from onehall.contracts.errors import ActionNotAllowed
 from onehall.contracts.questions import Form, Question
@@ -39,7 +40,7 @@ from services.cases.rules.workflow import renewal
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import ENDED
 
-_OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_facts.MAIL)
+_OFTEN_CHANGED: Final = (applicant_facts.NAME, applicant_facts.PHONE, applicant_facts.MAIL, applicant_facts.AGE)
 """Facts about a person that often change. For these facts, the account is more up to date than an old certificate."""
 
 
@@ -118,15 +119,16 @@ def _answers(
     found: Answers = {
         name: (value, applicant_facts.CERTIFICATE if name in content.fields else applicant_facts.CASE)
         for name, value in _fitting(answered, offered.form.questions, before.questions).items()
+        if form["properties"][name].get(applicant_facts.MARK) != applicant_facts.AGE
     }
     own = list(applicant_facts.of_account(account))
     if tx.actor.is_company and not has_beneficiary(result.company):
         # another handler may have filled in the earlier form
         marks = {name: field.get(applicant_facts.MARK) for name, field in form["properties"].items()}
         found = {name: each for name, each in found.items() if marks[name] in (None, applicant_facts.SOMEBODY_ELSE)}
-        found |= fill(offered, own, {}, None)
+        found |= fill(offered, own, {}, None, today=day_of(tx.now))
     elif applicant_facts.is_about(applicant_facts.of_answers(applicant_facts.CERTIFICATE, form, content.fields), own):
-        found |= fill(offered, own, {}, _OFTEN_CHANGED)
+        found |= fill(offered, own, {}, _OFTEN_CHANGED, today=day_of(tx.now))
     asked = offered.form.asked({name: value for name, (value, _) in found.items()})
     return {name: (asked[name], source) for name, (_, source) in found.items() if name in asked}
 

@@ -27,7 +27,7 @@ from services.cases.rules.evidence_comparison import Method, is_same
 from services.cases.rules.workflow.case import Case
 
 _OF_HOLDER: Final = frozenset(
-    {facts.NAME, facts.DOCUMENT, facts.ID_NUMBER, facts.BIRTH_DATE, facts.PHONE, facts.MAIL}
+    {facts.NAME, facts.DOCUMENT, facts.ID_NUMBER, facts.BIRTH_DATE, facts.PHONE, facts.MAIL, *facts.DERIVED}
     | {facts.POSTAL_ADDRESS, facts.POSTAL_CODE, facts.COMPANY_NAME, facts.CREDIT_CODE}
 )
 """Who holds it is compared by numbers, so that a new name or phone makes no other licence."""
