@@ -33,7 +33,7 @@ class _Assembler:
         for block in blocks:
             if isinstance(block, word.Paragraph):
                 yield from self._convert_paragraph(block)
-                boxed = list(filter(_has_content, block.text_boxes))
+                boxed = list(filter(word.has_content, block.text_boxes))
                 self.boxed_blocks += len(boxed)
                 yield from self.convert_blocks(boxed)
             else:
@@ -92,10 +92,6 @@ class _Assembler:
         if number >= blank.MAX_PARAGRAPHS:
             raise blank.BlankTooLarge
         return number
-
-
-def _has_content(block: word.Block) -> bool:
-    return isinstance(block, word.Table) or any(run.text.strip() for run in block.runs)
 
 
 def _clamp(length: float) -> float:

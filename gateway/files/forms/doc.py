@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from itertools import groupby, pairwise
+from itertools import chain, groupby, pairwise
 from typing import IO, Final, NamedTuple
 
 from chassis.domain.paper_forms.blank import MAX_DEPTH, BlankTooLarge
@@ -136,7 +136,7 @@ class _Reader:
         pending: list[_Entry] = []
         for entry in entries:
             if entry.depth == depth and entry.ends_row:
-                if not entry.paragraph.mark.is_hidden:
+                if not entry.paragraph.mark.is_hidden or any(map(word.has_content, chain(*contents))):
                     rows.append(self._fill_row(entry.properties, contents))
                 contents = []
                 continue
@@ -145,7 +145,7 @@ class _Reader:
                 contents.append(self._nest(pending, depth))
                 pending = []
         # a row that is never ended stays as plain text
-        return [word.Table(rows), *(block for content in contents for block in content), *self._nest(pending, depth)]
+        return [word.Table(rows), *chain(*contents), *self._nest(pending, depth)]
 
     def _fill_row(self, properties: Properties, contents: list[list[word.Block]]) -> word.Row:
         style = self._streams.resolve_style(properties.number(Sprm.TABLE_STYLE, default=-1))

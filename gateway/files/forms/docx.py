@@ -142,7 +142,7 @@ def _replace_prompt(control: Element) -> None:
         shown = " ".join(f"{BOX}{choice}" for choice in choices)
     elif properties.is_on("checkbox"):
         shown = BOX
-    elif properties.is_on("showingPlcHdr"):
+    elif properties.is_on("showingPlcHdr") and len(control.findall(".//p")) <= 1:
         shown = INPUT_GAP
     else:
         return

@@ -84,8 +84,13 @@ def join_runs(paragraph: Paragraph, runs: Iterable[Run]) -> str:
     for run in runs:
         for piece in re.split("(\t)", run.text):
             shown = _expand_tab(paragraph, text, run.font.size) if piece == "\t" else piece
-            text += shown.translate(_UNDERLINED) if run.font.is_underlined else shown
+            text += _draw_gaps(shown) if run.font.is_underlined else shown
     return text
+
+
+def _draw_gaps(underlined: str) -> str:
+    """A single space between two underlined words is no place to write in."""
+    return " ".join(part.translate(_UNDERLINED) for part in re.split(r"(?<=\S) (?=\S)", underlined))
 
 
 def _expand_tab(paragraph: Paragraph, before: str, size: float) -> str:

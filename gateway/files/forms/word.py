@@ -81,3 +81,7 @@ class Document:
     blocks: list[Block]
     is_landscape: bool
     has_unread_text: bool
+
+
+def has_content(block: Block) -> bool:
+    return isinstance(block, Table) or any(run.text.strip() and not run.font.is_hidden for run in block.runs)

@@ -133,6 +133,11 @@ def test_a_style_that_is_based_on_itself_and_an_unclosed_field_lose_no_text():
     assert list_texts(parse_blank(content).blocks) == ["姓名"]
 
 
+def test_the_space_between_underlined_words_is_no_gap():
+    content = docx(paragraph(run("Full name   ", '<w:u w:val="single"/>')))
+    assert list_texts(parse_blank(content).blocks) == ["Full name___"]
+
+
 def damage_doc(chance):
     content = bytearray(DOC_FILE.read_bytes())
     used = [offset for offset, byte in enumerate(content) if byte not in (0, 255)]
