@@ -12,7 +12,15 @@ import click
 import yaml
 
 from chassis.db.database import Database
-from cli.commands.catalogue import copy_templates, document_links, families, import_guides, import_lists, open_and_close
+from cli.commands.catalogue import (
+    copy_templates,
+    document_links,
+    families,
+    import_guides,
+    import_lists,
+    open_and_close,
+    read_form,
+)
 from cli.common import city_context
 from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import current_language
@@ -62,6 +70,7 @@ catalogue.add_command(document_links.link_documents)
 catalogue.add_command(families.link_families)
 catalogue.add_command(import_lists.show_lists)
 catalogue.add_command(import_lists.import_shared_list)
+catalogue.add_command(read_form.read_form)
 
 
 @catalogue.command()

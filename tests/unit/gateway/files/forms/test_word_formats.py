@@ -122,7 +122,9 @@ def test_a_content_control_looks_as_on_paper(kind, shown):
     assert list_texts(parse_blank(docx(paragraph(control))).blocks) == [shown]
 
 
-@pytest.mark.parametrize("content", [run('<w:footnoteReference w:id="1"/>'), text_box("姓名") * 11], ids=["note", "boxes"])
+@pytest.mark.parametrize(
+    "content", [run('<w:footnoteReference w:id="1"/>'), text_box("姓名") * 11], ids=["note", "boxes"]
+)
 def test_missing_and_misplaced_text_is_reported(content):
     assert parse_blank(docx(paragraph("申请表", content))).has_unread_text
 
