@@ -126,6 +126,7 @@ class Topic:
 
     For a message to a department, `number` is the id of that message, and there is no item. If several cases were
     assigned to an officer, `number` is how many there are. For a withdrawn item, it is the code of its successor.
+    For the review of a paper form, it is the SHA-256 of the blank.
 
     `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
     staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
@@ -174,6 +175,9 @@ class Topic:
             return f"{base_url}/cases/{self.number}/rectification"
         if self.event in _WORKLISTS:
             return f"{base_url}/work?shown={_WORKLISTS[self.event]}"
+        if self.event.startswith("work.item-"):
+            reviewed = f"online-forms/{self.number}" if self.number else f"items/{self.item}"
+            return f"{base_url}/department/{reviewed}/review"
         if not self.is_of_case:
             return f"{base_url}/{'work/' if self.event == 'message.escalated' else ''}messages/{self.number}"
         return _progress(self, base_url) if self.is_without_sign_in else f"{base_url}/{self._page}"
@@ -188,8 +192,6 @@ class Topic:
             return "offers"
         if self.event == APPLY_NOW:
             return f"items/{self.item}/apply"
-        if self.event.startswith("work.item-"):
-            return f"department/items/{self.item}/review"
         return f"cases/{self.number}" if self.number else ""
 
     @property
@@ -203,7 +205,7 @@ class Topic:
     @property
     def is_of_case(self) -> bool:
         """Whether `number`, if there is one, is the number of a case."""
-        return not self.event.startswith("message.") and self.event not in (SHARED, ITEM_WITHDRAWN)
+        return not self.event.startswith(("message.", "work.item-")) and self.event not in (SHARED, ITEM_WITHDRAWN)
 
 
 @dataclass(frozen=True, slots=True)

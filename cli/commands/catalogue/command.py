@@ -226,7 +226,7 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
 def _check_with_published(paths: Iterable[Path], live: Catalogue) -> Report:
     with cases_database().transaction() as session:
         bundles = store.load_sources(session, [item.code for item in live.all() if item.is_joint and item.is_online])
-        links = link_store.load(session)
+        links = link_store.load(session, (item.code for item in live.all()))
     return check_files(paths, [item.description for item in live.all()], bundles, links)
 
 

@@ -43,6 +43,8 @@ class ItemReviewWanted(Event):
     notice: str
     account: str
     item: str
+    form: str = ""
+    """The SHA-256 of a blank, if the change is to its questions. Then `item` is one of the services that use it."""
 
     @property
     def subject(self) -> str:
@@ -63,6 +65,8 @@ class ItemReviewEnded(Event):
     account: str
     item: str
     outcome: str
+    form: str = ""
+    """The SHA-256 of a blank, if the change is to its questions. Then `item` is one of the services that use it."""
 
     @property
     def subject(self) -> str:

@@ -46,6 +46,8 @@ class DepartmentItems(TypedDict):
     pages: int
     bundles: dict[str, dict[str, str] | str]
     """The names of other departments' bundles that wait for this one's agreement, by code."""
+    forms: NotRequired[dict[str, dict[str, str]]]
+    """The names of the paper forms that the reader can approve, by the SHA-256 of their blanks."""
 
 
 class ItemsChanged(TypedDict):

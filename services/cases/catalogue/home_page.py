@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.db.database import Database
+from chassis.db.database import Database, Session
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -37,6 +37,12 @@ _FILED = text(
 _MAX_COUNTED: Final = 500
 
 
+def count_filings(session: Session, limit: int | None = None) -> dict[str, int]:
+    """Return the numbers of cases in the last months by item, the highest first."""
+    since = day_of(clock.now()) - timedelta(days=COUNTED_DAYS)
+    return {row.item: int(row.filed) for row in session.execute(_FILED, {"since": since.replace(day=1), "most": limit})}
+
+
 class Popular:
     """The codes of the items that were filed most often in the last months, with their numbers of cases.
 
@@ -52,10 +58,8 @@ class Popular:
         if self._counted_at is None or self._clock() - self._counted_at >= TTL_SECONDS:
             # set the time before counting, so that other calls return the old result until then and do not count too
             self._counted_at = self._clock()
-            since = day_of(clock.now()) - timedelta(days=COUNTED_DAYS)
             with database.transaction() as session:
-                values = {"since": since.replace(day=1), "most": _MAX_COUNTED}
-                self._counts = {row.item: int(row.filed) for row in session.execute(_FILED, values)}
+                self._counts = count_filings(session, _MAX_COUNTED)
         return self._counts
 
 

@@ -12,7 +12,7 @@ from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.result_fields import NUMBER, find_granted_days, granted_in
-from services.cases.catalogue.source.compiler import missing_to_open
+from services.cases.catalogue.source.compiler import missing_to_open, split_by_region
 from services.cases.catalogue.source.question_compiler import compile_questions
 from services.cases.catalogue.source.result_links import with_family
 from services.cases.catalogue.validation import item_rules
@@ -50,7 +50,7 @@ def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dic
     source = queries.require_readable(tx, code).source
     regions = access.own_regions(tx.actor, source)
     region = region if region in regions else regions[0]
-    report = validation_errors.check(source, link_store.load(tx.session))
+    report = validation_errors.check(source, link_store.load(tx.session, split_by_region(source)))
     preview: ItemPreview = {"problems": [], "regions": {each: tx.places.name_of(each) for each in regions}}
     description = next((each for each in report.descriptions if each["region"] == region), None)
     errors = item_rules.errors_of(description) if report.errors else []

@@ -8,11 +8,17 @@ from services.cases.item_editing.importing.service import ImportingEntrypoints
 from services.cases.item_editing.linking.service import LinkingEntrypoints
 from services.cases.item_editing.offer_lists.service import OfferListEntrypoints
 from services.cases.item_editing.opening.service import OpeningEntrypoints
+from services.cases.item_editing.paper_forms.service import PaperFormEntrypoints
 from services.cases.item_editing.review.service import ItemReviewEntrypoints
 
 
 class ItemEditingEntrypoints(
-    ImportingEntrypoints, ItemReviewEntrypoints, LinkingEntrypoints, OfferListEntrypoints, OpeningEntrypoints
+    ImportingEntrypoints,
+    ItemReviewEntrypoints,
+    LinkingEntrypoints,
+    OfferListEntrypoints,
+    OpeningEntrypoints,
+    PaperFormEntrypoints,
 ):
     get_new_item_choices = rpc_in_transaction(new_items.get_choices)
     begin_item_draft = rpc_in_transaction(new_items.begin_draft)

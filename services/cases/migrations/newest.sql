@@ -446,7 +446,8 @@ ALTER TABLE changes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
 CREATE TABLE checked_forms (
     id text NOT NULL,
     form json NOT NULL,
-    proposal json NOT NULL
+    proposal json NOT NULL,
+    questions integer NOT NULL
 );
 
 CREATE TABLE city_announcement (
@@ -817,7 +818,7 @@ CREATE TABLE form_drafts (
     revision integer NOT NULL,
     status text NOT NULL,
     proposal json,
-    demands_paper boolean NOT NULL,
+    previous json,
     unreadable text NOT NULL,
     questions integer NOT NULL,
     doubts integer NOT NULL,
@@ -833,7 +834,7 @@ CREATE TABLE form_layouts (
 CREATE TABLE form_links (
     item text NOT NULL,
     document text NOT NULL,
-    name text NOT NULL,
+    file_name text NOT NULL,
     file text NOT NULL,
     form text NOT NULL,
     published_at timestamp with time zone NOT NULL

@@ -507,6 +507,7 @@ OF_AREAS = {
         "list_document_links",
         "list_families",
         "list_licence_changes",
+        "list_paper_forms",
     ),
     *("list_staff_for_sheet", "list_invited_staff"),
     *("list_clients", "list_event_clients"),

@@ -13,6 +13,7 @@ from chassis.util.spreadsheets.cells import word
 from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD, Holder
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
 from services.cases.catalogue.item_result import Effect
+from services.cases.catalogue.paper_forms.model import ItemForms
 
 Effects = tuple[tuple[str, Effect], ...]
 """Pairs of a situation's code and its effect, or one pair for the `WHOLE_SERVICE`."""
@@ -134,6 +135,8 @@ class Links:
     results: Mapping[str, ResultLink] = field(default_factory=dict)
     may_limit_to_situations: bool = False
     """Whether documents may get `own_in`. Otherwise those that need it get no link."""
+    forms: Mapping[str, ItemForms] = field(default_factory=dict)
+    """The published paper forms of the items that are being compiled."""
 
     @cached_property
     def types(self) -> Mapping[str, DocumentType]:

@@ -14,6 +14,7 @@ from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
+from services.cases.catalogue.paper_forms.model import CheckedForm
 
 _LOAD: Final = text(
     """
@@ -24,7 +25,11 @@ _LOAD: Final = text(
                 is_printed IS NOT false AS is_printed
             FROM result_links GROUP BY item, type, is_unlimited, is_handed_back, result_links.is_printed
         ) AS linked) AS results,
-        (SELECT jsonb_object_agg(code, name) FROM document_types) AS types
+        (SELECT jsonb_object_agg(code, name) FROM document_types) AS types,
+        (SELECT json_agg(json_build_array(item, document, form)) FROM form_links WHERE item = ANY(:items)) AS places,
+        (SELECT json_object_agg(id, form) FROM checked_forms WHERE id IN (
+            SELECT form FROM form_links WHERE item = ANY(:items)
+        )) AS forms
     """
 )
 _ADD_TYPES: Final = text(
@@ -57,14 +62,19 @@ _ADD_RESULTS: Final = text(
 )
 
 
-def load(session: Session) -> Links:
-    row = session.execute(_LOAD).one()
+def load(session: Session, items: Iterable[str] = ()) -> Links:
+    """Whoever compiles names the `items`. Only their paper forms are loaded, because these are large."""
+    row = session.execute(_LOAD, {"items": list(items)}).one()
+    forms: dict[str, dict[str, CheckedForm]] = {}
+    for item, document, form_id in row.places or ():
+        forms.setdefault(item, {})[document] = CheckedForm(**row.forms[form_id])
     return Links(
         {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
         {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
         may_announce_collection=True,
         # Version skew with 0.6: it would waive such a document in every situation.
         may_limit_to_situations=feature_gates.is_finished(session, "0.7.0"),
+        forms=forms,
         results={
             link["item"]: ResultLink(
                 tuple(sorted(link["effects"].items())),

@@ -14,6 +14,7 @@ from chassis.domain import department_codes
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.links.model import NO_LINKS, Links
+from services.cases.catalogue.paper_forms.merging import MergedForms, merge_forms
 from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
 from services.cases.catalogue.source.handling_compiler import compile_handling
 from services.cases.catalogue.source.joint_form_compiler import with_proposal
@@ -88,6 +89,7 @@ def list_regions(source: Source) -> list[str]:
 def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_LINKS) -> Description:
     """Return the description of one of the source's items."""
     own = with_family(split_by_region(source)[code], links)
+    forms = merge_forms(own, links.forms.get(code, {}) if online else {})
     region = str(own["region"])
     item: Description = {"version": 1, "kind": "public-service", "level": level_of(region), "audience": "individual"}
     item |= {key: value for key, value in own.items() if key not in ONLY_IN_SOURCES}
@@ -106,9 +108,13 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
         item["steps"] = [each | own["usual_steps"].get(each["code"], {}) for each in item["steps"]]
     item |= compile_handling(item)
     if "documents" in item:
-        _expand_documents(item, links)
+        _expand_documents(item, links, forms)
     if online:
-        item = {"channels": defaults()["item"]["channels"]} | item | ({} if "form" in own else compile_form(own))
+        item = (
+            {"channels": defaults()["item"]["channels"]}
+            | item
+            | ({} if "form" in own else compile_form(own, forms.sections))
+        )
         item = with_proposal(item, own) if "parts" in own else add_licence_question(item)
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
@@ -177,10 +183,10 @@ def _result(source: Source, code: str) -> dict[str, Any]:
     return ({"delivery": ["download", "counter"]} if is_plain else {}) | result
 
 
-def _expand_documents(item: Description, links: Links) -> None:
+def _expand_documents(item: Description, links: Links, forms: MergedForms) -> None:
     documents = item["documents"]
     if isinstance(documents, dict):
-        documents, papers = compile_documents(item, links)
+        documents, papers = compile_documents(item, links, forms.documents)
         if "effect" in item.get("result", ()):
             documents = waive_own_result(documents, ItemResult.of(item["result"]))
         item["documents"] = documents

@@ -12,6 +12,7 @@ texts:
   situation: {zh-Hans: 您要办哪一种, en: What you apply for}
   free: {zh-Hans: 不收费, en: No fee}
   decision: {zh-Hans: 准予办理决定书, zh-Hant: 准予辦理決定書, en: Decision of approval}
+  pasted: {zh-Hans: 纸质表格要求粘贴这份材料。在线填表的，请在这里上传, en: "The paper form has this pasted in. If you fill the form in online, upload it here."}
 held_licence:
   section: {zh-Hans: 现有证照, zh-Hant: 現有證照, en: Your certificate}
   title: {zh-Hans: 本次办理的证照, zh-Hant: 本次辦理的證照, en: Certificate that this application is about}

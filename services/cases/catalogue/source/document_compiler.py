@@ -26,12 +26,17 @@ class Meaning:
     """The situations in which it is the applicant's, if it is somebody else's in the others."""
 
 
-def compile_documents(source: Mapping[str, Any], links: Links) -> tuple[list[dict[str, Any]], dict[str, Any]]:
-    """Return the documents of one region's source, and the kinds of documents that they need in `papers`."""
+def compile_documents(
+    source: Mapping[str, Any], links: Links, of_forms: Mapping[str, Any]
+) -> tuple[list[dict[str, Any]], dict[str, Any]]:
+    """Return the documents of one region's source, and the kinds of documents that they need in `papers`.
+
+    What paper forms add (`of_forms`) does not change whose documents the other materials are.
+    """
     service = ServiceContext.of(source)
     documents = []
     papers = {}
-    for code, written in source["documents"].items():
+    for code, written in (source["documents"] | of_forms).items():
         document = _compile_document(code, in_long_form(written), service.narrow_to(written), links)
         if "proofs" not in document:
             name = in_all_languages(document["name"])

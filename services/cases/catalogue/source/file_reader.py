@@ -123,7 +123,9 @@ def path_in_source(source: Source, path: str) -> str:
     if found := re.fullmatch(r"\$\.(documents|questions)\[(\d+)\](.*)", path):
         part, index, rest = found.groups()
         rest = re.sub("only_if|only_within|only_any", "if", rest)
-        return f"$.{part}.{list(source[part])[int(index)]}{rest}" if isinstance(source.get(part), dict) else path
+        # the documents that a paper form adds are not in the source
+        is_written = isinstance(source.get(part), dict) and int(index) < len(source[part])
+        return f"$.{part}.{list(source[part])[int(index)]}{rest}" if is_written else path
     if (found := re.fullmatch(r"\$\.steps\[(\d+)\](.*)", path)) and is_plain(source.get("steps", ())):
         steps = source.get("steps", [])
         index = int(found[1]) - FIRST_OWN

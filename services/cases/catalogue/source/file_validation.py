@@ -54,7 +54,7 @@ from services.cases.catalogue.validation.schema_errors import (
 )
 
 _STAND_INS: Final = {"code": "unknown", "name": "?", "department": "unknown", "region": "100000"}
-_STAND_IN_LIMITS: Final = {"promised_days": 0, "statutory_days": 3660}
+STAND_IN_LIMITS: Final = {"promised_days": 0, "statutory_days": 3660}
 """They replace what is missing while a source is checked, and are never published."""
 _WORD: Final = re.compile("[A-Za-z0-9_-]+")
 
@@ -232,7 +232,7 @@ def _check_source(report: Report, file: ItemFile, code: str, written: Source) ->
     if compiler.begins_open(source):
         missing = (key for key in compiler.missing_to_open(source) if key not in written)
         report.errors += [item_error(code, f"$.{key}", "missing-limit", name=key) for key in missing]
-    complete = ({} if "parts" in source else _STAND_IN_LIMITS) | source
+    complete = ({} if "parts" in source else STAND_IN_LIMITS) | source
     if code != file.path.stem:
         # the default result is named after the file, not after the sibling
         complete |= {"code": file.path.stem, "regions": {str(source["region"]): {"code": source["code"]}}}

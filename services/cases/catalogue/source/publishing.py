@@ -6,7 +6,8 @@ Sources are compared, not their descriptions: a release with other defaults must
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
@@ -16,11 +17,14 @@ from services.cases.catalogue import backward_compatibility, change_events, hand
 from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links, normalize
+from services.cases.catalogue.paper_forms import layout_store
+from services.cases.catalogue.paper_forms.merging import merge_forms
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
 from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile
+from services.cases.catalogue.source.result_links import with_family
 from services.cases.catalogue.store import NewVersion, PublishedVersion
 from services.cases.catalogue.validation import formula_checks, item_rules, rules
 from services.cases.catalogue.validation.error_messages import item_error
@@ -135,14 +139,24 @@ def plan_opening(database: Database, codes: Iterable[str], *, online: bool, prog
 
 def plan_linking(database: Database, codes: Collection[str], progress: Progress | None = None) -> Plan:
     """Plan to compile items again with today's links. They keep their origin, so that imports go on updating them."""
+    return _make_plan(database, codes, _recompile, 0, progress)
 
-    def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
-        if before is None or stored is None or before.is_withdrawn:
-            return None
-        version = _next_version(stored, code, before, before.origin, links, online=before.is_online)
-        return None if version.digest == before.digest else version
 
-    return _make_plan(database, codes, decide, 0, progress)
+def plan_forms(session: Session, codes: Collection[str]) -> Plan:
+    """Plan the same for a few items whose paper forms this transaction has changed. Raise `BrokenCatalogue`."""
+    plan = Plan(_recompile, store.load_published_versions(session), link_store.load(session, codes), 0)
+    # Nameko runs one greenlet at a time
+    if errors := plan.add(codes, store.load_sources(session, codes), lambda *_: time.sleep(0)):
+        raise BrokenCatalogue(errors)
+    _complete_and_validate(session, plan)
+    return plan
+
+
+def _recompile(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
+    if before is None or stored is None or before.is_withdrawn:
+        return None
+    version = _next_version(stored, code, before, before.origin, links, online=before.is_online)
+    return None if version.digest == before.digest else version
 
 
 def plan_files(database: Database, files: Iterable[ItemFile]) -> Plan:
@@ -173,7 +187,7 @@ def plan_edits(session: Session, sources: Iterable[Source]) -> Plan:
     def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
         return _outcome_of_source(by_code[code], code, before, stored, links)
 
-    plan = Plan(decide, store.load_published_versions(session), link_store.load(session))
+    plan = Plan(decide, store.load_published_versions(session), link_store.load(session, by_code))
     if errors := plan.add(by_code, store.load_sources(session, by_code)):
         raise BrokenCatalogue(errors)
     backward_compatibility.require_upgraded(session, [each.description for each in plan.versions.values()])
@@ -210,7 +224,7 @@ def _make_plan(
     progress: Progress | None = None,
 ) -> Plan:
     with database.transaction() as session:
-        plan = Plan(decide, store.load_published_versions(session), link_store.load(session), max_bulletins)
+        plan = Plan(decide, store.load_published_versions(session), link_store.load(session, codes), max_bulletins)
         sources = store.load_sources(session, codes)
     if errors := plan.add(codes, sources, progress):
         raise BrokenCatalogue(errors)
@@ -224,7 +238,7 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
     `plan.skipped` afterwards. Raise `BrokenCatalogue`."""
     store.lock(session)
     current = store.load_published_versions(session)
-    links = link_store.load(session)
+    links = link_store.load(session, plan.outcomes)
     if current != plan.current or links != plan.links:
         relinked = _find_relinked(plan, links)
         stale = [code for code in plan.outcomes if code in relinked or current.get(code) != plan.current.get(code)]
@@ -241,21 +255,31 @@ def apply(session: Session, plan: Plan, at: datetime) -> Published:
         if imported := {code: versions[code].description for code in plan.changed if code in plan.guides}:
             previous = store.load_versions(session, [(code, current[code].version) for code in imported])
             handovers.follow_import(session, previous, imported)
+        layout_store.add_renamed(session, _list_layouts(plan))
         store.add_versions(session, list(versions.values()), at)
         store.increment_revision(session)
     return Published(len(plan.new), len(plan.changed), len(plan.unchanged), list(versions))
 
 
+def _list_layouts(plan: Plan) -> Iterator[layout_store.RenamedLayout]:
+    for code, version in plan.requested.items():
+        if version.source and code in plan.links.forms:
+            own = with_family(split_by_region(version.source)[code], plan.links)
+            yield from merge_forms(own, plan.links.forms[code]).layouts
+
+
 def _find_relinked(plan: Plan, links: Links) -> set[str]:
-    """Return the planned items whose family or links have changed since the plan was made."""
+    """Return the planned items whose family, links or paper forms have changed since the plan was made."""
     names = {target.name for target, _ in links.confirmed.items() ^ plan.links.confirmed.items()}
     in_families = {code for code, _ in links.results.items() ^ plan.links.results.items()}
-    return in_families | {
+    with_forms = {code for code in plan.outcomes if links.forms.get(code) != plan.links.forms.get(code)}
+    with_links = {
         code
         for code, version in plan.requested.items()
         for document in ServiceItem(version.description).documents
         if normalize(document.name["zh-Hans"]) in names
     }
+    return in_families | with_forms | with_links
 
 
 def _next_version(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from functools import cache
 from pathlib import Path
@@ -49,9 +49,9 @@ def defaults() -> dict[str, Any]:
     return found
 
 
-def compile_form(source: Mapping[str, Any]) -> dict[str, Any]:
-    """Return `form`, `layout` and `example` of a description."""
-    sections = _sections_of(source)
+def compile_form(source: Mapping[str, Any], of_forms: Sequence[tuple[str, Questions]] = ()) -> dict[str, Any]:
+    """Return `form`, `layout` and `example` of a description. `of_forms` are the sections of its paper forms."""
+    sections = list_sections(source, of_forms)
     if "situations" in source:
         choices = {each["code"]: each["name"] for each in source["situations"]}
         question = {"title": conditional_documents.TITLE, "choices": choices}
@@ -110,7 +110,9 @@ def company_questions(source: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
+def list_sections(
+    source: Mapping[str, Any], of_forms: Sequence[tuple[str, Questions]] = ()
+) -> list[tuple[Any, Questions]]:
     title, remark = defaults()["texts"]["applicant"], defaults()["remark"]
     asks = {title: expand(each) for title, each in source.get("asks", {}).items()}
     standard = applicant_questions(source)
@@ -120,8 +122,8 @@ def _sections_of(source: Mapping[str, Any]) -> list[tuple[Any, Questions]]:
         texts = defaults()["texts"]
         first = [(texts["company"], {name: personal.pop(name) for name in company}), (texts["handler"], personal)]
     if "asks" not in source:
-        return [*first, (remark["title"], remark["asks"])]
-    return [*first, *((translated(title, source), each) for title, each in asks.items() if each)]
+        return [*first, *of_forms, (remark["title"], remark["asks"])]
+    return [*first, *((translated(title, source), each) for title, each in asks.items() if each), *of_forms]
 
 
 def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[str, Any], dict[str, Any]]:

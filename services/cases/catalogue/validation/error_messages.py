@@ -785,6 +785,61 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "這屬於其他部門，只能由運維人員設置",
         "this belongs to another department, so only operators can set it",
     ),
+    "form-long-form": (
+        "这个事项由文件详细定义，不能自动加入问题，请联系运维人员",
+        "這個事項由檔案詳細定義，不能自動加入問題，請聯絡運維人員",
+        "A file describes this service in full, so no questions can be added to it. Ask an operator",
+    ),
+    "form-material-gone": (
+        "这个事项已经没有这份表格。如果只是改了名称，请给新材料上传空白表格后重新提交",
+        "這個事項已經沒有這份表格。如果只是改了名稱，請給新材料上傳空白表格後重新提交",
+        "The service no longer has this form. If it was renamed, attach the blank to it and submit again",
+    ),
+    "form-own-questions": (
+        "这个事项已经用自己的问题在线填写这份表格，保持不变",
+        "這個事項已經用自己的問題在線填寫這份表格，保持不變",
+        "The service already has its own questions for this form, and keeps them",
+    ),
+    "form-for-each": (
+        "这份表格要按每一行各交一份，仍需上传",
+        "這份表格要按每一行各交一份，仍需上傳",
+        "This form is needed once for each row, so it stays an upload",
+    ),
+    "form-optional": (
+        "这份表格不是人人都要交，仍需上传。要在线填写，请先在事项里把它设为必交，或写明什么情况下要交",
+        "這份表格不是人人都要交，仍需上傳。要在線填寫，請先在事項裏把它設為必交，或寫明什麼情況下要交",
+        "This form is optional, so it stays an upload. Edit the service to make it required, or to say when it is",
+    ),
+    "form-too-large": (
+        "一个事项最多有 {questions} 个问题、{documents} 份材料，请去掉表格中用不到的部分",
+        "一個事項最多有 {questions} 個問題、{documents} 份材料，請去掉表格中用不到的部分",
+        "A service has at most {questions} questions and {documents} documents. Drop the parts that nobody needs",
+    ),
+    "form-in-bundle": (
+        "这个事项属于“一件事”，不能加入或修改表格的问题",
+        "這個事項屬於「一件事」，不能加入或修改表格的問題",
+        "This service is part of a bundle, so the form's questions cannot be added or changed",
+    ),
+    "form-automatic": (
+        "这些问题会影响哪些申请能自动批准，请先在事项里关闭自动批准",
+        "這些問題會影響哪些申請能自動批准，請先在事項裏關閉自動批准",
+        "These questions would change which cases are approved automatically. Turn that off in the service first",
+    ),
+    "form-signer": (
+        "还有 {count} 处签字或盖章没有选择由谁来签，请逐一选择",
+        "還有 {count} 處簽字或蓋章沒有選擇由誰來簽，請逐一選擇",
+        "Say who signs at each place. Places left: {count}",
+    ),
+    "form-empty": (
+        "还没有要申请人回答的问题，请至少添加一个",
+        "還沒有要申請人回答的問題，請至少添加一個",
+        "The applicant is asked nothing yet. Add a question",
+    ),
+    "form-upgrade-unfinished": (
+        "平台升级完成后才能提交审核，请联系运维人员。草稿会保留",
+        "平台升級完成後才能提交審核，請聯絡運維人員。草稿會保留",
+        "You can submit this once the operators have finished the platform's upgrade. The draft is kept",
+    ),
     "stays-withdrawn": (
         "{code} 已经下线，没有改动；请先执行 onehall catalogue restore {code}",
         "{code} 已經下線，沒有改動；請先執行 onehall catalogue restore {code}",

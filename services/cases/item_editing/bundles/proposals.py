@@ -11,6 +11,8 @@ from typing import Final
 from onehall.contracts.questions import Form
 from onehall.contracts.responses.item_editing import Source
 from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.links import store as link_store
+from services.cases.catalogue.links.model import Links
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import Description, split_by_region
 from services.cases.catalogue.source.decompiler import lift_questions
@@ -66,7 +68,7 @@ def with_new_wording(tx: Transaction, source: Source) -> Source:
 
 def load_parts(tx: Transaction, source: Source) -> dict[str, Description]:
     """Return the parts as they will be when the bundle is published."""
-    coming = {code: item for draft in list_waiting(tx, source) for code, item in _compiled(draft).items()}
+    coming = {code: item for draft in list_waiting(tx, source) for code, item in _compiled(tx, draft).items()}
     return {code: coming.get(code, item) for code, item in load_published(tx, part_codes(source)).items()}
 
 
@@ -91,8 +93,9 @@ def load_published(tx: Transaction, codes: Iterable[str]) -> dict[str, Descripti
     return {code: tx.item(code, version).description for code, version in versions.items()}
 
 
-def _compiled(draft: Draft) -> dict[str, Description]:
-    report = validation_errors.check(draft.source)
+def _compiled(tx: Transaction, draft: Draft) -> dict[str, Description]:
+    forms = link_store.load(tx.session, draft.base_versions).forms
+    report = validation_errors.check(draft.source, Links(forms=forms))
     return {} if report.errors else {each["code"]: each for each in report.descriptions}
 
 
@@ -101,7 +104,7 @@ def _breaks(tx: Transaction, draft: Draft, bundle: Description) -> bool:
     if not bundle["online"]:
         return False
     before = load_published(tx, (part["item"] for part in bundle["parts"]))
-    after = before | _compiled(draft)
+    after = before | _compiled(tx, draft)
     if any(find_outdated(bundle, bundle, find_changes(before, after))):
         return True
     # the rules of joint items do not cover questions that are required only under a condition

@@ -25,6 +25,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
 from services.cases.item_editing import store as drafts
 from services.cases.item_editing.automatic.queries import mark_automatic, mark_candidates
+from services.cases.item_editing.paper_forms import queries as paper_forms
 from services.cases.item_editing.queries import name_of
 from services.cases.item_editing.review import agreements
 from services.cases.rules.workflow.states import OFFICER, SUPERVISOR
@@ -155,6 +156,7 @@ def list_department_items(tx: Transaction, q: str = "", states: Sequence[str] = 
         "page": page,
         "pages": pages,
         "bundles": agreements.list_waiting(tx),
+        "forms": paper_forms.list_waiting(tx),
     }
 
 

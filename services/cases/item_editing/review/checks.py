@@ -50,7 +50,8 @@ def check(tx: Transaction, drafts: Sequence[Draft]) -> tuple[Plan | None, list[P
     descriptions |= {code: descriptions[code] | {WITHDRAWN: {}, "online": False} for code in removed}
     if removed and (errors := list(districts.list_errors(drafts[0], removed, published))):
         return None, as_problems(sources[0], errors)
-    found = problems_across(sources, list(descriptions.values()), link_store.load(tx.session))
+    links = link_store.load(tx.session, (code for source in sources for code in split_by_region(source)))
+    found = problems_across(sources, list(descriptions.values()), links)
     problems = [each for of_source in found.values() for each in of_source]
     if has_errors(problems):
         return None, problems

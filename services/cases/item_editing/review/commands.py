@@ -72,7 +72,7 @@ def review_draft(tx: Transaction, code: str, action: str, revision: int, day: st
 
 
 def send_back(tx: Transaction, draft: Draft, reason: str) -> None:
-    cleaned = _require_reason(reason)
+    cleaned = require_reason(reason)
     for each in bundle_reviews.origins(tx, draft):
         _end(tx, each, "returned", reason=cleaned)
         bundle_reviews.update_bundles(tx, each)
@@ -163,12 +163,12 @@ def _stop(tx: Transaction, change: Draft, draft: Draft, action: str, reason: str
         raise NotPermitted("review_items")
     review = Review.of(change)
     if action == "return":
-        review = replace(review, ended="returned", reason=_require_reason(reason))
+        review = replace(review, ended="returned", reason=require_reason(reason))
         _notify(tx, change, review, "returned")
     scheduled_changes.stop(tx, change, replace(review, ended=review.ended or "taken-back"))
 
 
-def _require_reason(reason: str) -> str:
+def require_reason(reason: str) -> str:
     if not (cleaned := require_text(reason, "/reason", MAX_REASON)):
         raise InvalidInput([field_error("/reason", "required", True)])
     return cleaned

@@ -8,13 +8,16 @@ down_revision = "0134"
 
 def upgrade() -> None:
     op.execute("CREATE TABLE form_layouts (sha256 text PRIMARY KEY, layout json NOT NULL)")
-    op.execute("CREATE TABLE checked_forms (id text PRIMARY KEY, form json NOT NULL, proposal json NOT NULL)")
+    op.execute(
+        "CREATE TABLE checked_forms"
+        " (id text PRIMARY KEY, form json NOT NULL, proposal json NOT NULL, questions integer NOT NULL)"
+    )
     op.execute(
         """
         CREATE TABLE form_links (
             item text NOT NULL,
             document text NOT NULL,
-            name text NOT NULL,
+            file_name text NOT NULL,
             file text NOT NULL,
             form text NOT NULL REFERENCES checked_forms,
             published_at timestamptz NOT NULL,
@@ -30,7 +33,7 @@ def upgrade() -> None:
             revision integer NOT NULL,
             status text NOT NULL,
             proposal json,
-            demands_paper boolean NOT NULL,
+            previous json,
             unreadable text NOT NULL,
             questions integer NOT NULL,
             doubts integer NOT NULL,

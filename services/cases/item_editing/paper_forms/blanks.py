@@ -1,0 +1,154 @@
+"""Finds the distinct files among a department's blanks, with the services that use them and what the actor may do."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.domain.responses import LanguageText
+from chassis.domain.responses.paper_forms import FormAction, FormState
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import NotFound, NotPermitted
+from onehall.contracts.regions import is_competent
+from services.cases.catalogue.cooperative_yield import sliced
+from services.cases.catalogue.paper_forms import store as form_store
+from services.cases.catalogue.paper_forms.store import Place
+from services.cases.catalogue.service_item import ServiceItem
+from services.cases.catalogue.source.translations import in_all_languages
+from services.cases.core.transaction import Transaction
+from services.cases.item_editing import access
+from services.cases.item_editing.paper_forms import store
+from services.cases.item_editing.paper_forms.store import FormDraft, StoredProposal
+from services.cases.rules.workflow.states import SUPERVISOR
+
+# a document whose blank was replaced after publication has a row for each of the two files
+_USES: Final = text(
+    """
+    SELECT file, item, document, coalesce(blank.name, link.file_name) AS file_name, blank.name IS NOT NULL AS has_blank,
+        link.form, checked.questions, (item, document) IN (SELECT item, document FROM form_links) AS has_form
+    FROM (
+        SELECT sha256 AS file, item, document, name FROM blank_forms WHERE kind = 'blank' AND discard_at IS NULL
+    ) AS blank
+    FULL JOIN form_links AS link USING (file, item, document)
+    LEFT JOIN checked_forms AS checked ON checked.id = link.form
+    WHERE file = coalesce(:file, file) ORDER BY link.published_at DESC NULLS LAST, file, item, document
+    """
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Use:
+    """A document that has the file as its blank, or asks its questions."""
+
+    item: ServiceItem
+    document: str
+    name: LanguageText
+    file_name: str
+    has_blank: bool
+    has_other_form: bool
+    form_id: str | None
+    questions: int
+
+    @property
+    def place(self) -> Place:
+        return Place(self.item.code, self.document)
+
+
+@dataclass(slots=True)
+class BlankFile:
+    """`uses` are the actor's own, and `elsewhere` those of the department's other districts."""
+
+    actor: Actor
+    draft: FormDraft
+    uses: list[Use] = field(default_factory=list)
+    elsewhere: list[Use] = field(default_factory=list)
+
+    @property
+    def published(self) -> list[Use]:
+        return [use for use in self.uses if use.form_id]
+
+    @property
+    def last_published(self) -> Use | None:
+        """A district that has not published the form begins with what another has checked."""
+        return next((use for use in (*self.uses, *self.elsewhere) if use.form_id), None)
+
+    @property
+    def state(self) -> FormState:
+        if self.draft.status != "unchanged":
+            return self.draft.status
+        if self.last_published:
+            return "published" if self.published else "draft"
+        return "unreadable" if self.draft.unreadable else "unread"
+
+    def is_in_review(self, use: Use) -> bool:
+        return use.document in self.draft.review.documents.get(use.item.code, ())
+
+    @property
+    def actions(self) -> list[FormAction]:
+        """As for an item, whoever reviews is competent for all that would change, and is none of its authors."""
+        is_author = self.actor.subject in self.draft.authors
+        if self.draft.status == "submitted":
+            if any(map(self.is_in_review, self.elsewhere)):
+                return []
+            return ["take-back"] if is_author else ["approve", "return"]
+        possible: dict[FormAction, bool] = {
+            "save": True,
+            "undo": self.draft.can_undo,
+            "discard": self.draft.status == "draft" and (is_author or not self.elsewhere),
+            "submit": self.state in ("draft", "published"),
+            # like closing a service, it needs no review
+            "unpublish": bool(self.published) and self.actor.has_role(SUPERVISOR),
+        }
+        return [action for action, is_possible in possible.items() if is_possible and access.is_editor(self.actor)]
+
+
+def list_files(tx: Transaction, file: str | None = None) -> list[BlankFile]:
+    if not access.is_officer(tx.actor) or tx.actor.is_case_system:
+        raise NotPermitted("edit_items")
+    department = str(tx.actor.department)
+    drafts = store.list_drafts(tx.session, department, file)
+    files: dict[str, BlankFile] = {}
+    for row in sliced(tx.session.execute(_USES, {"file": file}).all()):
+        if row.item not in tx.catalogue:
+            continue
+        item = tx.catalogue.get(row.item)
+        if item.is_withdrawn or not tx.actor.works_for(item.department, item.region, item.code):
+            continue
+        name = next((form.name for form in item.documents if form.code == row.document and form.is_form), None)
+        if name is None and row.form is None:
+            continue
+        use = Use(
+            item=item,
+            document=row.document,
+            name=in_all_languages(name or row.file_name),
+            file_name=row.file_name,
+            has_blank=row.has_blank and name is not None,
+            has_other_form=row.has_form and row.form is None,
+            form_id=row.form,
+            questions=row.questions or 0,
+        )
+        blank = files.setdefault(row.file, BlankFile(tx.actor, drafts.get(row.file, FormDraft(department, row.file))))
+        is_own = is_competent(tx.actor, item.department, item.region, item.code)
+        (blank.uses if is_own else blank.elsewhere).append(use)
+    return [blank for blank in files.values() if blank.uses]
+
+
+def require_file(tx: Transaction, file: str) -> BlankFile:
+    found = list_files(tx, file if re.fullmatch("[0-9a-f]{64}", file) else "")
+    if not found:
+        raise NotFound("file", file[:64])
+    return found[0]
+
+
+def load_proposal(tx: Transaction, blank: BlankFile) -> StoredProposal | None:
+    if blank.draft.status == "unchanged":
+        return load_published(tx, blank)
+    return store.load_proposal(tx.session, blank.draft)
+
+
+def load_published(tx: Transaction, blank: BlankFile) -> StoredProposal | None:
+    use = blank.last_published
+    return form_store.load_proposal(tx.session, use.form_id) if use and use.form_id else None
