@@ -175,7 +175,7 @@ class Topic:
             return f"{base_url}/cases/{self.number}/rectification"
         if self.event in _WORKLISTS:
             return f"{base_url}/work?shown={_WORKLISTS[self.event]}"
-        if self.event.startswith("work.item-"):
+        if self.is_of_review:
             reviewed = f"online-forms/{self.number}" if self.number else f"items/{self.item}"
             return f"{base_url}/department/{reviewed}/review"
         if not self.is_of_case:
@@ -193,6 +193,10 @@ class Topic:
         if self.event == APPLY_NOW:
             return f"items/{self.item}/apply"
         return f"cases/{self.number}" if self.number else ""
+
+    @property
+    def is_of_review(self) -> bool:
+        return self.event.startswith("work.item-")
 
     @property
     def is_for_operators(self) -> bool:

@@ -56,6 +56,10 @@ class Use:
     def place(self) -> Place:
         return Place(self.item.code, self.document)
 
+    @property
+    def is_gone(self) -> bool:
+        return all(document.code != self.document for document in self.item.documents)
+
 
 @dataclass(slots=True)
 class BlankFile:

@@ -116,7 +116,7 @@ def _edit(tx: Transaction, draft: FormDraft, proposal: Proposal) -> FormDraft:
         draft,
         status="draft",
         unreadable="",
-        questions=sum(map(len, proposals.list_asked(proposal).values())),
+        questions=proposals.count_asked(proposal),
         doubts=len(proposal.doubts),
         authors=list(dict.fromkeys([*draft.authors, tx.actor.subject])),
         review=FormReview(reason=draft.review.reason),
@@ -177,6 +177,9 @@ def _publish(tx: Transaction, blank: BlankFile, proposal: Proposal) -> tuple[lis
 
     def link(places: list[form_store.Place]) -> None:
         form_store.link(tx.session, places, form_id, blank.draft.file, fit[0].file_name, tx.now)
+        # the link of a material that was renamed has its successor now
+        items = {place.item for place in places}
+        form_store.unlink(tx.session, [use.place for use in blank.published if use.is_gone and use.item.code in items])
 
     refusals |= publication.publish(tx, fit, link)
     return [code for code in publication.group_by_item(fit) if code not in refusals], refusals

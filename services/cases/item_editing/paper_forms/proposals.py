@@ -10,13 +10,14 @@ from pydantic import ValidationError
 from chassis.domain.paper_forms.layout import Layout, Signature
 from chassis.domain.paper_forms.proposal import Proposal
 from onehall.contracts.errors import InvalidInput
+from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Problem, Source
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.paper_forms.layout_store import hash_layout
 from services.cases.catalogue.paper_forms.merging import count_questions
 from services.cases.catalogue.paper_forms.model import CheckedForm, Sections
 from services.cases.catalogue.source.question_compiler import defaults
-from services.cases.catalogue.source.shorthands import expand
+from services.cases.catalogue.source.shorthands import Questions, expand
 from services.cases.catalogue.validation.error_messages import Message, localize
 from services.cases.item_editing import validation_errors
 from services.cases.rules.validation import field_error, require_storable
@@ -46,7 +47,12 @@ def require_savable(written: object) -> Proposal:
     return proposal
 
 
-def list_asked(proposal: Proposal) -> Sections:
+def count_asked(proposal: Proposal) -> int:
+    parts = {part.code for part in proposal.parts if part.use == "applicant"}
+    return sum(question.part in parts for question in proposal.questions)
+
+
+def _list_asked(proposal: Proposal) -> Sections:
     asks: Sections = {}
     for part in proposal.parts:
         questions = {question.code: question.source for question in proposal.questions if question.part == part.code}
@@ -56,7 +62,7 @@ def list_asked(proposal: Proposal) -> Sections:
             while title in asks:
                 number += 1
                 title = f"{written}（{number}）"
-            asks[title] = questions
+            asks[title] = questions | ({"if": part.condition} if part.condition else {})
     return asks
 
 
@@ -66,7 +72,7 @@ def is_signed_on_paper(proposal: Proposal) -> bool:
 
 def make_layout(proposal: Proposal) -> Layout:
     """A draft keeps the slots of parts that are not asked, so that the editor can bring these back."""
-    asked = {name for section in list_asked(proposal).values() for name in (*section, *expand(section))}
+    asked = {name for section in _list_asked(proposal).values() for name in (*section, *expand(section))}
     dropped = _list_paragraphs(proposal, "dropped")
     empty = dropped | _list_paragraphs(proposal, "office")
     slots = [slot for slot in proposal.layout.slots if slot.question in asked and slot.span.paragraph not in empty]
@@ -77,12 +83,20 @@ def make_layout(proposal: Proposal) -> Layout:
 
 def make_form(proposal: Proposal) -> CheckedForm:
     return CheckedForm(
-        asks=list_asked(proposal),
+        asks={title: _distribute_condition(section) for title, section in _list_asked(proposal).items()},
         layout=hash_layout(make_layout(proposal)),
         statement=proposal.statement.strip(),
         is_signed_on_paper=is_signed_on_paper(proposal),
         pasted_documents=list(proposal.pasted_documents),
     )
+
+
+def _distribute_condition(section: Questions) -> Questions:
+    """Give each question the condition of its part, because the section gets that of the service's document."""
+    if "if" not in section:
+        return section
+    shared = {f"{key}-part" if key.startswith(ANY_OF) else key: test for key, test in section["if"].items()}
+    return {code: asked | {"if": shared | asked.get("if", {})} for code, asked in section.items() if code != "if"}
 
 
 def make_sample_source(proposal: Proposal) -> Source:
@@ -100,7 +114,7 @@ def make_sample_source(proposal: Proposal) -> Source:
         "promised_days": 1,
         "statutory_days": 1,
         "applicant": False,
-        "asks": list_asked(proposal),
+        "asks": _list_asked(proposal),
         "documents": {SAMPLE_DOCUMENT: form} | pasted,
     }
 
@@ -153,7 +167,7 @@ def _list_signatures(proposal: Proposal) -> Iterator[Signature]:
     dropped = _list_paragraphs(proposal, "dropped")
     of_office = _list_paragraphs(proposal, "office")
     for signature in proposal.layout.signatures:
-        if signature.span.paragraph in of_office and signature.signer != "other":
+        if signature.span.paragraph in of_office and signature.signer == "applicant":
             yield signature.model_copy(update={"signer": "office"})
         elif signature.span.paragraph not in dropped:
             yield signature

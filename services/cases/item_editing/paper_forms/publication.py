@@ -64,12 +64,12 @@ def check(tx: Transaction, uses: Sequence[Use], form: CheckedForm) -> tuple[list
     refusals = {}
     for code in sliced(documents):
         forms = {**links.forms.get(code, {}), **dict.fromkeys(documents[code], form)}
-        if refusal := _check_item(sources[code], code, replace(links, forms={code: forms}), valid_parts):
+        if refusal := check_item(sources[code], code, replace(links, forms={code: forms}), valid_parts):
             refusals[code] = refusal
     return [use for use in fit if use.item.code not in refusals], refusals
 
 
-def _check_item(source: Source, code: str, links: Links, valid_parts: set[bytes]) -> LanguageText | None:
+def check_item(source: Source, code: str, links: Links, valid_parts: set[bytes]) -> LanguageText | None:
     """A closed guide is checked as if it were open, so that the form cannot keep it from being opened."""
     if "form-too-large" in merge_forms(split_by_region(source)[code], links.forms[code]).refusals.values():
         return describe_refusal("form-too-large")

@@ -1,0 +1,241 @@
+"""One check and one review turn a blank into questions in all services that use it, and imports go on."""
+
+from dataclasses import replace
+
+import pytest
+from sqlalchemy import text
+
+from chassis.db import feature_gates
+from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from services.cases.catalogue.paper_forms.layout_store import load_layout
+from services.cases.catalogue.source import publishing
+from services.cases.item_editing.linking import commands as linking
+from services.cases.item_editing.paper_forms import queries
+from tests.support.cases.linking import OPERATOR, PERSON, SUPERVISOR
+from tests.support.cases.paper_forms import EDITOR, QUESTIONS, REVIEWER, FormDriver, make_guide, make_proposal
+from tests.support.checks.sql_counter import counting
+
+LONGER = make_proposal(QUESTIONS | {"fish": {"title": "品种"}})
+
+
+@pytest.fixture(scope="module")
+def city(cases_database):
+    return FormDriver(cases_database)
+
+
+@pytest.fixture
+def source(city):
+    source = make_guide()
+    city.publish(source)
+    return source
+
+
+@pytest.fixture
+def file(city, source):
+    return city.attach(source)
+
+
+def asked(city, source):
+    item = city.catalogue.get(source["code"])
+    return [item.form.questions[name].title["zh-Hans"] for form in item.online_forms for name in form.questions]
+
+
+def slots(city, form):
+    with city.database.transaction() as session:
+        return [slot["question"] for slot in load_layout(session, form.layout)["slots"]]
+
+
+def refusals(view):
+    return {service["item"]: service["refusal"]["en"] for service in view["services"] if service["refusal"]}
+
+
+def edit_item(city, code, **changes):
+    draft = city.call("get_item_draft", code, actor=EDITOR)
+    revision = city.call("save_item_draft", code, draft["source"] | changes, draft["revision"], actor=EDITOR)[
+        "revision"
+    ]
+    status = city.call("review_item_draft", code, "submit", revision, actor=EDITOR)
+    assert status == "submitted", city.call("get_item_review", code, actor=EDITOR)["problems"]
+    assert city.call("review_item_draft", code, "approve", revision, actor=REVIEWER) == "unchanged"
+
+
+def test_one_review_serves_all_services_and_names_the_one_that_cannot_take_it(city, source):
+    closed = make_guide(region="511603")
+    optional = make_guide({"name": "养殖申请表", "optional": True})
+    city.apply(publishing.plan_import(city.database, [closed, optional]))
+    view = city.publish_form(city.attach(source, closed, optional))
+    assert view["state"] == "published"
+    assert list(refusals(view)) == [optional["code"]]
+    assert not city.catalogue.get(closed["code"]).is_online
+    city.publish(closed, optional)
+    assert [asked(city, guide) for guide in (source, closed, optional)] == [["池塘位置"], ["池塘位置"], []]
+    (form,) = city.catalogue.get(closed["code"]).online_forms
+    assert slots(city, form) == ["full_name", *form.questions]
+
+
+def test_an_import_that_was_planned_before_updates_the_guide_and_keeps_the_form(city, source, file):
+    planned = publishing.plan_import(city.database, [source | {"promised_days": 2}])
+    city.publish_form(file)
+    assert city.apply(planned) == [source["code"]]
+    assert city.describe(source["code"])["promised_days"] == 2
+    assert asked(city, source) == ["池塘位置"]
+    assert linking.publish_batch(city.database, [source["code"]])["published"] == 0
+
+
+def test_a_renamed_material_is_an_upload_until_its_blank_is_attached_and_reviewed(city, source, file):
+    city.publish_form(file)
+    city.publish(source | {"documents": {"m-9": "水产申请表"}})
+    assert asked(city, source) == []
+    assert "renamed" in refusals(city.form(file))[source["code"]]
+    city.attach(source, document="m-9", file=file)
+    city.review(file, "submit")
+    view = city.review(file, "approve", REVIEWER)
+    assert asked(city, source) == ["池塘位置"]
+    assert refusals(view) == {}
+
+
+def test_a_replaced_blank_only_warns_and_old_layouts_stay(city, source, file):
+    city.publish_form(file)
+    (old,) = city.catalogue.get(source["code"]).online_forms
+    new = city.attach(source)
+    rows = city.call("list_paper_forms", source["code"], actor=EDITOR)["items"]
+    assert {row["file"]: row["is_replaced"] for row in rows} == {file: True, new: False}
+    assert asked(city, source) == ["池塘位置"]
+    city.publish_form(new, LONGER)
+    (form,) = city.catalogue.get(source["code"]).online_forms
+    assert slots(city, form) == [*slots(city, old), form.questions[1]]
+    city.attach(source)
+    assert city.review(new, "unpublish", SUPERVISOR)["services"] == []
+    assert asked(city, source) == []
+
+
+def test_a_published_form_is_changed_by_a_review_and_taken_back_by_a_supervisor(city, source, file):
+    before = city.describe(source["code"])
+    city.publish_form(file)
+    assert city.save(file, LONGER)["published"] == make_proposal()
+    assert asked(city, source) == ["池塘位置"]
+    assert city.review(file, "undo")["proposal"] == make_proposal()
+    assert city.review(file, "discard")["state"] == "published"
+    city.publish_form(file, LONGER)
+    assert asked(city, source) == ["池塘位置", "品种"]
+    with pytest.raises(NotPermitted):
+        city.review(file, "unpublish")
+    assert city.review(file, "unpublish", SUPERVISOR)["proposal"] == LONGER
+    assert city.describe(source["code"]) | {"version": before["version"]} == before
+
+
+def test_the_reviewer_approves_only_the_content_and_services_that_were_shown(city, source, file):
+    city.save(file)
+    with pytest.raises(TextChanged):
+        city.call("save_paper_form", file, 0, LONGER, actor=EDITOR)
+    read = city.review(file, "submit")["revision"]
+    with pytest.raises(InvalidInput):
+        city.save(file, LONGER)
+    with pytest.raises(NotPermitted):
+        city.review(file, "approve")
+    city.review(file, "take-back")
+    city.review(file, "submit")
+    with pytest.raises(TextChanged):
+        city.call("review_paper_form", file, "approve", read, actor=REVIEWER)
+    late = make_guide()
+    city.publish(late)
+    city.attach(late, file=file)
+    city.review(file, "approve", REVIEWER)
+    assert [asked(city, source), asked(city, late)] == [["池塘位置"], []]
+
+
+def test_nobody_changes_the_services_of_another_district_or_department(city, source):
+    neighbour = make_guide(region="511603")
+    foreign = make_guide(department="commerce")
+    city.publish(neighbour, foreign)
+    file = city.attach(source, neighbour, foreign)
+    local = replace(EDITOR, hall="hall-a", region="511602")
+    revision = city.save(file, actor=local)["revision"]
+    assert city.form(file, replace(EDITOR, department="commerce"))["proposal"] is None
+    with pytest.raises(NotFound):
+        city.form(file, replace(EDITOR, department="police"))
+    for stranger in (PERSON, OPERATOR, REVIEWER):
+        with pytest.raises(NotPermitted):
+            city.call("save_paper_form", file, revision, LONGER, actor=stranger)
+    with pytest.raises(InvalidInput):
+        city.call("review_paper_form", file, "submit", revision, [neighbour["code"]], actor=local)
+    city.review(file, "submit")
+    with pytest.raises(NotPermitted):
+        city.review(file, "approve", replace(local, subject="lee"))
+    city.review(file, "take-back")
+    city.review(file, "submit", local)
+    city.review(file, "approve", REVIEWER)
+    assert [asked(city, guide) for guide in (source, neighbour, foreign)] == [["池塘位置"], [], []]
+
+
+def test_a_review_is_listed_checked_again_and_reported(city, source, file, monkeypatch):
+    monkeypatch.setattr("services.cases.core.handling.staffing.list_officers", lambda *_: ["eve", "rex"])
+    city.save(file)
+    city.review(file, "submit")
+    assert file in city.call("list_department_items", actor=REVIEWER)["forms"]
+    assert city.review(file, "return", REVIEWER, "少了品种")["reason"] == "少了品种"
+    city.review(file, "submit")
+    city.publish(source | {"documents": {"m-0": {"name": "养殖申请表", "optional": True}}})
+    assert city.review(file, "approve", REVIEWER)["state"] == "draft"
+    with city.database.transaction() as session:
+        events = session.execute(text("SELECT CAST(body AS json) -> 'data' FROM outbox ORDER BY id")).scalars()
+        told = [(event["account"], event.get("outcome")) for event in events if event.get("form") == file]
+    assert told == [("rex", None), ("eve", "returned"), ("rex", None), ("eve", "failed")]
+
+
+def test_nothing_is_submitted_with_a_missing_signer_or_during_an_upgrade(city, file, monkeypatch):
+    city.save(file, make_proposal(seal=None))
+    view = city.review(file, "submit")
+    assert (view["state"], view["problems"][0]["keys"]) == ("draft", ["signatures"])
+    assert "pond" in city.call("get_paper_form_sample", file, actor=EDITOR)["description"]["example"]
+    city.save(file)
+    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
+    view = city.review(file, "submit")
+    assert view["state"] == "draft"
+    assert "upgrade" in view["problems"][0]["message"]["en"]
+
+
+def test_edits_earlier_versions_restoring_and_copies_keep_the_form(city, source, file):
+    code = source["code"]
+    city.publish_form(file)
+    edit_item(city, code, asks={"养殖情况": {"pond": "池塘数量"}})
+    assert city.describe(code)["form"]["properties"]["pond"]["x-title"]["zh-Hans"] == "池塘数量"
+    revision = city.call("get_item_draft", code, actor=EDITOR)["revision"]
+    city.call("go_back_to_item_version", code, 2, revision, actor=EDITOR)
+    edit_item(city, code)
+    for is_withdrawn in (True, False):
+        city.call("set_item_withdrawn", code, is_withdrawn, actor=SUPERVISOR)
+    copy = city.call("begin_item_draft", "养虾登记", "511602", "", code, actor=EDITOR)
+    edit_item(city, copy)
+    assert asked(city, source) == asked(city, {"code": copy}) == ["池塘位置"]
+
+
+def test_a_bundle_outlasts_changes_of_a_part_with_a_form(city, source, file):
+    other = make_guide()
+    city.publish(other)
+    city.publish_form(file)
+    bundle = city.call("begin_item_draft", "养殖一件事", "511602", "bundle", actor=EDITOR)
+    edit_item(city, bundle, parts=[{"item": source["code"]}, {"item": other["code"]}])
+    assert "bundle" in refusals(city.form(city.attach(other)))[other["code"]]
+    edit_item(city, source["code"], promised_days=1)
+    assert city.file(bundle)
+    city.review(file, "unpublish", SUPERVISOR)
+    assert asked(city, source) == []
+    assert city.file(bundle)
+
+
+def test_the_list_has_the_most_filed_first_and_no_query_per_row(city, source, file, monkeypatch):
+    city.call("mark_blank_unreadable", file, 0, "damaged", actor=EDITOR)
+    with counting(city.database) as few:
+        city.call("list_paper_forms", source["code"], actor=EDITOR)
+    other = make_guide()
+    city.publish(other)
+    city.save(city.attach(other), make_proposal(doubts=[{"reason": "kind"}]))
+    with counting(city.database) as many:
+        city.call("list_paper_forms", actor=EDITOR)
+    assert len(many) == len(few)
+    monkeypatch.setattr(queries, "count_filings", lambda _: {source["code"]: 2, other["code"]: 5})
+    monkeypatch.setattr(queries, "PAGE_SIZE", 1)
+    (first,), (second,) = (city.call("list_paper_forms", "", "", page, actor=EDITOR)["items"] for page in (1, 2))
+    assert (first["state"], first["questions"], first["doubts"], first["filed"]) == ("draft", 2, 1, 5)
+    assert (second["state"], second["unreadable"]) == ("unreadable", "damaged")
