@@ -197,7 +197,7 @@ def notify_reviewer(session: Session, envelope: Envelope) -> None:
     event = envelope.data
     if not isinstance(event, ItemReviewWanted):
         raise TypeError(f"{envelope.type} asks for no review")
-    notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, event.form or None, event.item)
+    notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, _find_blank(event), event.item)
     store.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
@@ -206,9 +206,13 @@ def notify_of_review(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ItemReviewEnded):
         raise TypeError(f"{envelope.type} ends no review")
     notice = store.Notice(
-        envelope.id, f"work.item-{event.outcome}", event.account, envelope.time, event.form or None, event.item
+        envelope.id, f"work.item-{event.outcome}", event.account, envelope.time, _find_blank(event), event.item
     )
     store.add_notification(session, notice, DEFAULT_CHANNELS)
+
+
+def _find_blank(event: ItemReviewWanted | ItemReviewEnded) -> str | None:
+    return None if event.blank == "-" else event.blank
 
 
 def notify_writer(session: Session, envelope: Envelope) -> None:

@@ -76,6 +76,7 @@ EXAMPLE = {
     "revoked": "residence-permit-card",
     "restored": "202511240000016",
     "form": "certificate",
+    "blank": "5e" * 32,
     "valid_until": "2027-11-24",
     "evidence": "3b0b7a52-8d7c-4c8e-9a0e-5d1f2c6b7a90",
     "document": "residence-permit",

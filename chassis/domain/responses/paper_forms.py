@@ -46,7 +46,7 @@ class FormSummary(TypedDict):
 
 class PaperFormRow(FormSummary):
     services: list[FormService]
-    """The first few, beginning with those that have the blank."""
+    """The first few, beginning with the item that was searched for, and those that have the blank."""
     service_count: int
     published_count: int
     is_replaced: bool

@@ -43,7 +43,7 @@ class ItemReviewWanted(Event):
     notice: str
     account: str
     item: str
-    form: str = ""
+    blank: str = "-"
     """The SHA-256 of a blank, if the change is to its questions. Then `item` is one of the services that use it."""
 
     @property
@@ -65,7 +65,7 @@ class ItemReviewEnded(Event):
     account: str
     item: str
     outcome: str
-    form: str = ""
+    blank: str = "-"
     """The SHA-256 of a blank, if the change is to its questions. Then `item` is one of the services that use it."""
 
     @property

@@ -101,7 +101,7 @@ class BlankFile:
         possible: dict[FormAction, bool] = {
             "save": True,
             "undo": self.draft.can_undo,
-            "discard": self.draft.status == "draft" and (is_author or not self.elsewhere),
+            "discard": self.draft.status == "draft" and (is_author or not (self.draft.authors and self.elsewhere)),
             "submit": self.state in ("draft", "published"),
             # like closing a service, it needs no review
             "unpublish": bool(self.published) and self.actor.has_role(SUPERVISOR),

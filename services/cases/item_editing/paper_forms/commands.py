@@ -40,7 +40,9 @@ def save_form(tx: Transaction, file: str, revision: int, proposal: dict[str, Any
         if blank.state == "submitted":
             raise draft_validation.refusal("submitted", file)
         _require_action(blank, "save", revision)
-        _write(tx, _edit(tx, blank.draft, valid), valid, previous)
+        draft = _edit(tx, blank.draft, valid)
+        # the first proposal is the platform's, whoever has had the blank read
+        _write(tx, draft if previous else replace(draft, authors=()), valid, previous)
     return queries.describe_form(tx, blanks.require_file(tx, file))
 
 

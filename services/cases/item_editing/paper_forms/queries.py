@@ -45,7 +45,7 @@ def list_forms(tx: Transaction, q: str = "", state: str = "", page: int = 1) -> 
     pages = ceil(len(shown) / PAGE_SIZE)
     page = max(1, min(page, pages))
     return {
-        "items": [_describe_row(blank, filings) for blank in shown[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]],
+        "items": [_describe_row(blank, filings, q) for blank in shown[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]],
         "counts": dict(Counter(blank.state for blank in found)),
         "page": page,
         "pages": pages,
@@ -143,13 +143,14 @@ def _summarize(blank: BlankFile) -> FormSummary:
     }
 
 
-def _describe_row(blank: BlankFile, filings: Mapping[str, int]) -> PaperFormRow:
+def _describe_row(blank: BlankFile, filings: Mapping[str, int], searched: str) -> PaperFormRow:
+    uses = sorted(_sort_uses(blank), key=lambda use: use.item.code != searched)
     questions = blank.draft.questions
     if blank.draft.status == "unchanged" and blank.last_published:
         questions = blank.last_published.questions
     return {
         **_summarize(blank),
-        "services": [_describe_service(use) for use in _sort_uses(blank)[:_SERVICES_IN_ROW]],
+        "services": [_describe_service(use) for use in uses[:_SERVICES_IN_ROW]],
         "service_count": len(blank.uses),
         "published_count": len(blank.published),
         "is_replaced": not all(use.has_blank for use in blank.uses),

@@ -144,12 +144,22 @@ def test_the_reviewer_approves_only_the_content_and_services_that_were_shown(cit
     assert [asked(city, source), asked(city, late)] == [["池塘位置"], []]
 
 
+def test_having_a_blank_read_makes_nobody_an_author_but_correcting_it_does(city, file):
+    city.save(file, actor=SUPERVISOR)
+    city.review(file, "submit")
+    assert "approve" in city.form(file, SUPERVISOR)["actions"]
+    city.review(file, "take-back")
+    city.save(file, LONGER, SUPERVISOR)
+    city.review(file, "submit")
+    assert "approve" not in city.form(file, SUPERVISOR)["actions"]
+
+
 def test_nobody_changes_the_services_of_another_district_or_department(city, source):
-    neighbour = make_guide(region="511603")
+    neighbour = make_guide(region="510104")
     foreign = make_guide(department="commerce")
     city.publish(neighbour, foreign)
     file = city.attach(source, neighbour, foreign)
-    local = replace(EDITOR, hall="hall-a", region="511602")
+    local = replace(EDITOR, hall="civic-centre")
     revision = city.save(file, actor=local)["revision"]
     assert city.form(file, replace(EDITOR, department="commerce"))["proposal"] is None
     with pytest.raises(NotFound):
@@ -179,7 +189,7 @@ def test_a_review_is_listed_checked_again_and_reported(city, source, file, monke
     assert city.review(file, "approve", REVIEWER)["state"] == "draft"
     with city.database.transaction() as session:
         events = session.execute(text("SELECT CAST(body AS json) -> 'data' FROM outbox ORDER BY id")).scalars()
-        told = [(event["account"], event.get("outcome")) for event in events if event.get("form") == file]
+        told = [(event["account"], event.get("outcome")) for event in events if event.get("blank") == file]
     assert told == [("rex", None), ("eve", "returned"), ("rex", None), ("eve", "failed")]
 
 
@@ -218,10 +228,10 @@ def test_a_bundle_outlasts_changes_of_a_part_with_a_form(city, source, file):
     edit_item(city, bundle, parts=[{"item": source["code"]}, {"item": other["code"]}])
     assert "bundle" in refusals(city.form(city.attach(other)))[other["code"]]
     edit_item(city, source["code"], promised_days=1)
-    assert city.file(bundle)
+    assert "池塘位置" in str(city.describe(bundle)["form"])
     city.review(file, "unpublish", SUPERVISOR)
     assert asked(city, source) == []
-    assert city.file(bundle)
+    assert "池塘位置" not in str(city.describe(bundle)["form"])
 
 
 def test_the_list_has_the_most_filed_first_and_no_query_per_row(city, source, file, monkeypatch):
