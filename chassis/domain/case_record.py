@@ -142,8 +142,22 @@ class Evidence(TypedDict):
     explanation: str | None
 
 
+class Confirmation(TypedDict):
+    """Somebody has confirmed a form's answers online. `capacity` is `applicant`, `agent` or `member`. `digest` is the
+    SHA-256 of the item, its version and the answers."""
+
+    sequence: int
+    at: str
+    name: str | None
+    capacity: str
+    assurance: int
+    statement: Texts
+    digest: str
+    is_current: bool
+
+
 class Document(TypedDict):
-    """A document that the service asked for. Without `origins`, nothing was recorded for it."""
+    """A document that the service asked for. Without `origins` and `confirmations`, nothing was recorded for it."""
 
     code: str
     name: Texts
@@ -152,6 +166,7 @@ class Document(TypedDict):
     absence_reason: str | None
     declaration: Declaration | None
     evidence: Evidence | None
+    confirmations: NotRequired[list[Confirmation]]
 
 
 class Download(TypedDict):

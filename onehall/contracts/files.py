@@ -101,7 +101,7 @@ ARCHIVES: Final = ("zip", "zipx", "rar", "7z", "tar", "gz", "tgz", "bz2", "xz")
 FAULTS: Final = (
     *("empty", "too-large", "type", "extension", "broken", "encrypted", "image-size", "zip-bomb", "nested", "macros"),
     *("heic", "virus", "unscanned", "video", "pages"),
-    *("type-document", "type-archive", "xfa", "portfolio", "small-photo"),
+    *("type-document", "type-archive", "xfa", "portfolio", "small-photo", "outdated"),
 )
 """The error codes for a refused file."""
 

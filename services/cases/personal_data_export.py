@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any, Final
 
 from sqlalchemy import select
@@ -29,6 +30,7 @@ from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.store import list_filers
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.results import store as results
 from services.cases.documents.results.grounds_view import describe_grounds
@@ -128,6 +130,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     files = attachments.list_of_many(tx.session, tx.ciphers.files, numbers=numbers)
     declared = declarations.list_of_cases(tx.session, numbers)
     absent = absences.load_of_cases(tx, numbers)
+    confirmed = confirmations.list_for_cases(tx, rows[:size])
     contacts = contact_details.load(tx, rows[:size])
     grounds: dict[str, dict[str, Grounds | None]] = {number: {} for number in numbers}
     for result, content in results.list_of_cases(tx.session, tx.ciphers.results, numbers):
@@ -155,6 +158,10 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
             "contact": contacts[case.number]._asdict(),
             # What is recorded of an agent is the agent's data.
             "filed_as": filer["person"] if filer else None,
+            "confirmations": [
+                (given if given.capacity == "applicant" else replace(given, name=None)).view()
+                for given in confirmed[case.number]
+            ],
         }
 
     return page(rows, size, key=lambda case: case.number, view=view)

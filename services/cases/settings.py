@@ -42,6 +42,15 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
             "people of which age, and with which identity document. `false` deletes these sums"
         ),
     )
+    confirmation_assurance: int = Field(
+        default=1,
+        ge=1,
+        le=3,
+        description=(
+            "the level of assurance that people need to [confirm a form online](docs/editors/forms.md#forms-that-are-"
+            "filled-in-online). Below it, they print and sign it"
+        ),
+    )
     answer_days: int = Field(
         default=10, ge=1, le=365, description="working days that an applicant has to reply, if no date is set"
     )

@@ -1,8 +1,9 @@
 """Forms that are filled in online, and who has confirmed their answers."""
 
-from __future__ import annotations
+from datetime import datetime
+from typing import Annotated, Literal, TypedDict
 
-from typing import Literal, TypedDict
+from chassis.domain.responses import LanguageText
 
 Capacity = Literal["applicant", "agent", "member"]
 """A guardian is an `agent`, too. A `member` acts for their company."""
@@ -14,13 +15,24 @@ class ConfirmationView(TypedDict):
     document: str
     sequence: int
     """the entry of the history with which it was given"""
-    at: str
+    at: Annotated[str, datetime]
     name: str | None
     """of the person who has confirmed, as their account had it"""
     capacity: Capacity
     assurance: int
-    statement: dict[str, str]
+    statement: LanguageText
     digest: str
     """the SHA-256 of the item's code, its version and the answers"""
     is_current: bool
     """false once the answers have changed"""
+
+
+class OnlineFormView(TypedDict):
+    """A form whose content are the answers. It is `missing` until it is confirmed or handed in."""
+
+    document: str
+    statement: LanguageText
+    may_confirm: bool
+    """whether the reader's confirmation replaces the upload. Otherwise its print must be signed"""
+    confirmation: ConfirmationView | None
+    """of the current answers"""

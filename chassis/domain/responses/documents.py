@@ -5,6 +5,7 @@ from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
 from uuid import UUID
 
 from chassis.domain.responses import LanguageText
+from chassis.domain.responses.confirmations import OnlineFormView
 
 
 class AttachmentView(TypedDict):
@@ -101,6 +102,8 @@ class DocumentsView(TypedDict):
     """why the applicant does not have documents, by their codes. Staff can still request them"""
     waived: NotRequired[list[str]]
     """documents that are not needed: one's own ID card at level 3, and a company's own business licence"""
+    forms: NotRequired[list[OnlineFormView]]
+    """the forms that are filled in online"""
     offers: NotRequired[list[OfferView]]
     """of a draft: the linked documents that can be provided without an upload"""
     fetched: list[str]

@@ -46,6 +46,12 @@ class CaseFiling(Body):
         " complete: if a required document is missing, the response is 422. Without a list, documents that are only"
         " needed for the acceptance may follow until then",
     )
+    confirmations: list[Code] | None = Field(
+        default=None,
+        max_length=50,
+        description="forms that are `filled_online`, and whose `statement` the person has confirmed for these answers."
+        " With a list, even an empty one, the `questions` of all forms must be answered",
+    )
     wants_officer: bool = Field(
         default=False, description="true if the applicant wants an officer to decide, and no automatic approval"
     )
@@ -101,8 +107,14 @@ class Appointment(Body):
 
 _DETAILS = {
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    *("appointment", "on_paper", "confirmed", "confirmed_reason"),
+    *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations"),
 }
+
+
+class Confirming(Body):
+    confirmations: list[Code] = Field(
+        min_length=1, max_length=50, description="the codes of the forms", examples=[["application"]]
+    )
 
 
 class CaseAction(Body):
@@ -186,6 +198,11 @@ class CaseAction(Body):
         default=None,
         description="needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note."
         " If `confirmed` also has `print-reason`, the case file prints it",
+    )
+    confirmations: list[Code] | None = Field(
+        default=None,
+        max_length=50,
+        description="with `correct` and `supply`: the forms whose `statement` the person has confirmed again",
     )
     on_paper: bool | None = Field(
         default=None,

@@ -22,6 +22,7 @@ from gateway.api.cases.case_schemas import (
     CaseFiling,
     CaseList,
     CaseReferences,
+    Confirming,
     History,
     NewReference,
     NextCase,
@@ -50,7 +51,7 @@ from onehall.contracts.errors import Fault, InvalidInput
 
 router = make_router("cases", "/cases")
 
-_NOT_OPTIONS: Final = {"item", "form", "applicant", "reference", "wants_officer"}
+_NOT_OPTIONS: Final = {"item", "form", "applicant", "reference", "wants_officer", "confirmations"}
 
 IdempotencyKey = Annotated[
     Text | None,
@@ -93,6 +94,8 @@ async def submit_case(
     options = await filing_options(services, actor, **filing.model_dump(exclude=_NOT_OPTIONS))
     if filing.wants_officer:
         options["wants_officer"] = True
+    if filing.confirmations is not None:
+        options["confirmations"] = filing.confirmations
     with refusing_if_unknown():
         case = await services.by(actor).call(cases.submit_case, filing.item, filing.form, key, **options)
     headers = {"Location": f"/api/v1/cases/{case['number']}"} | etags.etag(case)
@@ -104,6 +107,8 @@ async def _submit_for_applicant(request: Request, services: Services, actor: Act
     if person is None or reference is None:
         missing = [name for name, supplied in (("applicant", person), ("reference", reference)) if supplied is None]
         raise InvalidInput([Fault(pointer=f"/{name}", rule="required", value=True) for name in missing])
+    if filing.confirmations:
+        raise InvalidInput([Fault(pointer="/confirmations", rule="not", value="partner")])
     identified = number_of(person.id_number, person.document, pointer="/applicant"), person.name
     supplied = filing.model_dump(exclude=_NOT_OPTIONS) | {"reference": reference}
     case = await file_for(services, actor, identified, filing.item, filing.form, supplied)
@@ -235,9 +240,22 @@ async def act_on_case(
         return JSONResponse(case, headers=etags.etag(case))
     arguments = (number, action.action, action.note, action.form, action.details(), etags.parse_if_match(if_match))
     more: dict[str, Any] = {"idempotency_key": idempotency_key} if idempotency_key else {}
-    account = await account_of(services, actor) if action.form is not None else None
+    account = await account_of(services, actor) if action.form is not None or action.confirmations else None
     case = await services.by(actor).call(cases.act_on_case, *arguments, account=account, **more)
     return JSONResponse(case, headers=etags.etag(case))
+
+
+@router.post("/{number:code}/confirmations", status_code=204)
+async def confirm_forms(
+    services: Services, actor: CasesActor, number: str, confirming: Confirming, if_match: IfMatch = None
+) -> Response:
+    """For the applicant of an open case: confirm the statements of forms that are filled in online. `If-Match` is
+    needed, and names the version whose answers the person has read."""
+    versions = etags.parse_if_match(if_match)
+    account = await account_of(services, actor)
+    with refusing_if_unknown():
+        await services.by(actor).call(cases.confirm_forms, number, confirming.confirmations, versions, account)
+    return Response(status_code=204)
 
 
 async def _act_for_official(

@@ -7,6 +7,7 @@ from typing import Annotated
 from pydantic import BaseModel, Field
 
 from chassis.domain.responses import documents as responses
+from chassis.domain.responses.confirmations import ConfirmationView, OnlineFormView
 from gateway.api.documents.declaration_schemas import Declared
 from gateway.api.documents.evidence_schemas import Evidence
 from gateway.api.response_models import describes
@@ -25,6 +26,14 @@ class AskedDocument(BaseModel): ...
 @describes(responses.OfferView)
 class DocumentOffer(BaseModel):
     evidence: Evidence | None
+
+
+@describes(ConfirmationView)
+class FormConfirmation(BaseModel): ...
+
+
+@describes(OnlineFormView)
+class OnlineForm(BaseModel): ...
 
 
 @describes(responses.DocumentsView)

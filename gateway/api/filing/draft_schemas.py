@@ -62,6 +62,14 @@ class DraftSubmission(Body):
     declarations: list[Code] | None = Field(
         default=None, max_length=30, description="documents that the applicant declares instead of handing them in"
     )
+    confirmations: list[Code] | None = Field(
+        default=None,
+        max_length=50,
+        description="forms whose `statement` the person has confirmed, as in `POST /cases`. It needs `revision`",
+    )
+    revision: int | None = Field(
+        default=None, ge=0, description="the revision that the person has read. A newer draft is not filed"
+    )
     wants_officer: bool = Field(
         default=False, description="true if the applicant wants an officer to decide, and no automatic approval"
     )

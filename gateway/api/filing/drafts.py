@@ -87,8 +87,12 @@ async def submit_draft(
     body = submission or DraftSubmission()
     declared: list[Any] = [body.declarations] if body.declarations else []
     options = await filing_options(services, actor, **({"consents": body.consents} if body.consents else {}))
+    if body.revision is not None:
+        options["revision"] = body.revision
     # officers decide every part of a joint case anyway
     single: dict[str, Any] = options | ({"wants_officer": True} if body.wants_officer else {})
+    if body.confirmations is not None:
+        single["confirmations"] = body.confirmations
     try:
         with refusing_if_unknown():
             filed = await services.by(actor).call(cases.submit_draft, draft, *declared, **single)

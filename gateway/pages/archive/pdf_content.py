@@ -239,6 +239,11 @@ def _describe_document(words: Wording, document: Document) -> Row:
         lines.append(t("archive.declared", at=words.moment(declaration["at"]), text=t.pick(declaration["text"])))
         if declaration["is_demanded"]:
             lines.append(t("archive.demanded"))
+    for given in document.get("confirmations", ()):
+        who = t(f"online-form.by-{given['capacity']}", name=given["name"] or "—", at=words.moment(given["at"]))
+        lines.append(words.pair(who, t.pick(given["statement"])))
+        if not given["is_current"]:
+            lines.append(t("online-form.outdated"))
     if document["evidence"]:
         lines += _describe_evidence(words, document["evidence"])
     if not lines:

@@ -19,7 +19,7 @@ from gateway.pages.cases import action_forms, corrected_licence
 from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page
 from gateway.pages.cases.move_or_delete_file import change_files
 from gateway.pages.cases.question_thread import REPLY
-from gateway.pages.documents import evidence
+from gateway.pages.documents import evidence, online_forms
 from gateway.pages.documents.attachments import (
     are_refused,
     document_names,
@@ -84,6 +84,8 @@ async def correct_case(page: ThisPage, number: str) -> Response:
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
         return await correction_page(page, file, with_warnings, 422, posted=posted)
     details = {"seen": seen} if page.channel is VISIT_CHANNEL else None
+    if confirmed := online_forms.read_ticked(posted):
+        details = {**(details or {}), "confirmations": confirmed}
     account = await account_of(page.rpc, page.actor)
     args = (text_in(posted, REPLY) or None, form.content, details, evidence.version_in(posted))
     try:
@@ -257,6 +259,12 @@ async def correction_page(
     corrected, added = with_answers(file, form.content)
     context, named = documents_context(page, corrected, at, earlier), action_forms.requested_documents(file)
     context["documents"] = [each for each in context["documents"] if not named or each["code"] in {*named, *added}]
+    unconfirmed = [
+        page.translate("form.fault", label=online.name, fault=online.fault)
+        for online in context["online_forms"]
+        if online.fault
+    ]
+    form = replace(form, other_faults=(*form.other_faults, *unconfirmed))
     context["declarations_at"] = context["documents_at"]
     context["documents_at"] += "/correct"
     requested = action_forms.requested_fields(file)

@@ -26,7 +26,7 @@ from gateway.pages.cases import (
 )
 from gateway.pages.cases.held_licence import describe_held, describe_licence
 from gateway.pages.cases.next_step import is_replaced
-from gateway.pages.documents import declarations, evidence
+from gateway.pages.documents import declarations, evidence, online_forms
 from gateway.pages.documents.attachments import (
     OPEN,
     are_refused,
@@ -41,9 +41,10 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.ratings.rating_form import closing_in, shown_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, rating
+from gateway.usecases.filing_context import account_of
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage
-from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
+from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
 router = APIRouter(prefix="/cases")
 
@@ -149,6 +150,7 @@ def documents_context(
         "is_open": is_open,
         # after the end of a case, no document is missing: the applicant may have shown one at the counter
         "documents": [each for each in documents if is_open or each["files"]],
+        "online_forms": online_forms.describe_forms(file["item"], file["documents"], page.translate, errors),
         "step_records": step_records.records_of(file, page),
         "documents_at": f"{page.channel.base}/cases/{case['number']}",
         "may_attach": may_attach,
@@ -189,6 +191,28 @@ async def declare(page: ThisPage, number: str) -> Response:
         # the case was decided in the meantime, so the page shows its present state
         pass
     return RedirectResponse(f"{page.channel.base}/cases/{number}#declared", 303)
+
+
+@router.post("/{number:code}/confirmations")
+async def confirm_forms(page: ThisPage, number: str) -> Response:
+    posted = await page.form()
+    ticked = online_forms.read_ticked(posted)
+    if not ticked:
+        return await show_page(page, number, 422, page.translate("online-form.tick"), error_at="confirmations")
+    account = await account_of(page.rpc, page.actor)
+    try:
+        await page.call(cases.confirm_forms, number, ticked, evidence.version_in(posted) or [], account)
+    except InvalidInput as error:
+        message = describe_error(error.faults[0], page.translate)
+        return await show_page(page, number, 422, message, error_at="confirmations")
+    except (ActionNotAllowed, CaseChanged):
+        return await show_page(page, number, 409, page.translate("online-form.changed"), error_at="confirmations")
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#online-forms", 303)
+
+
+@router.get("/{number:code}/confirmations")
+async def return_from_confirming(page: ThisPage, number: str) -> Response:
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#online-forms", 303)
 
 
 @router.get("/{number:code}/declarations")

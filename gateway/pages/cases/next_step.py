@@ -11,7 +11,9 @@ from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import action_forms, workflow_steps
 from gateway.pages.documents import missing_certificate_photo
+from gateway.pages.documents.attachments import OPEN
 from gateway.pages.documents.evidence import fetched
+from gateway.pages.documents.online_forms import describe_forms
 from gateway.web.appointment_text import appointment_of
 from onehall.contracts.collection import NOTHING_TO_COLLECT, READY, UNANNOUNCED
 
@@ -126,6 +128,19 @@ def _review_evidence(shown: Shown) -> NextStep | None:
         return None
     text = shown.translate("next.look", source=there["source"], name=there["name"])
     return NextStep(text, shown.translate("next.look-button"), f"#evidence-{there['code']}")
+
+
+def _complete_form(shown: Shown) -> NextStep | None:
+    """Changed answers need a new confirmation or signature, also after the acceptance."""
+    if shown.file["case"]["status"] not in OPEN:
+        return None
+    t = shown.translate
+    due = [form for form in describe_forms(shown.file["item"], shown.file["documents"], t) if form.is_due]
+    if to_confirm := [form.name for form in due if form.may_confirm]:
+        return NextStep(t("online-form.next-confirm"), t("online-form.check"), "#confirmations", to_confirm)
+    if due and shown.file["case"]["status"] != "submitted":
+        return NextStep(t("online-form.next-sign"), t("next.papers-button"), "#documents", [form.name for form in due])
+    return None
 
 
 def _hand_in(shown: Shown) -> NextStep | None:
@@ -251,6 +266,7 @@ _STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
     _visit,
     _confirm,
     _review_evidence,
+    _complete_form,
     _hand_in,
     _come,
     _bring_photo,

@@ -388,7 +388,8 @@ def _others(
     named = {each["code"]: each for each in common["documents"]}
     lacking = {each["code"] for each in _lacking(file, common) + _list_absent(file, common)}
     can_be_asked = correction.documents if correction else {}
-    codes = [each for each in dict.fromkeys((*named, *can_be_asked)) if each not in with_files | lacking]
+    elsewhere = with_files | lacking | {form.code for form in common["online_forms"] if form.confirmation}
+    codes = [code for code in dict.fromkeys((*named, *can_be_asked)) if code not in elsewhere]
     return [
         {
             "name": can_be_asked[code].label if code in can_be_asked else named[code]["name"],

@@ -21,7 +21,7 @@ from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.i18n import Catalogue
-from gateway.pages.documents import absences
+from gateway.pages.documents import absences, online_forms
 from gateway.pages.documents.missing_certificate_photo import printed_in
 from gateway.pages.documents.row_documents import owners_of_documents
 from gateway.problems import describe_error
@@ -87,6 +87,8 @@ def described(
     declared_codes = {each["document"] for each in found["declared"] if not each["is_demanded"]}
     printed = printed_in(item)
     unneeded = {*found.get("fetched", ()), *(code for code in found.get("waived", ()) if code not in errors)}
+    unneeded |= online_forms.list_without_upload(found)
+    to_sign = {form["document"] for form in found.get("forms", ())} - unneeded
     shown = []
     for document in item.get("documents", ()):
         files = by_code[document["code"]]["files"] if document.get("code") in by_code else []
@@ -103,6 +105,7 @@ def described(
                 "name": page.translate("rows.document", document=name, name=owners[code]) if code in owners else name,
                 "hint": page.translate.pick(document.get("hint")),
                 "is_form": document.get("is_form", False),
+                "is_to_sign": code in to_sign,
                 "blank": document.get("blank"),
                 "sample": document.get("sample"),
                 "is_required": document["required"],
@@ -162,8 +165,9 @@ def split_document_errors(errors: list[Fault], item: dict[str, Any], page: Page)
 def brought_later(found: DocumentsView, names: dict[str, str]) -> list[str]:
     """Return the names of the missing documents if all of them can be handed in later, so that the application can be
     submitted now. Otherwise return an empty list."""
-    later = found["until_acceptance"]
-    return [names.get(code, code) for code in later] if set(later) == set(found["missing"]) else []
+    confirmable = online_forms.list_without_upload(found)
+    later = [code for code in found["until_acceptance"] if code not in confirmable]
+    return [names.get(code, code) for code in later] if set(later) == set(found["missing"]) - confirmable else []
 
 
 def describe_file(file: AttachmentView, page: Page) -> dict[str, Any]:

@@ -20,6 +20,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.drafts import SavedDraft
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
+from gateway.pages.documents.online_forms import has_online_forms
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from gateway.pages.filing.decision import TO_OFFICER, deciding
@@ -34,7 +35,7 @@ from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of, filing_options, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
-from onehall.contracts.questions import Form
+from onehall.contracts.questions import Form, conditional_documents
 
 router = APIRouter()
 
@@ -172,6 +173,9 @@ async def _wait(page: Page, draft: str, statuses: dict[str, str]) -> dict[str, s
 
 def is_confirmable(opened: DraftContext) -> bool:
     """Return whether registers have filled in the draft, so that its applicant can file it from a single page."""
+    if has_online_forms(conditional_documents.unresolved(opened.item)):
+        # the single page does not show every answer, so it cannot ask for a statement about them
+        return False
     page, registers = opened.page, opened.found.get("registers", ())
     is_own = page.channel.is_own_device and page.acting is None
     is_filled = "confirmation" in opened.item and any(each["status"] == "used" for each in registers)

@@ -20,6 +20,7 @@ from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.cases.staff_view import answers_in_words
+from gateway.pages.documents import online_forms
 from gateway.pages.documents.attachments import (
     are_refused,
     brought_later,
@@ -227,6 +228,9 @@ async def _file(page: Page, draft: str, item: dict[str, Any], posted: FormData, 
     if "parts" in item:
         joint = await page.call(cases.submit_joint_draft, draft, **options)
         return RedirectResponse(f"{page.channel.base}/joint/{joint['number']}?submitted=1", 303)
+    confirmed = online_forms.read_ticked(posted)
+    if confirmed or (online_forms.has_online_forms(item) and page.channel is not VISIT_CHANNEL):
+        options["confirmations"] = confirmed
     with deciding(page, posted) as decision:
         case = await page.call(cases.submit_draft, draft, **options, **decision)
     return RedirectResponse(filed_url(page, case["number"]), 303)
@@ -285,6 +289,8 @@ async def _page(
     at_fields = [(answer.address, answer.label, answer.fault) for part in answers.values() for answer in part]
     if not is_at_kiosk:
         at_fields = [(_url_of(opened, each.name), each.label, each.fault) for each in form.wrong_fields]
+    forms = online_forms.describe_forms(item, found, translate, at)
+    at_fields += [(f"#confirm-{online.code}", online.name, online.fault) for online in forms]
     return page.render(
         "kiosk/review.html" if is_at_kiosk else "filing/review.html",
         status=status,
@@ -302,6 +308,7 @@ async def _page(
         step=opened.step_of(opened.check.address),
         back=opened.before(opened.check.address),
         documents=documents,
+        online_forms=forms,
         document_offers=describe_offers(page, opened.found, at),
         takes_papers=opened.has_documents_on_last_page,
         documents_at=opened.check.address,

@@ -146,6 +146,11 @@ class ServiceGuide:
 
     def list_document_facts(self, document: Mapping[str, Any]) -> list[str]:
         """Return the ways in which an applicant is spared bringing this document."""
+        if document.get("filled_online") and self.is_online:
+            if self.handling == "counter":
+                return [self.translate("online-form.guide-counter")]
+            key = "online-form.guide-signed" if document.get("signed_on_paper") else "online-form.guide"
+            return [self.translate(key)]
         item, keys = self.item, []
         # no guide has said this of its materials: it is a default. And a photo is no certificate
         is_certificate = not item.get("generated") and "photograph" not in document.get("proofs", ())

@@ -232,10 +232,14 @@ class _Words:
     def _document(self, document: Document, form: Form) -> dict[str, Any]:
         if group := form.questions.get(document.for_each or ""):
             form = Form({**form.questions, **group.columns})
-        own = {"required": document.is_required, "if": self._condition(document.asked_if, form)}
+        own: dict[str, Any] = {"required": document.is_required, "if": self._condition(document.asked_if, form)}
         # the compiler derives these kinds from the document's name
         proofs = [each for each in document.described["proofs"] if not each.startswith("paper-")]
-        return _without(document.described, "code", *_OF_CONDITION) | own | {"proofs": proofs}
+        if document.is_filled_online:
+            titles = [form.questions[name].title for name in document.questions if name in form.questions]
+            own |= {"statement": document.statement, "form_questions": titles}
+            own["form_layout"] = (document.layout or "")[:8]
+        return _without(document.described, "code", "questions", "layout", *_OF_CONDITION) | own | {"proofs": proofs}
 
     def _condition(self, condition: Condition, form: Form) -> dict[str, Any]:
         chosen = condition.one_of.items()

@@ -64,6 +64,7 @@ def _document(e: Editing, code: str, questions: Questions) -> Card:
     questions = questions | {name: each for name, each in rows.get("rows", {}).items() if isinstance(each, dict)}
     holder = e.get((*path, "source"), "applicant")
     tags = [
+        t("item-key.filled_online") if e.get((*path, "filled_online")) else "",
         t("editor.document-optional") if e.get((*path, "optional")) else "",
         t.word("editor.label-holder", holder) if holder != "applicant" else "",
         t("editor.for-each", rows=chinese(rows.get("title"))) if rows else "",
@@ -108,6 +109,7 @@ def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
         (*path, "for_each"), t("editor.copies"), "select", options={"": t("editor.once")} | groups, is_rare=not groups
     )
     yield Field((*path, "hint"), t("editor.hint"))
+    yield from _online_form(e, path, name)
     rare = partial(Field, is_rare=True)
     yield rare((*path, "may_follow"), t("editor.may-follow"), "flag")
     yield rare((*path, "may_be_absent"), t("item-key.may_be_absent"), "flag")
@@ -119,6 +121,24 @@ def _fields(e: Editing, path: Path, questions: Questions) -> Iterator[Field]:
     yield rare((*path, "accept"), t("editor.accept"), "checks", options=_TYPES, default=["pdf", "jpeg", "png"])
     yield rare((*path, "files"), t("editor.files"), "number")
     yield rare((*path, "megabytes"), t("editor.megabytes"), "number")
+
+
+def _online_form(e: Editing, path: Path, name: str) -> Iterator[Field]:
+    t = e.t
+    is_marked = e.get((*path, "filled_online"))
+    is_form = is_marked or e.get((*path, "is_form"), document_name_detection.is_form(name))
+    yield Field(
+        (*path, "filled_online"), t("item-key.filled_online"), "flag", t("online-form.mark-hint"), is_rare=not is_form
+    )
+    if not is_marked:
+        return
+    yield Field((*path, "statement"), t("item-key.statement"), hint=t("online-form.statement-hint"))
+    yield Field((*path, "signed_on_paper"), t("item-key.signed_on_paper"), "flag", t("online-form.paper-hint"))
+    titles = {code: chinese(question.get("title")) for code, question in conditions.all_questions(e).items()}
+    own = {code: titles[code] for section in e.rest(("asks",), ()).values() for code in section or () if code in titles}
+    if own:
+        label = t("item-key.form_questions")
+        yield Field((*path, "questions"), label, "checks", t("online-form.questions-hint"), own, is_rare=True)
 
 
 def _find_link(e: Editing, path: Path) -> ConfirmedLink | None:

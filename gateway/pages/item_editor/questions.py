@@ -140,6 +140,8 @@ def _remove(e: Editing, path: Path, codes: set[str]) -> None:
             question["unlike"] = others
     for document in e.rest(("documents",), ()):
         e.put(("documents", document, "compare"), e.rest(("documents", document, "compare"), codes) or None)
+        own = e.get(("documents", document, "questions"), ())
+        e.put(("documents", document, "questions"), [code for code in own if code not in codes] or None)
 
 
 def _confirmation(e: Editing, among: list[Card]) -> Iterator[Card]:

@@ -156,6 +156,10 @@ class Document:
         return self.is_filled_online and bool(self.described.get("signed_on_paper"))
 
     @property
+    def is_confirmable(self) -> bool:
+        return self.is_filled_online and not self.is_signed_on_paper
+
+    @property
     def statement(self) -> dict[str, str]:
         """The statement of truth of a form that is filled in online."""
         return dict(self.described.get("statement", _STATEMENT))
@@ -189,7 +193,7 @@ class Document:
     @property
     def may_be_absent(self) -> bool:
         """Whether applicants may say why they do not have it, and file without it."""
-        return bool(self.described.get("may_be_absent")) and self.source == "applicant"
+        return bool(self.described.get("may_be_absent")) and self.source == "applicant" and not self.is_confirmable
 
     @property
     def is_own_licence(self) -> bool:

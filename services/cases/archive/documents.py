@@ -16,6 +16,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import step_files
 from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations.domain import DECLARATION_TEXTS
 from services.cases.documents.evidence import form_comparison
@@ -64,7 +65,7 @@ def collect_documents(
     facts = Facts(is_identified=case.is_identified, seen=seen, absent=absent, records=records)
     description = {"documents": list(asked.values())}
     checklist = loaders.complete(tx, CASES, loaders.Application(case.number, case.applicant, description, {}, facts))
-    return [
+    documents: list[Document] = [
         {
             "code": line.code,
             "name": line.document.name,
@@ -76,6 +77,28 @@ def collect_documents(
         }
         for line in checklist.lines
     ]
+    _add_confirmations(tx, case, documents)
+    return documents
+
+
+def _add_confirmations(tx: Transaction, case: Case, documents: Sequence[Document]) -> None:
+    """They are no `origins`, because archives validate those against a released list."""
+    given = confirmations.list_for_case(tx, case)
+    for document in documents:
+        if own := [confirmation for confirmation in given if confirmation.document == document["code"]]:
+            document["confirmations"] = [
+                {
+                    "sequence": confirmation.sequence,
+                    "at": time_view(confirmation.at),
+                    "name": confirmation.name,
+                    "capacity": confirmation.capacity,
+                    "assurance": confirmation.assurance,
+                    "statement": confirmation.statement,
+                    "digest": confirmation.digest,
+                    "is_current": confirmation.is_current,
+                }
+                for confirmation in own
+            ]
 
 
 def _list_origins(line: Line) -> list[Origin]:

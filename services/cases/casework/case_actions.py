@@ -28,6 +28,8 @@ from services.cases.core.handling import (
 from services.cases.core.locking_and_history import as_platform
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
+from services.cases.documents.confirmations import commands as confirmations
+from services.cases.documents.confirmations.commands import CorrectedAnswers
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
@@ -35,7 +37,7 @@ from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling import licence_correction
 from services.cases.documents.requirements import correction_effects, outstanding_requests
 from services.cases.documents.results.licences import choices as licence_choices
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import (
     action_context,
     action_details,
@@ -65,6 +67,8 @@ def act_on_case(
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
     form = _with_licence_choice(tx, item, case, _unmasked(tx, item, case, form))
+    if item.online_forms and isinstance(form, dict) and not online_forms.is_on_pages(tx.actor):
+        form = online_forms.keep_unknown_answers(item.form, store.load_form(tx.session, number), form)
     assignable_officers.remember(tx)
     rule = require_action(tx.actor, case, action)
     unread = applicant_version_conflicts.events_unread(tx, case, action, versions)
@@ -103,6 +107,8 @@ def act_on_case(
         correction_effects.set_aside_unwanted(tx, case, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
+    if rule.brings_form:
+        _confirm_again(tx, change, parsed.confirmations or ())
     change = deadline_timers.follow_region(tx, change)
     handler.follow(change)
     _apply_side_effects(tx, item, change)
@@ -173,27 +179,42 @@ def _apply_answer(
         raise InvalidInput(
             [*error.faults, *(each for each in missing_errors if each["pointer"] not in known)]
         ) from error
-    if missing_errors:
-        raise InvalidInput(missing_errors)
+    # the new answers can be printed and signed only once they are saved
+    to_follow = {f"/documents/{code}" for code in details.get(correction_history.OUTDATED_FORMS, ())}
+    if errors := [error for error in missing_errors if error["pointer"] not in to_follow]:
+        raise InvalidInput(errors)
     return replace(change, details={**change.details, **details})
+
+
+def _confirm_again(tx: Transaction, change: Change, ticked: Sequence[str]) -> None:
+    """Whoever changes the answers of a form must confirm them, if their confirmation counts."""
+    outdated = change.details.get(correction_history.OUTDATED_FORMS, ())
+    if not (outdated or ticked):
+        return
+    due = confirmations.confirm(tx, change.case, ticked)
+    if unconfirmed := [code for code in due if code in outdated]:
+        raise InvalidInput(confirmations.list_unconfirmed_errors(unconfirmed))
 
 
 def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> dict[str, Any]:
     """Save the corrected form, and return the details for the history. `item` is the version under which the case was
     filed, not the newest one."""
     has_licence = held_licence.is_in(item.description)
-    needs_filed = has_licence or item.form.groups or item.validator.refuses_past_days
+    needs_filed = has_licence or item.form.groups or item.validator.refuses_past_days or item.online_forms
     filed = store.load_form(tx.session, case.number) if needs_filed else {}
     validation.require_row_ids(sent, filed, item.validator)
     form = validation.as_filed(sent, item.validator)
-    validation.require_valid(form, item.validator, filed)
+    omissible = confirmations.list_omissible(item, case, CorrectedAnswers(filed, form))
+    validation.require_valid(form, item.validator, filed, omissible)
     if has_licence and (followed := licence_correction.follow_choice(tx, item, case, filed, form)) != form:
         form = followed
-        validation.require_valid(form, item.validator, filed)
+        validation.require_valid(form, item.validator, filed, omissible)
     licence_choices.require_choice(tx, item, case, form)
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
     details = save_corrected(tx, case, form, requested)
+    if outdated := confirmations.outdate_for_case(tx, case, CorrectedAnswers(filed, form)):
+        details[correction_history.OUTDATED_FORMS] = outdated
     if has_licence:
         licence_correction.update_origins(tx, item, case, filed, sent)
     if ended:

@@ -119,6 +119,7 @@ class CasesBase(RegionalService):
             rules=_rules(self.settings),
             places=city.places,
             verified_identity=city.version.verified_identity,
+            confirmation_assurance=self.settings.confirmation_assurance,
             has_seals=bool(self.settings.seal_url),
             front_office=self.settings.message_department,
         )

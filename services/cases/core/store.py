@@ -271,6 +271,7 @@ class Filing:
     """The credit code that the bundle states, for a part whose own form has none."""
     is_identified: bool = False
     wants_officer: bool = False
+    confirmations: Sequence[str] | None = None
     partner: str | None = None
     partner_name: Mapping[str, str] = field(default_factory=dict)
 

@@ -52,6 +52,7 @@ class Transaction:
     front_office: str = ""
     verified_identity: Requirement | None = None
     """What the city has chosen for the items that make no exception."""
+    confirmation_assurance: int = 1
     id_number: str | None = None
     account: Mapping[str, Any] | None = None
     asked_by: str | None = None

@@ -5,6 +5,7 @@ from __future__ import annotations
 from chassis.db.database import Session
 from chassis.util import clock
 from services.cases.documents.attachments.service import AttachmentEntrypoints
+from services.cases.documents.confirmations.service import ConfirmationEntrypoints
 from services.cases.documents.declarations.service import DeclarationEntrypoints
 from services.cases.documents.evidence.service import EvidenceEntrypoints
 from services.cases.documents.evidence_sources import store as sources
@@ -15,7 +16,12 @@ from services.cases.documents.results.service import ResultEntrypoints
 
 
 class DocumentEntrypoints(
-    AttachmentEntrypoints, DeclarationEntrypoints, EvidenceEntrypoints, PrefillingEntrypoints, ResultEntrypoints
+    AttachmentEntrypoints,
+    ConfirmationEntrypoints,
+    DeclarationEntrypoints,
+    EvidenceEntrypoints,
+    PrefillingEntrypoints,
+    ResultEntrypoints,
 ):
     def measure_waiting(self, session: Session) -> None:
         super().measure_waiting(session)

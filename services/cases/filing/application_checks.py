@@ -21,7 +21,7 @@ from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
 from services.cases.filing.route_check import require_route
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.states import COUNTER, PARTNER
 
@@ -69,7 +69,9 @@ def _prepared(
     offered = require_offered(catalogue, applicant, application, begun, is_joint=False)
     is_foreign = cross_region.is_foreign(offered, applicant.counter, places)
     form = validation.as_filed(licence_choices.add_default(applicant, offered, application.form), offered.validator)
-    canonical = validation.require_valid(form, offered.validator)
+    may_upload = offered.online_forms and application.confirmations is None
+    omissible = online_forms.list_omissible(offered.form, form) if may_upload else ()
+    canonical = validation.require_valid(form, offered.validator, omissible=omissible)
     resolved = conditional_documents.resolve(offered.description, form)
     named = attachment_rules.require_named(application.documents)
     declared = require_declarable(attachment_rules.declarable(resolved), application.declarations)
@@ -81,7 +83,13 @@ def _prepared(
         idempotency_key=require_key(application.idempotency_key),
         filed_hall=applicant.counter if is_foreign else None,
         request_digest=digest_of(
-            offered.code, canonical, named, application.consents, declared, wants_officer=application.wants_officer
+            offered.code,
+            canonical,
+            named,
+            application.consents,
+            declared,
+            wants_officer=application.wants_officer,
+            confirmations=application.confirmations,
         ),
         documents=named,
         declarations=declared,
@@ -89,6 +97,7 @@ def _prepared(
         draft=application.draft,
         seen=require_originals(applicant, resolved, application.seen),
         wants_officer=application.wants_officer,
+        confirmations=application.confirmations,
     )
 
 

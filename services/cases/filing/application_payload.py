@@ -34,3 +34,6 @@ class Application:
     seen: Sequence[str] = ()
     wants_officer: bool = False
     """Whether the applicant declines an automatic approval (个人信息保护法, article 24)."""
+    confirmations: Sequence[str] | None = None
+    """The forms whose statements were ticked. A sender who gives this list, even an empty one, fills all forms in
+    online. Without it, they may upload a form instead of answering its questions."""

@@ -49,6 +49,7 @@ def digest_of(
     declarations: Sequence[str],
     *,
     wants_officer: bool = False,
+    confirmations: Sequence[str] | None = None,
 ) -> bytes:
     """Return a digest that is equal for equal requests. The version of the item does not count."""
     request = f"{item}\n{canonical}" + ("" if documents is None else f"\n{sorted(documents)}")
@@ -56,6 +57,8 @@ def digest_of(
     request += f"\ndeclarations {sorted(declarations)}" if declarations else ""
     if wants_officer:
         request += "\nofficer"
+    if confirmations:
+        request += f"\nconfirmations {sorted(confirmations)}"
     return hashlib.sha256(request.encode()).digest()
 
 
@@ -94,6 +97,7 @@ def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase
         application.consents,
         declared,
         wants_officer=application.wants_officer,
+        confirmations=application.confirmations,
     )
 
 

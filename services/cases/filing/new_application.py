@@ -13,6 +13,7 @@ from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import commands as attachments
+from services.cases.documents.confirmations import commands as confirmations
 from services.cases.documents.evidence.domain import ASKED
 from services.cases.documents.requirements import loaders, ways
 from services.cases.documents.requirements.checklist import build
@@ -77,19 +78,24 @@ class NewApplication:
         self, tx: Transaction, taken_over: TakenOver, consents: Collection[str], *, is_whole: bool
     ) -> Facts:
         """Raise `InvalidInput` for each document that is due at the filing, or with `is_whole` by the acceptance.
-        Return what the filing itself says about its documents."""
+        Record the confirmations, and return what the filing itself says about its documents."""
+        ticked = self.filing.confirmations
         facts = Facts(
             is_identified=self.filing.is_identified,
             seen=always(self.filing.seen),
             evidence=dict.fromkeys(consents, ASKED),
             absent=dict.fromkeys(taken_over.absent, ""),
-            records={ways.DECLARED: always(self.filing.declarations)},
+            records={ways.DECLARED: always(self.filing.declarations), ways.CONFIRMED: always(ticked or ())},
         )
+        unconfirmed = []
+        if ticked is not None:
+            unconfirmed = confirmations.confirm(tx, self.cases[self.filing.item.code], ticked)
         # A clerk has the documents on paper.
         if self.filing.by.channel != COUNTER:
             owner = self.joint or self._first_number
             application = loaders.Application(owner, self.filing.applicant, self.description, self.answers, facts)
-            _require_none(loaders.list_due_at_filing(tx, application, is_joint=bool(self.joint), is_whole=is_whole))
+            due = loaders.list_due_at_filing(tx, application, is_joint=bool(self.joint), is_whole=is_whole)
+            _require_none(due, unconfirmed)
         return facts
 
 
@@ -104,6 +110,7 @@ def require_uploads(tx: Transaction, filing: Filing) -> None:
     _require_none(build(filing.item.description, answers, facts).list_due_at_filing(is_whole=ids is not None))
 
 
-def _require_none(missing: Sequence[str]) -> None:
-    if missing:
-        raise InvalidInput([field_error(f"/documents/{code}", "document", code) for code in missing])
+def _require_none(missing: Sequence[str], unconfirmed: Sequence[str] = ()) -> None:
+    errors = [field_error(f"/documents/{code}", "document", code) for code in missing if code not in unconfirmed]
+    if errors or unconfirmed:
+        raise InvalidInput(errors + confirmations.list_unconfirmed_errors(unconfirmed))

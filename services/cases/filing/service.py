@@ -34,6 +34,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         revision: int | None = None,
         wants_officer: bool = False,
         offer: str | None = None,
+        confirmations: list[str] | None = None,
     ) -> CaseView:
         """File a case. `seen` are the documents whose originals the clerk at the counter has seen. `revision` is the
         one of the draft in which the same answers are saved. `offer` is the fingerprint of the offer that was shown.
@@ -51,6 +52,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
             declarations,
             seen=seen or (),
             wants_officer=wants_officer,
+            confirmations=confirmations,
         )
         begun = self._open_item(item, item_version)
         try:
@@ -155,6 +157,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         account: dict[str, Any] | None = None,
         wants_officer: bool = False,
         offer: str | None = None,
+        confirmations: list[str] | None = None,
     ) -> CaseView:
         """File a draft. `account` is the response of `identity.get_known_facts` for the applicant."""
         kwargs: dict[str, Any] = {
@@ -164,6 +167,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
             "is_whole": is_whole,
             "wants_officer": wants_officer,
             "offer": offer,
+            "confirmations": confirmations,
         }
         with self.transaction(account=account) as tx:
             return submission.submit_draft(tx, id, **kwargs, seen=seen or ())

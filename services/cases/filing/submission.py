@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from chassis.domain.responses.cases import CaseView
-from onehall.contracts.errors import NotFound
+from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.core import draft_access, store
 from services.cases.core.case_creation import file_case
 from services.cases.core.locking_and_history import require_case
@@ -96,6 +96,7 @@ def submit_draft(
     is_whole: bool = True,
     wants_officer: bool = False,
     offer: str | None = None,
+    confirmations: Sequence[str] | None = None,
 ) -> CaseView:
     """File a draft as it is and delete it. If it was filed already, return its case.
 
@@ -111,7 +112,10 @@ def submit_draft(
         if found is None:
             raise NotFound("draft", key)
         return _filed_before(tx, found[0])
-    application = replace(application, wants_officer=wants_officer)
+    if confirmations and revision is None:
+        # somebody else may have changed the draft since it was read
+        raise InvalidInput([Fault(pointer="/revision", rule="required", value=True)])
+    application = replace(application, wants_officer=wants_officer, confirmations=confirmations)
     begun = tx.open_item(application.item, application.item_version)
     filing = prepare_filing(tx.catalogue, tx.actor, application, tx.places, begun)
     return submit_case(tx, filing, is_whole=is_whole, offer=offer)

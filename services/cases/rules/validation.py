@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property, partial
 from typing import Any
 
@@ -164,14 +164,15 @@ class FormValidator:
         for each in self._with_rules.walk(answers):
             yield each, answers[each.row.group.name][each.row.index] if each.row else answers
 
-    def iter_errors(self, answers: Any) -> Iterator[ValidationError]:
+    def iter_errors(self, answers: Any, omissible: Collection[str] = ()) -> Iterator[ValidationError]:
         if errors := self.too_long(answers):
             yield from errors
             return
         is_valid = True
         for error in self._errors_of_answers(answers):
-            is_valid = False
-            yield error
+            if not (omissible and all(_is_omitted(fault, "", omissible) for fault in _convert_error(error, ""))):
+                is_valid = False
+                yield error
         if is_valid and self.computes and isinstance(answers, dict):
             # the typed model reads only the simple rules of a schema, so it may wait for an answer that is not required
             for answer, _ in self.walk_with_rules(answers):
@@ -249,29 +250,36 @@ def require_row_ids(form: object, stored: Mapping[str, Any], validator: FormVali
             raise InvalidInput([field_error(f"/form/{group.name}/{ids.index(None)}/id", "required", True)])
 
 
-def require_valid(form: object, validator: FormValidator, filed: Mapping[str, Any] | None = None) -> str:
+def require_valid(
+    form: object, validator: FormValidator, filed: Mapping[str, Any] | None = None, omissible: Collection[str] = ()
+) -> str:
     """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`.
 
-    A day that is the same as in the `filed` form may have passed since.
+    A day that is the same as in the `filed` form may have passed since. `omissible` questions are not required.
     """
     if validator.too_long(form):
         raise InvalidInput(errors_in(form, validator))
     canonical = require_storable(form, "/form", validator.max_bytes)
-    if errors := errors_in(form, validator, filed=filed):
+    if errors := errors_in(form, validator, filed=filed, omissible=omissible):
         raise InvalidInput(errors)
     return canonical
 
 
 def errors_in(
-    form: object, validator: FormValidator, at: str = "/form", filed: Mapping[str, Any] | None = None
+    form: object,
+    validator: FormValidator,
+    at: str = "/form",
+    filed: Mapping[str, Any] | None = None,
+    omissible: Collection[str] = (),
 ) -> list[Fault]:
     """Return the validation errors of a form that can be stored. Every pointer begins with `at`."""
     # use a dictionary to remove duplicates, because several branches of a schema may report the same rule at the same
     # pointer
     found = {
         (each["pointer"], each["rule"]): each
-        for error in validator.iter_errors(form)
+        for error in validator.iter_errors(form, omissible)
         for each in _convert_error(error, at)
+        if not _is_omitted(each, at, omissible)
     }
     if filed and isinstance(form, dict) and any(rule == NOT_PAST for _, rule in found):
         before = {answer.key: answer.value for answer in validator.form.walk(filed)}
@@ -279,6 +287,10 @@ def errors_in(
             if answer.value == before.get(answer.key):
                 found.pop((at + answer.pointer, NOT_PAST), None)
     return list(found.values())[:MAX_ERRORS]
+
+
+def _is_omitted(fault: Fault, at: str, omissible: Collection[str]) -> bool:
+    return fault["rule"] in ("required", NOT_COMPUTABLE) and fault["pointer"].removeprefix(f"{at}/") in omissible
 
 
 def require_storable(form: object, pointer: str, max_bytes: int = MAX_BYTES, max_depth: int = MAX_DEPTH) -> str:

@@ -26,6 +26,7 @@ from services.cases.catalogue.question_meaning import has_new_meaning
 from services.cases.catalogue.source.compiler import Description, Source, compile_item, split_by_region
 from services.cases.catalogue.source.translations import in_all_languages, with_note
 from services.cases.catalogue.validation.error_messages import item_error
+from services.cases.rules import online_forms
 
 Items = Mapping[str, Description]
 Changed = Collection[tuple[str, str]]
@@ -225,7 +226,9 @@ class _Proposal:
         if self._own.keys().isdisjoint(part.entry.get("fields", {}).values()):
             return names
         included = set(part.entry["fields"])
-        new = {name for name in names if is_required(part.questions[name])} - included
+        # in a bundle, the office's form stays an upload
+        uploaded = online_forms.list_questions(Form.of(part.item))
+        new = {name for name in names if is_required(part.questions[name])} - included - uploaded
         while new:
             included |= new
             new = {

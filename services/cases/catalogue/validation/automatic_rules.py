@@ -156,6 +156,8 @@ def list_unprovable(item: ServiceItem, catalogue: Catalogue) -> list[Document]:
 
 
 def is_provable(document: Document, item: ServiceItem, catalogue: Catalogue) -> bool:
+    if document.is_filled_online:
+        return False
     if is_generated(document, catalogue):
         # an item can call any record `held`, but nothing looks it up. Only the shipped kinds are made from the form
         return any(shipped().get(code, {}).get("held") for code in document.proofs)

@@ -38,6 +38,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "上一個版本無法處理這項內容，請先讓運維人員執行 onehall upgrade finish",
         "the previous release cannot handle this; an operator must first run: onehall upgrade finish",
     ),
+    "not-fillable": (
+        "在线填写的表格须由申请人提供且只交一份，不能是证件、照片，也不能共享获取或以承诺代替",
+        "線上填寫的表格須由申請人提供且只交一份，不能是證件、照片，也不能共享獲取或以承諾代替",
+        "an online form comes from the applicant, once; it cannot be an ID card or a photo, fetched or declared",
+    ),
     "new-array": (
         "这个问题的答案在接口中将是数组，请先确认使用此事项的系统能够处理：{clients}",
         "這個問題的答案在接口中將是陣列，請先確認使用此事項的系統能夠處理：{clients}",

@@ -14,7 +14,7 @@ from chassis.domain.question_kinds import get_field_kind
 from chassis.util import yaml_files
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.files import DEFAULT_TYPES, PICTURES
-from onehall.contracts.questions import Form, conditional_documents, decimals, held_licence, kind_of
+from onehall.contracts.questions import Document, Form, conditional_documents, decimals, held_licence, kind_of
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.item_result import ACTS_ON_HELD, ItemResult
@@ -134,6 +134,20 @@ def _errors_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, Loc
         if document.get("may_be_declared") and not description.get("commitment", {}).get("open"):
             yield f"$.documents[{index}].may_be_declared", localize("declared-closed")
         yield from fetched_documents.errors_of(document, description, f"$.documents[{index}]")
+        if document.get("filled_online"):
+            yield from _errors_of_online_form(Document.of(document), description, f"$.documents[{index}]")
+
+
+def _errors_of_online_form(
+    document: Document, description: dict[str, Any], json_path: str
+) -> Iterator[tuple[str, LocalizedText]]:
+    is_replaceable = document.keys or document.is_own_id or document.described.get("may_be_declared")
+    is_photo = document.code == description.get("result", {}).get("photo")
+    if document.source != "applicant" or document.for_each or is_replaceable or is_photo:
+        yield f"{json_path}.filled_online", localize("not-fillable")
+    for name in document.questions if "form" in description else ():
+        if name not in description["form"]["properties"]:
+            yield f"{json_path}.questions", localize("result-field", field=name)
 
 
 def _errors_of_proofs(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:

@@ -16,7 +16,7 @@ from services.cases.catalogue.joint_form.renaming import renamed_field
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import error_messages
 from services.cases.catalogue.validation.graph_cycle_search import shortest_cycle
-from services.cases.rules import answer_validation, validation
+from services.cases.rules import answer_validation, online_forms, validation
 
 Description = Mapping[str, Any]
 
@@ -93,8 +93,10 @@ def _errors_of_mapping(joint: Description, index: int, part: Part, item: Descrip
     for name in (*part.fields, *part.fixed):
         if name not in asked or (name in part.fields and name in part.fixed):
             yield _error(joint, f"{json_path}.fields.{name}", "part-field-unknown", part=part.item, field=name)
+    # in a bundle, the office's form stays an upload
+    omissible = online_forms.list_questions(Form.of(item))
     for name in item["form"]["required"]:
-        if name not in part.fixed and not _is_answered(joint, part, name):
+        if name not in part.fixed and name not in omissible and not _is_answered(joint, part, name):
             yield _error(joint, f"{json_path}.fields", "part-field-unanswered", part=part.item, field=name)
     for name, source in part.fields.items():
         if source not in answers:
@@ -191,7 +193,8 @@ def _errors_of_example(joint: Description, parts: list[Part], items: Mapping[str
         form = items[part.item]["form"]
         try:
             example = part.form_of(joint["example"], form)
-            validation.require_valid(example, validation.validator(form), filed=example)
+            omissible = online_forms.list_questions(Form.of(items[part.item]))
+            validation.require_valid(example, validation.validator(form), example, omissible)
         except InvalidInput as error:
             for detail in error.faults:
                 yield _error(joint, "$.example", "part-example", part=part.item, **detail)

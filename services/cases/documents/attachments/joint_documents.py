@@ -18,6 +18,7 @@ from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import Part
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain as attachments
+from services.cases.rules import online_forms
 
 PartItem = tuple[dict[str, Any], Mapping[str, str]]
 """The description of a part, and the joint codes of its documents."""
@@ -132,7 +133,7 @@ def merged(items: Iterable[PartItem]) -> list[dict[str, Any]]:
         declarable = attachments.declarable(item)
         for each in item.get("documents", ()):
             code = joint_code(codes, each["code"])
-            own = each | {
+            own = _as_upload(each) | {
                 "code": code,
                 "may_follow": is_open and bool(each.get("may_follow")),
                 # a document that is optional need not be declared either
@@ -147,6 +148,15 @@ def merged(items: Iterable[PartItem]) -> list[dict[str, Any]]:
                 own.pop("holder", None)
             found[code] = _merge_two(found[code], own) if code in found else own
     return list(found.values())
+
+
+def _as_upload(described: dict[str, Any]) -> dict[str, Any]:
+    """Nobody sees a part's own answers before the filing, so nobody could confirm or sign them."""
+    document = Document.of(described)
+    if not document.is_filled_online:
+        return described
+    plain = {key: value for key, value in described.items() if key not in online_forms.KEYS}
+    return plain | {"may_be_absent": document.may_be_absent}
 
 
 def types_of(document: dict[str, Any]) -> list[str]:

@@ -38,9 +38,12 @@ def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject
     asking = tx.item(upload_target.item, upload_target.item_version)
     description = joint_documents.described(tx.catalogue, asking)
     asked = map(Document.of, description.get("documents", ()))
-    # whose a document with `own_in` is depends on answers, which are not loaded here
+    # whose a document with `own_in` is depends on answers, which are not loaded here. A signed print is of its
+    # own case's answers
     wanted = [
-        document for document in asked if document.source == "applicant" and not (document.for_each or document.own_in)
+        document
+        for document in asked
+        if document.source == "applicant" and not (document.for_each or document.own_in or document.is_filled_online)
     ]
     documents = domain.documents_of(description)
     found: dict[str, list[dict[str, Any]]] = {}
@@ -58,7 +61,7 @@ def list_reusable(tx: Transaction, upload_target: UploadTarget, subject: Subject
             continue
         item = tx.item(earlier.item, earlier.item_version)
         filed = next((known for known in item.documents if known.code == file.document), None)
-        if filed is None or filed.own_in:
+        if filed is None or filed.own_in or filed.is_filled_online:
             continue
         if not Subject.of_case(item, earlier.form, earlier.differing or ()).shares(filed, subject):
             continue

@@ -184,6 +184,11 @@ _MOVE = text(
 _REFUSE_LATER = text(
     "UPDATE attachments SET status = 'refused', fault = :fault WHERE id = CAST(:id AS uuid) AND status = 'clean'"
 )
+_REFUSE_OUTDATED = text(
+    "UPDATE attachments SET status = 'refused', fault = 'outdated', checking_until = NULL"
+    " WHERE draft = CAST(:draft AS uuid) AND document = ANY (:documents)"
+    " AND status IN ('uploading', 'received', 'clean')"
+)
 _ABANDON = text("UPDATE attachments SET status = 'abandoned', checking_until = NULL WHERE id = CAST(:id AS uuid)")
 _SET_ASIDE = text("UPDATE attachments SET document = :prefix || document WHERE id = CAST(:id AS uuid)")
 # a file keeps its draft's id until the draft is deleted; if no case has taken it over by then, it belongs to nothing
@@ -467,12 +472,16 @@ def refuse_later(session: Session, attachment_id: str, error: str) -> None:
     session.execute(_REFUSE_LATER, {"id": attachment_id, "fault": error})
 
 
+def refuse_outdated(session: Session, draft: str, documents: Sequence[str]) -> None:
+    session.execute(_REFUSE_OUTDATED, {"draft": draft, "documents": list(documents)})
+
+
 def abandon(session: Session, attachment_id: str) -> None:
     session.execute(_ABANDON, {"id": attachment_id})
 
 
 def set_aside(session: Session, attachment_id: str, sequence: int) -> None:
-    """Keep a file for the case file alone. `sequence` is the correction that has removed its row."""
+    """Keep a file for the case file alone. `sequence` is the correction that has removed its row, or outdated it."""
     session.execute(_SET_ASIDE, {"id": attachment_id, "prefix": f"{domain.REMOVED_PREFIX}{sequence}."})
 
 

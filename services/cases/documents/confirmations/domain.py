@@ -11,7 +11,11 @@ from typing import Any
 
 from chassis.domain.responses.confirmations import Capacity, ConfirmationView
 from chassis.util.timestamps import time_view
+from onehall.contracts.actors import Actor
+from onehall.contracts.questions import Document
+from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.states import COUNTER
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +48,22 @@ class Confirmation:
             "digest": self.digest,
             "is_current": self.is_current,
         }
+
+
+def find_capacity(actor: Actor, assurance: int) -> Capacity | None:
+    """Return as what the actor confirms a form of their subject. Return None if their press does not count: it is a
+    clerk's or a partner's, or their level is below the city's `assurance`."""
+    if actor.channel == COUNTER or roles.is_partner(actor) or max(actor.acr, 1) < assurance:
+        return None
+    if actor.is_company:
+        return "member" if actor.member else None
+    return "agent" if actor.is_for_another else "applicant"
+
+
+def add_statement(described: dict[str, Any]) -> dict[str, Any]:
+    """API clients must show the words, also if they are the default ones."""
+    document = Document.of(described)
+    return described | {"statement": document.statement} if document.is_filled_online else described
 
 
 def hash_answers(case: Case, answers: Mapping[str, Any]) -> str:

@@ -23,7 +23,9 @@ _ADD: Final = text(
 _OF_CASES: Final = text(
     "SELECT * FROM form_confirmations WHERE number = ANY (:numbers) ORDER BY sequence, document, id"
 )
-_OUTDATE: Final = text("UPDATE form_confirmations SET is_current = false WHERE number = :number AND is_current")
+_OUTDATE: Final = text(
+    "UPDATE form_confirmations SET is_current = false WHERE number = :number AND is_current RETURNING document"
+)
 
 
 def add(tx: Transaction, number: str, confirmation: Confirmation) -> None:
@@ -34,8 +36,9 @@ def add(tx: Transaction, number: str, confirmation: Confirmation) -> None:
     tx.session.execute(_ADD, plain | {"id": row_id, "number": number, "content": content})
 
 
-def outdate(tx: Transaction, number: str) -> None:
-    tx.session.execute(_OUTDATE, {"number": number})
+def outdate(tx: Transaction, number: str) -> list[str]:
+    """End the current confirmations of a case, and return their forms."""
+    return list(tx.session.scalars(_OUTDATE, {"number": number}))
 
 
 def list_for_case(tx: Transaction, case: Case) -> list[Confirmation]:

@@ -13,6 +13,8 @@ from services.cases.core.form_versions.commands import save_corrected
 from services.cases.core.handling import applicant_version_conflicts, conditional_steps
 from services.cases.core.locking_and_history import add_history_entry, require_own
 from services.cases.core.transaction import Transaction
+from services.cases.documents.confirmations import commands as confirmations
+from services.cases.documents.confirmations.commands import CorrectedAnswers
 from services.cases.documents.evidence import domain, form_comparison, invalidation_on_form_change, joint_sharing, store
 from services.cases.documents.evidence.domain import CORRECT, Content, Evidence
 from services.cases.documents.evidence.form_comparison import save_check
@@ -23,6 +25,7 @@ from services.cases.rules import validation
 from services.cases.rules.evidence_comparison import differences
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import OUTDATED_FORMS
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 WITHDRAWN: Final = "withdrawn"
@@ -135,9 +138,12 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     )
     if item.validator.computes:
         corrected = item.form.asked(corrected)
-    validation.require_valid(corrected, item.validator, filed=form)
+    answers = CorrectedAnswers(form, corrected)
+    validation.require_valid(corrected, item.validator, form, confirmations.list_omissible(item, case, answers))
     ended = invalidation_on_form_change.follow_form(tx, item, case, corrected)
     more = save_corrected(tx, case, corrected, requested=())
+    if outdated := confirmations.outdate_for_case(tx, case, answers):
+        more[OUTDATED_FORMS] = outdated
     prefilling.update_mismatches(tx, number, item, corrected, joint=case.joint)
     if ended:
         more["unused_consents"] = ended

@@ -61,6 +61,7 @@ _BRING: Final = {
     Category.UPLOADED: Bring.PROVIDED,
     Category.SEEN: Bring.PROVIDED,
     Category.DECLARED: Bring.PROVIDED,
+    Category.CONFIRMED: Bring.PROVIDED,
     Category.WAIVED: Bring.SPARED,
     Category.ABSENT: Bring.IF_NEEDED,
 }
@@ -120,6 +121,12 @@ class Checklist:
     def due(self) -> list[str]:
         """What the applicant must hand in, now or later."""
         return self.missing + self.list_in(State.MAY_FOLLOW)
+
+    @property
+    def confirmable(self) -> list[str]:
+        """The forms for which the reader's confirmation replaces the upload."""
+        allowed = set(self.facts.fillable).difference(self.facts.demanded) if self.facts.may_confirm else set()
+        return [line.code for line in self.lines if line.code in allowed and line.document.is_confirmable]
 
     @property
     def unseen(self) -> list[str]:
@@ -253,6 +260,9 @@ class _Builder:
             return Bring.BRING
         categories = {way.category for way in ways}
         if not categories - {Category.ABSENT} and document.code in self._facts.obtainable:
+            return Bring.SPARED
+        if not ways and document.is_confirmable and not self._facts.is_filed:
+            # It is confirmed with the filing, or the clerk prints it.
             return Bring.SPARED
         bring = next((bring for category, bring in _BRING.items() if category in categories), None)
         is_on_paper = not categories.isdisjoint((Category.UPLOADED, Category.SEEN))

@@ -16,15 +16,18 @@ from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.domain import Attachment
+from services.cases.documents.confirmations import store as confirmations
+from services.cases.documents.confirmations.domain import find_capacity
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.source_lookup import list_linked_types
 from services.cases.documents.requirements import store, ways
 from services.cases.documents.requirements.checklist import Checklist, build, list_documents
 from services.cases.documents.requirements.ways import Category, Facts, Visit
+from services.cases.rules import online_forms
 from services.cases.rules.workflow import correction_history
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import AWAITING, ENDED
+from services.cases.rules.workflow.states import AWAITING, ENDED, OPEN
 
 _KEEP_LINES: Final = (Category.UPLOADED, Category.SEEN, Category.FETCHED)
 
@@ -45,7 +48,7 @@ class Application:
 
 def load_for_item(tx: Transaction, item: dict[str, Any], applicant: str, obtainable: Collection[str]) -> Checklist:
     """Return what somebody needs who has not begun an application."""
-    return build(item, None, _add_known(tx, item, applicant, Facts(obtainable=obtainable)))
+    return build(item, None, _add_known(tx, item, applicant, Facts(obtainable=obtainable, is_filed=False)))
 
 
 def load_for_draft(tx: Transaction, draft: Application) -> Checklist:
@@ -124,7 +127,24 @@ def load_for_page(
         is_answer_awaited=case.status in AWAITING,
         visit=_find_visit(tx, case, has_answers=True),
     )
+    facts = add_online_forms(tx, case, found.form, facts)
     return complete(tx, store.CASES, Application(case.number, case.applicant, item, found.form, _keep_lines(facts)))
+
+
+def add_online_forms(tx: Transaction, case: Case, answers: Mapping[str, Any], facts: Facts) -> Facts:
+    item = tx.item(case.item, case.item_version)
+    if case.joint or not item.online_forms:
+        return facts
+    given = confirmations.list_for_case(tx, case)
+    confirmed = {confirmation.document for confirmation in given}
+    fillable = [
+        document.code
+        for document in item.online_forms
+        if document.code in confirmed or not online_forms.is_left_blank(document, item.form, answers)
+    ]
+    is_own = tx.actor.subject == case.applicant and case.status in OPEN
+    may_confirm = is_own and find_capacity(tx.actor, tx.confirmation_assurance) is not None
+    return replace(facts, confirmations=given, fillable=fillable, may_confirm=may_confirm)
 
 
 def load_for_case(tx: Transaction, case: Case, *, is_for_applicant: bool = False) -> Checklist:

@@ -17,7 +17,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.requirements import correction_effects
 from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.loaders import load_for_case
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow.action_context import Details, Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import Request, empty_fields, requestable_again, requests_in
@@ -63,7 +63,12 @@ def _list_unanswered(tx: Transaction, case: Case, item: ServiceItem, request: Re
     # The ID card is not waived, because the corrected form may name somebody else.
     facts = replace(checklist.facts, is_identified=False, kept=())
     after = build(item.description, validation.as_filed(form, item.validator), facts)
-    return correction_effects.list_due(store.load_resolved(tx.session, case.number, item.description), after, requested)
+    due = correction_effects.list_due(store.load_resolved(tx.session, case.number, item.description), after, requested)
+    # a form that the correction newly asks for is confirmed or printed once the answers are saved
+    printed = [
+        entry.code for entry in item.online_forms if online_forms.is_printed_from(entry, item.form, form, tx.actor)
+    ]
+    return [code for code in due if case.joint or code in requested or code not in printed]
 
 
 def _has_row_ids(item: ServiceItem, form: Mapping[str, Any]) -> bool:

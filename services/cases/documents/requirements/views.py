@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from chassis.domain.responses.confirmations import OnlineFormView
 from chassis.domain.responses.documents import DocumentsView, DocumentView
 from services.cases.documents.absences.domain import is_excusable
 from services.cases.documents.attachments.domain import Attachment, documents_of
 from services.cases.documents.attachments.views import attachment_view, listed_view
+from services.cases.documents.confirmations.domain import find_confirmation
 from services.cases.documents.declarations.views import declaration_view
-from services.cases.documents.requirements.checklist import Checklist, State
+from services.cases.documents.requirements.checklist import Checklist, Line, State
 from services.cases.documents.requirements.ways import Category
 
 
@@ -45,7 +47,19 @@ def documents_view(checklist: Checklist, member: str | None = None) -> Documents
     if excusable:
         view["may_be_absent"] = excusable
         view["absent"] = {code: facts.absent.get(code, "") for code in checklist.list_in(State.STATED_ABSENT)}
+    if forms := [_describe_form(checklist, line) for line in lines if line.code in facts.fillable]:
+        view["forms"] = forms
     return view
+
+
+def _describe_form(checklist: Checklist, line: Line) -> OnlineFormView:
+    confirmation = find_confirmation(checklist.facts.confirmations, line.code)
+    return {
+        "document": line.code,
+        "statement": line.document.statement,
+        "may_confirm": line.code in checklist.confirmable,
+        "confirmation": confirmation.view() if confirmation and line.has(Category.CONFIRMED) else None,
+    }
 
 
 def waivers_view(checklist: Checklist) -> dict[str, str]:

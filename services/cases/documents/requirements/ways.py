@@ -17,9 +17,10 @@ from onehall.contracts.questions import Document
 from services.cases.core.store import is_undone
 from services.cases.documents.absences.domain import is_excusable
 from services.cases.documents.attachments.domain import CLEAN, HANDED_IN, Attachment
+from services.cases.documents.confirmations.domain import Confirmation
 from services.cases.documents.declarations.domain import Declaration, active_documents
 from services.cases.documents.evidence import domain as evidence
-from services.cases.rules.workflow.correction_history import Request
+from services.cases.rules.workflow.correction_history import OUTDATED_FORMS, Request
 
 Records = Mapping[str, datetime]
 """When documents were last provided in one way, by their codes. One from before a request does not answer it."""
@@ -34,6 +35,7 @@ class Category(Enum):
     FETCHED = auto()
     DECLARED = auto()
     WAIVED = auto()
+    CONFIRMED = auto()
     GENERATED = auto()
     ABSENT = auto()
 
@@ -62,6 +64,12 @@ class Facts:
     """The status of each document's evidence."""
     absent: Mapping[str, str] = field(default_factory=dict)
     """The applicant's reasons for not having documents."""
+    confirmations: Sequence[Confirmation] = ()
+    fillable: Collection[str] = ()
+    """The forms whose content are the answers."""
+    may_confirm: bool = False
+    """Whether the reader's confirmation would count."""
+    is_filed: bool = True
     generated: Collection[str] = ()
     obtainable: Collection[str] = ()
     """What could be fetched if the applicant consented."""
@@ -142,8 +150,12 @@ SEEN: Final = Way(
     "seen",
     Category.SEEN,
     sql=f"""
-        SELECT owner, jsonb_array_elements_text(entry.details -> 'seen'), entry.at
-        FROM asked JOIN case_history AS entry USING (number) WHERE entry.details ? 'seen' AND NOT {is_undone("entry")}
+        SELECT owner, code, entry.at
+        FROM asked JOIN case_history AS entry USING (number), jsonb_array_elements_text(entry.details -> 'seen') AS code
+        WHERE entry.details ? 'seen' AND NOT {is_undone("entry")} AND NOT EXISTS (
+            SELECT FROM case_history AS later WHERE later.number = entry.number AND later.sequence > entry.sequence
+                AND later.details -> '{OUTDATED_FORMS}' ? code
+        )
     """,  # noqa: S608 - of constants
     find=lambda facts: facts.seen,
     # The photo that a certificate shows has to be a file.
@@ -179,6 +191,15 @@ DECLARED: Final = Way(
     Category.DECLARED,
     sql="SELECT owner, document, NULL FROM asked JOIN declarations USING (number) WHERE demanded_at IS NULL",
     find=lambda facts: always(active_documents(facts.declarations)),
+)
+CONFIRMED: Final = Way(
+    "confirmed",
+    Category.CONFIRMED,
+    rule=lambda document, facts: document.is_confirmable,
+    sql="SELECT owner, document, NULL FROM asked JOIN form_confirmations USING (number) WHERE is_current",
+    find=lambda facts: always(given.document for given in facts.confirmations if given.is_current),
+    # Staff who request the form itself, and not one of its answers, want it signed.
+    is_void=lambda document, facts: document.code in facts.demanded,
 )
 ABSENT: Final = Way(
     "absent",
@@ -218,4 +239,17 @@ GENERATED: Final = Way(
 HELD_LICENCE: Final = Way("held-licence", Category.WAIVED)
 """The applicant has chosen their electronic licence. The form then drops its document, so this is not in `WAYS`."""
 
-WAYS: Final = (UPLOADED, REUSED, UNSENT, SEEN, FETCHED, ASKED, DECLARED, OWN_LICENCE, OWN_ID, GENERATED, ABSENT)
+WAYS: Final = (
+    UPLOADED,
+    REUSED,
+    UNSENT,
+    SEEN,
+    FETCHED,
+    ASKED,
+    DECLARED,
+    CONFIRMED,
+    OWN_LICENCE,
+    OWN_ID,
+    GENERATED,
+    ABSENT,
+)

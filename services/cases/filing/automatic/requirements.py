@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any, Final
 
 from onehall.contracts.doubts import find_doubts
-from onehall.contracts.questions import ApplicableDocument, held_licence
+from onehall.contracts.questions import ApplicableDocument, Document, held_licence
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, CREDIT_CODE, find_answer
 from services.cases.catalogue.automatic_approval import Automatic
@@ -28,7 +28,7 @@ from services.cases.documents.requirements.checklist import Checklist
 from services.cases.documents.requirements.ways import Category
 from services.cases.filing.automatic.verdict import NOTHING_TO_CHECK, PASSED, Verdict, fail, require_all
 from services.cases.filing.eligibility.domain import certificate_types_of, condition_fields, unmet_conditions
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 
 _REMARK: Final = "remark"
 _NO_REMARK: Final = ("", "无", "無")
@@ -53,6 +53,8 @@ class Proofs:
     """Whether all files of a document have passed the file check."""
     only_seen: Set[str] = frozenset()
     """Shown to a clerk, but of no known type, so that an officer has to judge what it says."""
+    confirmed: Set[str] = frozenset()
+    """Forms that were filled in online. Typed answers prove no more than an upload."""
     declared: Set[str] = frozenset()
     absent: Set[str] = frozenset()
     answers: Mapping[str, Ground] = field(default_factory=dict)
@@ -80,6 +82,7 @@ def list_proofs(checklist: Checklist, item: ServiceItem, catalogue: Catalogue) -
         is_company=checklist.facts.is_company,
         documents=documents,
         only_seen=only_seen,
+        confirmed={line.code for line in lines if line.has(Category.CONFIRMED)},
         declared={line.code for line in lines if line.has(Category.DECLARED)},
         absent={line.code for line in lines if line.has(Category.ABSENT)},
     )
@@ -102,7 +105,7 @@ def list_document_grounds(
     grounds = {code: proof for code, proof in proofs.documents.items() if code not in proofs.differing}
     for asked in item.form.documents_for(form):
         code = asked.code
-        is_on_file = proofs.uploads.get(code, code in proofs.only_seen)
+        is_on_file = proofs.uploads.get(code, code in proofs.only_seen or code in proofs.confirmed)
         is_fetched = code in proofs.differing or code in proofs.uncompared
         if code not in grounds and is_on_file and rule.is_unread(code) and not is_fetched:
             grounds[code] = DocumentProof.UNREAD
@@ -111,8 +114,11 @@ def list_document_grounds(
 
 def _check_documents(item: ServiceItem, form: Mapping[str, Any], rule: Automatic, proofs: Proofs) -> Verdict:
     grounds = list_document_grounds(item, form, rule, proofs)
-    needed = [asked for asked in item.form.documents_for(form) if _needs_ground(asked, proofs)]
+    filled = {entry.code for entry in item.online_forms if online_forms.is_answered(entry, item.form, form)}
+    filled |= proofs.confirmed
+    needed = [asked for asked in item.form.documents_for(form) if asked.code in filled or _needs_ground(asked, proofs)]
     reasons = [f"{_name_lack(asked.code, proofs)}:{asked.code}" for asked in needed if asked.code not in grounds]
+    reasons += [f"upload:{entry.code}" for entry in item.online_forms if _hides_answers(entry, item, form)]
     if _is_none_of_these(item, form):
         reasons.append("situation")
     if form.get(held_licence.QUESTION) == held_licence.PAPER:
@@ -120,6 +126,15 @@ def _check_documents(item: ServiceItem, form: Mapping[str, Any], rule: Automatic
     if reasons:
         return fail(*reasons)
     return PASSED if set(grounds.values()) - {DocumentProof.UNREAD, DocumentProof.GENERATED} else NOTHING_TO_CHECK
+
+
+def _hides_answers(document: Document, item: ServiceItem, form: Mapping[str, Any]) -> bool:
+    """Return whether only the uploaded blank has answers on which the result or other documents depend."""
+    needed = {*item.list_unanswered(form), *(name for other in item.documents for name in other.asked_if.names)}
+    needed.update(other.for_each for other in item.documents if other.for_each)
+    is_asked = any(asked.code == document.code for asked in item.form.documents_for(form))
+    omitted = online_forms.list_omissible(item.form, form).intersection(document.questions).difference(form)
+    return is_asked and not needed.isdisjoint(omitted)
 
 
 def _needs_ground(asked: ApplicableDocument, proofs: Proofs) -> bool:
@@ -133,6 +148,7 @@ def _name_lack(code: str, proofs: Proofs) -> str:
         "differs": proofs.differing,
         "not-compared": proofs.uncompared,
         "upload": proofs.uploads.keys(),
+        "typed-form": proofs.confirmed,
         "absent": proofs.absent,
     }
     return next((reason for reason, codes in lacks.items() if code in codes), "document")

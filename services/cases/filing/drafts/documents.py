@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from chassis.domain.responses.documents import DocumentsView, OfferView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
+from services.cases.documents.confirmations.domain import find_capacity
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import loaders
@@ -71,7 +72,13 @@ def load_checklists(tx: Transaction, drafts: Sequence[Draft]) -> dict[str, Check
 def _describe(tx: Transaction, draft: Draft, evidence: Mapping[str, str]) -> loaders.Application:
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
-    facts = Facts(is_identified=is_identified(tx, item, answers, draft.sources), evidence=evidence)
+    facts = Facts(
+        is_identified=is_identified(tx, item, answers, draft.sources),
+        evidence=evidence,
+        fillable=[document.code for document in item.online_forms],
+        may_confirm=find_capacity(tx.actor, tx.confirmation_assurance) is not None,
+        is_filed=False,
+    )
     parts = [tx.catalogue.get(part.item) for part in item.parts if part.item in tx.catalogue]
     if any(part.handling == "visit" for part in parts):
         facts = replace(facts, visit=Visit.DUE)

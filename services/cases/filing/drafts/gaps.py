@@ -22,8 +22,9 @@ def list_gaps(tx: Transaction, drafts: Sequence[Draft]) -> dict[str, list[dict[s
         checklist = checklists[draft.id]
         pointers = (fault["pointer"] for fault in validation.errors_in(answers, item.validator))
         faulty = {pointer.removeprefix("/form/").partition("/")[0] for pointer in pointers}
+        missing = set(checklist.missing).difference(checklist.confirmable)
         gaps[draft.id] = [
             *(dict(question.title) for name, question in item.form.questions.items() if name in faulty),
-            *(line.document.name for line in checklist.lines if line.code in checklist.missing),
+            *(line.document.name for line in checklist.lines if line.code in missing),
         ]
     return gaps

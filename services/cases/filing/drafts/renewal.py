@@ -166,7 +166,9 @@ def _fitting(
 
 def _files(tx: Transaction, offered: ServiceItem, result: Result, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the earlier case's files for documents that the applicant still has to hand in today."""
-    applicable = [each.described for each in offered.form.documents_for(answers)]
+    applicable = [
+        asked.described for asked in offered.form.documents_for(answers) if not asked.document.is_filled_online
+    ]
     documents = documents_of(offered.description | {"documents": applicable})
     rejected = attachments.list_rejected(tx.session, result.number)
     return [

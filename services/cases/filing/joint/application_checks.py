@@ -25,7 +25,7 @@ from services.cases.documents.evidence.fetchable_documents import require_consen
 from services.cases.filing.application_checks import require_offered, require_originals
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import roles
 
 
@@ -118,7 +118,7 @@ def _held(parts: list[Described], items: list[ServiceItem], form: dict[str, Any]
     for part, item in zip(parts, items, strict=True):
         own = validation.normalize(part.form_of(form, item.description["form"]), item.validator)
         try:
-            canonical = validation.require_valid(own, item.validator)
+            canonical = validation.require_valid(own, item.validator, omissible=online_forms.list_questions(item.form))
         except InvalidInput as error:
             errors += [_map_to_joint_field(part, each_error) for each_error in error.faults]
         else:

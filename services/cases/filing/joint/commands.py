@@ -19,7 +19,7 @@ from services.cases.filing.idempotency import is_repeat, joint_case_filed_with, 
 from services.cases.filing.joint import application_checks
 from services.cases.filing.joint.application_checks import JointFiling
 from services.cases.filing.joint.submission import submit
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow.roles import applicant_of
 from services.cases.rules.workflow.states import CITIZEN
@@ -115,7 +115,7 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
     if isinstance(form, dict):
         form = handler_id_masking.unmask(handler_id_masking.masked_fields(tx, item), form, before)
     form = validation.as_filed(form, item.validator)
-    validation.require_valid(form, item.validator, filed=before)
+    validation.require_valid(form, item.validator, before, online_forms.list_questions(item.form))
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
     store.save_form(tx.session, number, part.item, form)
     prefilling.update_mismatches(tx, number, item, form, joint=number)

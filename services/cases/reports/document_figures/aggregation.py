@@ -29,6 +29,7 @@ _OUTCOMES: Final = {
     Category.SEEN: Outcome.BROUGHT,
     Category.FETCHED: Outcome.SPARED,
     Category.WAIVED: Outcome.SPARED,
+    Category.CONFIRMED: Outcome.SPARED,
     Category.DECLARED: Outcome.DECLARED,
     Category.ABSENT: Outcome.ABSENT,
     Category.GENERATED: Outcome.UNKNOWN,

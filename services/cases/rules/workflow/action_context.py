@@ -88,6 +88,8 @@ class Details:
     confirmed: tuple[str, ...] | None = None
     """The warnings that the officer has confirmed. With a list, even an empty one, any other stops an approval."""
     confirmed_reason: str | None = None
+    confirmations: tuple[str, ...] | None = None
+    """The forms whose statements the applicant has ticked with a correction."""
 
 
 NO_DETAILS: Final = Details()

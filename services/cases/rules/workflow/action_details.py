@@ -35,6 +35,7 @@ _OTHERS: Final = (
     "granted",
     "appointment",
     "on_paper",
+    "confirmations",
 )
 _NAMED: Final = ("document", "field", "text")
 _OF_APPOINTMENT: Final = ("on", "time", "place", "who")
@@ -55,7 +56,7 @@ def read(raw: object) -> Details:
     if unknown:
         raise InvalidInput([validation.field_error(f"/{name}", "additionalProperties", False) for name in unknown[:10]])
     codes = {name: validation.require_text(raw.get(name), f"/{name}", MAX_CODE) for name in _CODES}
-    papers, seen = _papers(raw.get("papers")), _seen(raw.get("seen"))
+    papers, seen = _papers(raw.get("papers")), _document_codes(raw.get("seen"), "/seen")
     return Details(
         missing=_missing(raw.get("missing")),
         until=_day(raw.get("until")),
@@ -68,6 +69,7 @@ def read(raw: object) -> Details:
         granted=_granted(raw.get("granted")),
         appointment=appointment(raw.get("appointment")),
         on_paper=raw.get("on_paper") is True,
+        confirmations=_document_codes(raw.get("confirmations"), "/confirmations"),
         **codes,
     )
 
@@ -142,14 +144,14 @@ def _one_missing(raw: Any, pointer: str) -> Missing:
     return Missing(**named, reason=reason)
 
 
-def _seen(raw: object) -> tuple[str, ...] | None:
+def _document_codes(raw: object, pointer: str) -> tuple[str, ...] | None:
     """Return document codes without duplicates, or None if the list is not given."""
     if raw is None:
         return None
     if not isinstance(raw, list) or not all(isinstance(code, str) for code in raw):
-        raise InvalidInput([validation.field_error("/seen", "type", "array")])
+        raise InvalidInput([validation.field_error(pointer, "type", "array")])
     if len(raw) > MAX_MISSING:
-        raise InvalidInput([validation.field_error("/seen", "maxItems", MAX_MISSING)])
+        raise InvalidInput([validation.field_error(pointer, "maxItems", MAX_MISSING)])
     return tuple(dict.fromkeys(raw))
 
 

@@ -24,6 +24,8 @@ from services.cases.rules.workflow.answer_changes import UNREQUESTED
 
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
 REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
+OUTDATED_FORMS: Final = "outdated_forms"
+"""The detail of a correction with the forms that were confirmed or signed for the answers before it."""
 COMPLETES: Final = "completes_first"
 """The detail of a request that names what a legacy system had asked for without saying so."""
 
@@ -66,8 +68,14 @@ def documents_demanded(history: Sequence[Any]) -> set[str]:
 def documents_seen(history: Sequence[Any]) -> dict[str, datetime]:
     """Return the documents whose originals staff have seen, and when they last did."""
     undone = undone_in(history)
-    rows = (row for row in history if row.sequence not in undone)
-    return {document: row.at for row in rows for document in (row.details or {}).get("seen", ())}
+    seen: dict[str, datetime] = {}
+    for row in history:
+        details = row.details or {}
+        for document in details.get(OUTDATED_FORMS, ()):
+            seen.pop(document, None)
+        if row.sequence not in undone:
+            seen |= dict.fromkeys(details.get("seen", ()), row.at)
+    return seen
 
 
 def undone_in(history: Sequence[Any]) -> set[int]:
@@ -83,7 +91,7 @@ def fields_requested_last(history: Sequence[Any]) -> set[str]:
 
 def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
     """Return what staff may request again: the things that their first request for a correction named, and the answers
-    that the applicant has changed unasked since. The first request could not have named those.
+    that the applicant has changed unasked since, with their forms. The first request could not have named those.
 
     An approval ends a round of correction. If there were requests in several rounds, the last of these rounds counts.
     """
@@ -98,6 +106,8 @@ def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
         elif not is_first:
             known = {thing.field for thing in named}
             named += tuple(Missing(field=key) for key in details.get(UNREQUESTED, ()) if key not in known)
+            known = {thing.document for thing in named}
+            named += tuple(Missing(document=code) for code in details.get(OUTDATED_FORMS, ()) if code not in known)
     return named
 
 

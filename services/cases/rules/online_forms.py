@@ -1,0 +1,68 @@
+"""Tells a form that is filled in online from the same form on the office's blank.
+
+API clients that were written before a form was marked upload the blank, and know none of its questions.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any, Final
+
+from onehall.contracts.actors import Actor
+from onehall.contracts.questions import Document, Form
+
+KEYS: Final = ("filled_online", "statement", "questions", "signed_on_paper", "layout")
+_CLIENTS_OF_PAGES: Final = ("web", "app-pages", "kiosk", "hall")
+
+
+def is_on_pages(actor: Actor) -> bool:
+    return actor.client in _CLIENTS_OF_PAGES
+
+
+def list_questions(form: Form) -> set[str]:
+    return {name for document in form.documents if document.is_filled_online for name in document.questions}
+
+
+def is_answered(document: Document, form: Form, answers: Mapping[str, Any]) -> bool:
+    """Return whether somebody has typed an answer to one of the form's own questions."""
+    return any(answers.get(name) not in (None, []) for name in _list_typed(document, form))
+
+
+def is_left_blank(document: Document, form: Form, answers: Mapping[str, Any]) -> bool:
+    return bool(_list_typed(document, form)) and not is_answered(document, form, answers)
+
+
+def is_printed_from(document: Document, form: Form, answers: Mapping[str, Any], actor: Actor) -> bool:
+    """Return whether the form's paper is a print of these answers. Without questions of its own, only the client
+    tells."""
+    if _list_typed(document, form):
+        return is_answered(document, form, answers)
+    return is_on_pages(actor)
+
+
+def list_omissible(form: Form, answers: object, confirmed: Collection[str] = ()) -> set[str]:
+    """Return the questions that are not required, because their form is handed in on the blank."""
+    if not isinstance(answers, dict):
+        return set()
+    names = list_questions(form)
+    for document in form.documents if names else ():
+        if document.is_filled_online and (document.code in confirmed or is_answered(document, form, answers)):
+            names -= set(document.questions)
+    return names
+
+
+def keep_unknown_answers(form: Form, filed: Mapping[str, Any], sent: dict[str, Any]) -> dict[str, Any]:
+    """A client that does not know a form's questions must not erase their answers with its correction."""
+    kept = {name: filed[name] for name in list_omissible(form, sent) if name in filed and name not in sent}
+    asked = form.asked(sent | kept) if kept else {}
+    return sent | {name: asked[name] for name in kept if name in asked}
+
+
+def _list_typed(document: Document, form: Form) -> list[str]:
+    """The platform fills in known facts and computed values for every client."""
+    questions = (form.questions[name] for name in document.questions)
+    return [
+        question.name
+        for question in questions
+        if not question.computed and question.schema.get("x-known") in (None, "somebody-else")
+    ]

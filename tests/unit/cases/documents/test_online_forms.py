@@ -1,0 +1,54 @@
+"""The rules of forms that are filled in online, for items, bundles and automatic approval."""
+
+from datetime import date
+
+import pytest
+
+from onehall.contracts.actors import Actor
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.source import joint_proposal
+from services.cases.catalogue.source.compiler import compile_item
+from services.cases.catalogue.validation import item_rules, joint_items
+from services.cases.core.grounds.domain import Check
+from services.cases.documents.confirmations.domain import find_capacity
+from services.cases.documents.requirements import checklist, ways
+from services.cases.filing.application_payload import Application
+from services.cases.filing.automatic.requirements import check_application, list_proofs
+from services.cases.filing.joint.application_checks import prepare_joint_filing
+from tests.support.cases.online_forms import FORM, make_item
+
+
+@pytest.mark.parametrize(
+    ("form", "unread", "passes"), [({}, [], False), ({"optional": True}, [], False), ({}, [FORM], True)]
+)
+def test_confirmed_answers_prove_no_more_than_an_upload(form, unread, passes):
+    item = make_item("instant", form, automatic={"unread": unread})
+    answers = item.description["example"]
+    lines = checklist.build(item.description, answers, ways.Facts(records={ways.CONFIRMED: ways.always([FORM])}))
+    proofs = list_proofs(lines, item, Catalogue([item]))
+    verdicts = check_application(item, answers, item.automatic, proofs, date(2026, 3, 2))
+    assert (lines.missing, bool(verdicts[Check.DOCUMENTS].outcome)) == ([], passes)
+
+
+@pytest.mark.parametrize("form", [{"questions": ["unknown"]}, {"source": "platform"}, {"is_own_id": True}])
+def test_only_the_applicants_form_with_known_questions_can_be_marked(form):
+    assert item_rules.errors_of(make_item("right").description) == []
+    assert len(item_rules.errors_of(make_item("wrong", form).description)) == 1
+
+
+def test_a_partner_confirms_for_nobody():
+    assert find_capacity(Actor("partner:bank", "bank", acr=2), 1) is None
+
+
+def test_in_a_bundle_the_form_stays_an_upload_and_its_questions_are_not_asked():
+    parts = {code: make_item(code).description for code in ("one", "two")}
+    source = {"code": "both", "name": "一件事", "department": "civil-affairs", "region": "511602"}
+    source |= {"promised_days": 3, "statutory_days": 10, "parts": [{"item": code} for code in parts]}
+    bundle = compile_item(joint_proposal.complete(source, parts), "both", online=True) | {"version": 1}
+    items = [bundle, *parts.values()]
+    assert list(joint_items.errors_of(items)) == []
+    assert not any("employer" in name for name in bundle["form"]["properties"])
+    catalogue = Catalogue([ServiceItem(item) for item in items])
+    filing = prepare_joint_filing(catalogue, Actor("ann", "web", acr=2), Application("both", bundle["example"]))
+    lines = checklist.build(filing.description, {}, ways.Facts(is_filed=False)).lines
+    assert [line.bring for line in lines] == ["bring", "bring"]
