@@ -44,6 +44,7 @@ requests:
   save_absent_documents: {absent: {marriage-certificate: 未婚}}
   choose_documents: {documents: {residence-permit: null}}
   declare: {declarations: [ground-proof]}
+  confirm_forms: {confirmations: [application]}
   record_check: {outcome: confirmed}
   decide_on_evidence: {action: consent}
   answer: {number: *number, result: provided, fields: {full_name: 陈晓明}}

@@ -492,6 +492,9 @@ class CaseFiling(TypedDict):
     """ids of files that were uploaded to drafts of this item. A list, even an empty one, must be complete: if a
     required document is missing, the response is 422. Without a list, documents that are only needed for the
     acceptance may follow until then"""
+    confirmations: NotRequired[list[str] | None]
+    """forms that are `filled_online`, and whose `statement` the person has confirmed for these answers. With a
+    list, even an empty one, the `questions` of all forms must be answered"""
     wants_officer: NotRequired[bool]
     """true if the applicant wants an officer to decide, and no automatic approval"""
     applicant: NotRequired[NewPerson | None]
@@ -877,6 +880,8 @@ class CaseAction(TypedDict):
     confirmed_reason: NotRequired[str | None]
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""
+    confirmations: NotRequired[list[str] | None]
+    """with `correct` and `supply`: the forms whose `statement` the person has confirmed again"""
     on_paper: NotRequired[bool | None]
     """with `finish_step`: staff have seen on paper what the step asks the applicant to upload"""
     official: NotRequired[Official | None]
@@ -1224,6 +1229,31 @@ class Declared(TypedDict):
     is_handed_in: bool
 
 
+class FormConfirmation(TypedDict):
+    document: str
+    sequence: int
+    """the entry of the history with which it was given"""
+    at: str
+    name: str | None
+    """of the person who has confirmed, as their account had it"""
+    capacity: Literal["applicant", "agent", "member"]
+    assurance: int
+    statement: LanguageText
+    digest: str
+    """the SHA-256 of the item's code, its version and the answers"""
+    is_current: bool
+    """false once the answers have changed"""
+
+
+class OnlineForm(TypedDict):
+    document: str
+    statement: LanguageText
+    may_confirm: bool
+    """whether the reader's confirmation replaces the upload. Otherwise its print must be signed"""
+    confirmation: FormConfirmation | None
+    """of the current answers"""
+
+
 class DocumentChoice(TypedDict):
     """One way to provide a document without an upload."""
 
@@ -1296,6 +1326,8 @@ class Documents(TypedDict):
     """why the applicant does not have documents, by their codes. Staff can still request them"""
     waived: NotRequired[list[str] | None]
     """documents that are not needed: one's own ID card at level 3, and a company's own business licence"""
+    forms: NotRequired[list[OnlineForm] | None]
+    """the forms that are filled in online"""
     offers: NotRequired[list[DocumentOffer] | None]
     """of a draft: the linked documents that can be provided without an upload"""
     fetched: list[str]

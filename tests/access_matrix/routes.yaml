@@ -109,6 +109,7 @@ routes:
   GET /api/v1/cases/{number}/forms/{document}/print: {names: case, spared: its service has no form that is filled in online}
   GET /api/v1/cases/{number}/documents: {names: case}
   POST /api/v1/cases/{number}/documents: {names: case, may: applicant, sends: {file: scan.txt}}
+  POST /api/v1/cases/{number}/confirmations: {names: case, may: applicant, sends: {confirmations: [x]}}
   POST /api/v1/cases/{number}/declarations: {names: case, may: applicant, sends: {declarations: [x]}}
   POST /api/v1/cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: confirmed}}
   GET /api/v1/cases/{number}/evidence: {names: case evidence}
@@ -232,6 +233,7 @@ routes:
   POST /cases/{number}/notes: {names: case, may: clerks officers}
   GET /cases/{number}/forms/{document}/print: {names: case, spared: its service has no form that is filled in online}
   POST /cases/{number}/documents/{document}: {names: case, may: applicant, sends: {file: scan.txt}}
+  POST /cases/{number}/confirmations: {names: case, may: applicant, sends: {_confirm: x}}
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
   POST /cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: x}}
   POST /cases/{number}/second-officer: {names: result, may: officers}
@@ -470,6 +472,7 @@ routes:
 # A browser asks for these when the page that answered a post is loaded again. They look at nothing.
 leads-back:
   - GET /cases/{number}/actions
+  - GET /cases/{number}/confirmations
   - GET /cases/{number}/declarations
   - GET /cases/{number}/notes
   - GET /cases/{number}/answer

@@ -112,9 +112,7 @@ _DETAILS = {
 
 
 class Confirming(Body):
-    confirmations: list[Code] = Field(
-        min_length=1, max_length=50, description="the codes of the forms", examples=[["application"]]
-    )
+    confirmations: list[Code] = Field(min_length=1, max_length=50, description="the codes of the forms")
 
 
 class CaseAction(Body):

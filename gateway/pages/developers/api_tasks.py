@@ -30,7 +30,7 @@ SECTIONS: Final = {
         Task("file", r"post /cases$|\w+ /joint-cases(?!.*/documents)"),
         Task("drafts", r"\w+ /drafts(?!.*/documents|.*/print)"),
         Task("documents", r".*/documents|.*/forms/.*/print|\w+ /uploads"),
-        Task("evidence", rf"{_CASE}/(evidence|declarations)|get /evidence$"),
+        Task("evidence", rf"{_CASE}/(evidence|declarations|confirmations)|get /evidence$"),
         Task("follow", rf"get /(cases$|progress)|{_CASE}(/history)?$|\w+ /cases/(search|export)"),
         Task("results", rf"{_CASE}/result|get /(certificates|verify)"),
     ),

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 from onehall.contracts.actors import Actor
-from onehall.contracts.questions import Document, Form
+from onehall.contracts.questions import Condition, Document, Form
 
 KEYS: Final = ("filled_online", "statement", "questions", "signed_on_paper", "layout")
 _CLIENTS_OF_PAGES: Final = ("web", "app-pages", "kiosk", "hall")
@@ -21,6 +21,16 @@ def is_on_pages(actor: Actor) -> bool:
 
 def list_questions(form: Form) -> set[str]:
     return {name for document in form.documents if document.is_filled_online for name in document.questions}
+
+
+def list_decisive(item: Mapping[str, Any]) -> set[str]:
+    """Return the questions that the result states, or on which documents and steps depend."""
+    names = set(item.get("result", {}).get("fields", ()))
+    for entry in (*item.get("documents", ()), *item.get("steps", ())):
+        names.update(Condition.of_entry(entry).names)
+        if "for_each" in entry:
+            names.add(entry["for_each"])
+    return names
 
 
 def is_answered(document: Document, form: Form, answers: Mapping[str, Any]) -> bool:

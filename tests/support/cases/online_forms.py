@@ -31,6 +31,7 @@ class FormDriver(Hall):
         [
             make_item("online", {"may_be_absent": True}),
             make_item("signed", {"signed_on_paper": True}),
+            make_item("anybody", audience="any"),
             make_item("later", {"needed": "acceptance"}),
             make_item("typed", {"questions": []}),
         ]

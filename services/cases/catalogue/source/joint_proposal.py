@@ -223,12 +223,12 @@ class _Proposal:
     def _included_names(self, part: _Part) -> list[str]:
         """A form that somebody wrote may leave out optional questions, so it only gains what is required."""
         names = [name for name in part.questions if part.is_open(name)]
-        if self._own.keys().isdisjoint(part.entry.get("fields", {}).values()):
-            return names
-        included = set(part.entry["fields"])
+        included = set(part.entry.get("fields", ()))
         # in a bundle, the office's form stays an upload
-        uploaded = online_forms.list_questions(Form.of(part.item))
-        new = {name for name in names if is_required(part.questions[name])} - included - uploaded
+        uploaded = online_forms.list_questions(Form.of(part.item)) - online_forms.list_decisive(part.item)
+        new = set(names) - included - uploaded
+        if not self._own.keys().isdisjoint(part.entry.get("fields", {}).values()):
+            new = {name for name in new if is_required(part.questions[name])}
         while new:
             included |= new
             new = {

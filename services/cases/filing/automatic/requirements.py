@@ -130,11 +130,9 @@ def _check_documents(item: ServiceItem, form: Mapping[str, Any], rule: Automatic
 
 def _hides_answers(document: Document, item: ServiceItem, form: Mapping[str, Any]) -> bool:
     """Return whether only the uploaded blank has answers on which the result or other documents depend."""
-    needed = {*item.list_unanswered(form), *(name for other in item.documents for name in other.asked_if.names)}
-    needed.update(other.for_each for other in item.documents if other.for_each)
     is_asked = any(asked.code == document.code for asked in item.form.documents_for(form))
     omitted = online_forms.list_omissible(item.form, form).intersection(document.questions).difference(form)
-    return is_asked and not needed.isdisjoint(omitted)
+    return is_asked and not omitted.isdisjoint(online_forms.list_decisive(item.description))
 
 
 def _needs_ground(asked: ApplicableDocument, proofs: Proofs) -> bool:

@@ -61,7 +61,7 @@ def test_the_record_has_the_person_the_words_and_the_answers_and_is_encrypted(ci
 @pytest.mark.parametrize(("prefix", "capacity"), [("", "agent"), ("company:", "member")])
 def test_agents_and_members_confirm_in_their_own_name(city, prefix, capacity):
     actor = replace(city.citizen, subject=f"{prefix}{uuid.uuid4()}", act="li")
-    (given,) = list_confirmations(city, city.file_confirmed(actor=actor))
+    (given,) = list_confirmations(city, city.file_confirmed("anybody", actor))
     assert (given.account, given.person, given.name, given.capacity) == (actor.subject, "li", "李明", capacity)
 
 

@@ -14,7 +14,7 @@ from services.cases.documents.confirmations.domain import find_capacity
 from services.cases.documents.requirements import checklist, ways
 from services.cases.filing.application_payload import Application
 from services.cases.filing.automatic.requirements import check_application, list_proofs
-from services.cases.filing.joint.application_checks import prepare_joint_filing
+from services.cases.filing.joint.application_checks import prepare
 from tests.support.cases.online_forms import FORM, make_item
 
 
@@ -49,6 +49,6 @@ def test_in_a_bundle_the_form_stays_an_upload_and_its_questions_are_not_asked():
     assert list(joint_items.errors_of(items)) == []
     assert not any("employer" in name for name in bundle["form"]["properties"])
     catalogue = Catalogue([ServiceItem(item) for item in items])
-    filing = prepare_joint_filing(catalogue, Actor("ann", "web", acr=2), Application("both", bundle["example"]))
+    filing = prepare(catalogue, Actor("ann", "web", acr=2), Application("both", bundle["example"]))
     lines = checklist.build(filing.description, {}, ways.Facts(is_filed=False)).lines
     assert [line.bring for line in lines] == ["bring", "bring"]
