@@ -19,7 +19,7 @@ from services.cases.city.cross_region import issuing_authority
 from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.base import CasesBase
 from services.cases.documents.applicant_identity import requirement
-from services.cases.documents.confirmations.domain import add_statement
+from services.cases.documents.confirmations.record import add_statement
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.evidence.linked_documents import list_linked, list_spared

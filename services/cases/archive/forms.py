@@ -8,8 +8,8 @@ from chassis.util.timestamps import time_view
 from services.cases.archive.inventory import Inventory
 from services.cases.core.transaction import Transaction
 from services.cases.documents.confirmations import store
-from services.cases.documents.confirmations.domain import hash_answers
 from services.cases.documents.confirmations.prints import describe_case_print
+from services.cases.documents.confirmations.record import hash_answers
 from services.cases.rules.workflow.case import Case
 
 

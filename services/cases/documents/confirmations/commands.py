@@ -14,7 +14,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import HANDED_IN
 from services.cases.documents.confirmations import store
-from services.cases.documents.confirmations.domain import Confirmation, find_capacity, hash_answers
+from services.cases.documents.confirmations.record import Confirmation, find_capacity, hash_answers
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Checklist
 from services.cases.documents.requirements.ways import Category

@@ -17,7 +17,7 @@ from services.cases.core import access_log, handler_id_masking
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.confirmations import store
-from services.cases.documents.confirmations.domain import Confirmation, find_confirmation, hash_answers
+from services.cases.documents.confirmations.record import Confirmation, find_confirmation, hash_answers
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case

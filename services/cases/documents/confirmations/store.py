@@ -12,7 +12,7 @@ from typing import Final
 from sqlalchemy import text
 
 from services.cases.core.transaction import Transaction
-from services.cases.documents.confirmations.domain import Confirmation
+from services.cases.documents.confirmations.record import Confirmation
 from services.cases.rules.workflow.case import Case
 
 _PLAIN: Final = ("document", "sequence", "at", "is_current")

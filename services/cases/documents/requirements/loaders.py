@@ -17,7 +17,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.confirmations import store as confirmations
-from services.cases.documents.confirmations.domain import find_capacity
+from services.cases.documents.confirmations.record import find_capacity
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.source_lookup import list_linked_types

@@ -10,7 +10,7 @@ from chassis.domain.responses.documents import DocumentsView, DocumentView
 from services.cases.documents.absences.domain import is_excusable
 from services.cases.documents.attachments.domain import Attachment, documents_of
 from services.cases.documents.attachments.views import attachment_view, listed_view
-from services.cases.documents.confirmations.domain import find_confirmation
+from services.cases.documents.confirmations.record import find_confirmation
 from services.cases.documents.declarations.views import declaration_view
 from services.cases.documents.requirements.checklist import Checklist, Line, State
 from services.cases.documents.requirements.ways import Category

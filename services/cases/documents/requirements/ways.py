@@ -17,7 +17,7 @@ from onehall.contracts.questions import Document
 from services.cases.core.store import is_undone
 from services.cases.documents.absences.domain import is_excusable
 from services.cases.documents.attachments.domain import CLEAN, HANDED_IN, Attachment
-from services.cases.documents.confirmations.domain import Confirmation
+from services.cases.documents.confirmations.record import Confirmation
 from services.cases.documents.declarations.domain import Declaration, active_documents
 from services.cases.documents.evidence import domain as evidence
 from services.cases.rules.workflow.correction_history import OUTDATED_FORMS, Request

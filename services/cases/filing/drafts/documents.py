@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from chassis.domain.responses.documents import DocumentsView, OfferView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
-from services.cases.documents.confirmations.domain import find_capacity
+from services.cases.documents.confirmations.record import find_capacity
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import loaders

@@ -8,7 +8,7 @@ import pytest
 from onehall.contracts.errors import CaseChanged, InvalidInput, NotFound, VersionNeeded
 from services.cases.core.store import load_case
 from services.cases.documents.confirmations import store
-from services.cases.documents.confirmations.domain import hash_answers
+from services.cases.documents.confirmations.record import hash_answers
 from services.cases.documents.requirements.loaders import load_for_case, load_for_item
 from tests.support.cases.online_forms import FORM, STATEMENT, UNANSWERED, FormDriver
 from tests.support.gateway.fakes import bearer

@@ -10,7 +10,7 @@ from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.validation import item_rules, joint_items
 from services.cases.core.grounds.domain import Check
-from services.cases.documents.confirmations.domain import find_capacity
+from services.cases.documents.confirmations.record import find_capacity
 from services.cases.documents.requirements import checklist, ways
 from services.cases.filing.application_payload import Application
 from services.cases.filing.automatic.requirements import check_application, list_proofs
