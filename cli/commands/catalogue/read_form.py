@@ -18,11 +18,11 @@ if TYPE_CHECKING:
     from chassis.domain.paper_forms.proposal import Proposal
 
 _COLUMNS: Final = (
-    Column("Question", "title"),
-    Column("Kind", "kind"),
-    Column("Known", "known"),
-    Column("Choices or columns", lambda asked: asked["choices"] or [row["title"] for row in asked["rows"]], wraps=True),
-    Column("Section", "section", is_optional=True),
+    Column("QUESTION", "title"),
+    Column("KIND", "kind"),
+    Column("KNOWN", "known"),
+    Column("CHOICES OR COLUMNS", lambda asked: asked["choices"] or [row["title"] for row in asked["rows"]], wraps=True),
+    Column("SECTION", "section", is_optional=True),
 )
 
 

@@ -61,7 +61,7 @@ class _Assembler:
                 )
                 self._starts_page = False
 
-    def _convert_table(self, rows: list[word.Row]) -> Iterator[blank.Table]:
+    def _convert_table(self, rows: list[word.Row]) -> Iterator[blank.Paragraph | blank.Table]:
         grid = Grid(rows)
         if not grid.areas:
             return

@@ -37,16 +37,6 @@ _NUMBER_FORMATS: Final = {
     30: "ideographTraditional",
     255: "none",
 }
-_SHORT_CODES: Final = {
-    0x05: Sprm.ALIGN,
-    0x18: Sprm.IN_TABLE,
-    0x19: Sprm.ENDS_ROW,
-    0x41: Sprm.DELETED,
-    0x55: Sprm.BOLD,
-    0x5C: Sprm.HIDDEN,
-    0x5E: Sprm.UNDERLINE,
-}
-"""A fast save stores a single change in the piece itself (Prm0)."""
 
 
 class Part(IntEnum):
@@ -189,8 +179,6 @@ class Streams:
             self._append_text(offset, piece.end - piece.start)
             if prm & 1:
                 self._later_changes.append(piece._replace(data=grpprls[prm >> 1]))
-            elif code := _SHORT_CODES.get(prm >> 1 & 0x7F):
-                self._later_changes.append(piece._replace(data=struct.pack("<HB", code, prm >> 8)))
 
     def _append_text(self, offset: int, count: int) -> None:
         if offset & _COMPRESSED:

@@ -1,6 +1,7 @@
 """Sex and age are filled in from the ID number, and from nothing else."""
 
-from datetime import date
+from datetime import UTC, date, datetime
+from types import SimpleNamespace
 
 import pytest
 
@@ -10,6 +11,7 @@ from services.cases.catalogue.backward_compatibility import upgrade_errors
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.documents.prefilling.form_fill import fill
+from services.cases.filing.drafts import renewal
 
 NUMBER = "11010519491231002X"
 SOURCE = """
@@ -63,3 +65,11 @@ def test_they_wait_for_the_upgrade_because_the_previous_release_would_reuse_an_a
     monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
     (error,) = upgrade_errors(None, [item.description])
     assert "sex.x-known" in str(error)
+
+
+@pytest.mark.parametrize(("holder", "age"), [(NUMBER, (77, ACCOUNT)), ("H12345678", None)])
+def test_a_renewal_has_the_age_of_today_and_none_for_a_relative(item, holder, age):
+    tx = SimpleNamespace(actor=SimpleNamespace(is_company=False), now=datetime(2027, 1, 5, tzinfo=UTC))
+    certificate = SimpleNamespace(fields={"id_number": holder})
+    account = {"documents": [["id_number", NUMBER]]}
+    assert renewal._answers(tx, item, item.form, {"age": 70}, None, certificate, account).get("age") == age
