@@ -147,6 +147,9 @@ from gateway.pages.kiosk.filing.routes import ROUTERS as KIOSK_FILING
 from gateway.pages.offers import lists as offer_lists
 from gateway.pages.offers import own as own_offers
 from gateway.pages.offers import upload as offer_upload
+from gateway.pages.online_forms import check as form_check
+from gateway.pages.online_forms import file_list as form_list
+from gateway.pages.online_forms import review as form_review
 from gateway.pages.platform.routes import ROUTERS as PLATFORM
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
 from gateway.pages.report import leader_report
@@ -341,6 +344,9 @@ _add(offer_upload.router)
 _add(offer_lists.router)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base, VISIT_CHANNEL.base):
     _add(own_offers.router, prefix)
+_add(form_list.router)
+_add(form_check.router)
+_add(form_review.router)
 _add(item_review.router)
 _add(item_versions.router)
 _add(new_item.router)

@@ -35,6 +35,7 @@ SHEETS = (
     "operator",
     "platform",
     "item-review",
+    "online-forms",
     "item-editor",
     "developers",
 )

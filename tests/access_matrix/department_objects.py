@@ -13,9 +13,11 @@ from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
 from tests.access_matrix.callers import Caller
 from tests.access_matrix.objects import Parameters
+from tests.support.e2e import form_editor
 from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import wait_until
 
+FORM_ITEM = "TEST-MATRIX-FORM"
 BULLETINS = "/department/bulletins"
 NAMES = {"en": "Information desk", "zh-Hans": "咨询台", "zh-Hant": "諮詢台"}
 TEXTS = {"kind": "policy", "title-en": "Free buses", "text-en": "From May on."}
@@ -62,6 +64,13 @@ class OfficeObjects:
 
     def item_forms(self) -> Parameters:
         return {"code": "elderly-card"}
+
+    def paper_form(self) -> Parameters:
+        file = form_editor.attach_blank(
+            self._browser("supervisor"), FORM_ITEM, form_editor.make_blank("养蜂登记申请表")
+        )
+        self._post("supervisor", f"{form_editor.FORMS}/{file}/read")
+        return {"file": file}
 
     def standard_text(self) -> Parameters:
         payload = {"texts": {"en": {"title": "Lease", "text": "Please hand in the lease."}}}

@@ -70,6 +70,7 @@ objects:
   letters: officers
   standard-text: office
   item-forms: supervisor
+  paper-form: officers
   member: operator
   managed-client: operator
   person: clerks officers officer-elsewhere other-officer auditor
@@ -446,6 +447,12 @@ routes:
   GET /department/items/{code}/source.yaml: {names: item-forms}
   GET /department/items/{code}/forms: {names: item-forms, may: supervisor operator}
   POST /department/items/{code}/forms: {names: item-forms, may: supervisor operator, sends: {kind: blank}}
+  GET /department/online-forms/{file}: {names: paper-form}
+  POST /department/online-forms/{file}: {names: paper-form, sends: {revision: 999999}}
+  POST /department/online-forms/{file}/read: {names: paper-form}
+  GET /department/online-forms/{file}/review: {names: paper-form}
+  POST /department/online-forms/{file}/review: {names: paper-form, sends: {do: submit}}
+  GET /department/online-forms/{file}/sample: {names: paper-form}
   GET /department/texts/{text}: {names: standard-text, may: supervisor}
   POST /department/texts/{text}: {names: standard-text, may: supervisor, sends: {revision: 99, title-en: x, text-en: x}}
   GET /department/texts/{text}/remove: {names: standard-text, may: supervisor}

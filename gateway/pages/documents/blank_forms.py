@@ -5,6 +5,7 @@ from __future__ import annotations
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.paper_forms import FormService, PaperFormRow
 from gateway.files.download import INLINE_TYPES, show
 from gateway.files.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
@@ -15,7 +16,7 @@ from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage, text_in
-from onehall.contracts.errors import InvalidInput
+from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.files import MAX_BYTES, accepted
 
 router = APIRouter()
@@ -71,6 +72,7 @@ async def _page(page: Page, code: str, field: str = "", error: str = "") -> Resp
         "documents/blank_forms.html",
         status=422 if error else 200,
         item=item,
+        files=await _list_files(page, code),
         accept=accepted(item["types"]),
         megabytes=MAX_BYTES // 2**20,
         is_attached="attached" in page.request.query_params,
@@ -78,3 +80,13 @@ async def _page(page: Page, code: str, field: str = "", error: str = "") -> Resp
         fault_at=field,
         fault=error,
     )
+
+
+async def _list_files(page: Page, code: str) -> list[tuple[PaperFormRow, FormService]]:
+    """Return how far each blank is turned into questions."""
+    try:
+        found = await page.call_as_oneself(cases.list_paper_forms, code)
+    except NotPermitted:
+        # an operator only attaches files
+        return []
+    return [(form, service) for form in found["items"] for service in form["services"] if service["item"] == code]

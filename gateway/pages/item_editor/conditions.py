@@ -145,7 +145,7 @@ def _list_new_tests(e: Editing, earlier: Questions, tested: list[str]) -> dict[s
         title = _title(e, code, earlier)
         options |= {
             json.dumps({code: value}, ensure_ascii=False): f"{title} = {text}"
-            for value, text in _answers(e, earlier[code]).items()
+            for value, text in list_answers(e, earlier[code]).items()
         }
         if kind_of(earlier[code]) in (*NUMBERS, "date"):
             options[json.dumps({code: {}})] = f"{title} ≥ ≤ …"
@@ -163,7 +163,7 @@ def _add(e: Editing, path: Path, test: str) -> None:
     e.put(path, e.get(path, {}) | json.loads(test))
 
 
-def _answers(e: Editing, question: Mapping[str, Any]) -> dict[Any, str]:
+def list_answers(e: Editing, question: Mapping[str, Any]) -> dict[Any, str]:
     if kind_of(question) == "yes-no":
         return {True: e.t("editor.yes"), False: e.t("editor.no")}
     other = {"other" if isinstance(question.get("choices"), dict) else "其他": "其他"} if question.get("other") else {}
@@ -171,7 +171,7 @@ def _answers(e: Editing, question: Mapping[str, Any]) -> dict[Any, str]:
 
 
 def _tested_answers(e: Editing, question: Mapping[str, Any], test: Any) -> dict[Any, str]:
-    answers = _answers(e, question)
+    answers = list_answers(e, question)
     unknown = (each for each in _listed(test) if each not in answers)
     return answers | {each: e.t("editor.removed-choice") if "choices" in question else str(each) for each in unknown}
 

@@ -99,6 +99,9 @@ class Editing:
     def is_open(self, card: str) -> bool:
         return card in self.opened
 
+    def name_section(self, key: str) -> str:
+        return key
+
     new_code = staticmethod(new_code)
 
     def get(self, path: Path, default: Any = None) -> Any:

@@ -203,6 +203,26 @@ class BoundForm:
         return typed[0]
 
 
+def apply_post(
+    editing: Editing, cards: Callable[[], Sequence[Card]], posted: FormData
+) -> tuple[Outcome, str, str | None]:
+    """Write a post's input, and run its button. Also return the button if it counts, and the cards to open."""
+    outcome = BoundForm(editing, cards()).write(posted)
+    outcome.typed |= {name: [text] for name in posted if ":" in name and (text := text_in(posted, name))}
+    pressed = "" if outcome.errors or outcome.conflicts else text_in(posted, "do")
+    if text_in(posted, "revision") != str(editing.draft["revision"]) and (pressed or not editing.draft["saved_by_me"]):
+        # the button may now stand for another entry, or undo what a colleague has written
+        outcome.notice = editing.t("editor.press-again" if pressed else "editor.merged")
+        pressed = ""
+    opened = text_in(posted, "show") if "show" in posted and not outcome.errors else None
+    if ":" in pressed:
+        try:
+            opened = BoundForm(editing, cards()).act(pressed, text_in(posted, pressed))
+        except Refused as error:
+            outcome.notice, pressed = str(error), ""
+    return outcome, pressed, opened
+
+
 @dataclass
 class _Text:
     """A text whose languages may be changed by the same post."""

@@ -67,8 +67,8 @@ def cards(e: Editing) -> list[Card]:
 
 def question_list(e: Editing, card: str, title: str, path: Path) -> Card:
     """Return a card with questions that staff answer, at a step or for the result."""
-    entries = list(_questions(e, card, path, conditions.all_questions(e) if path[0] == "result" else {}))
-    return Card(card, title, path, cards=[*_confirmation(e, entries), *entries], actions=[_adding(e, path)])
+    entries = list(question_cards(e, card, path, conditions.all_questions(e) if path[0] == "result" else {}))
+    return Card(card, title, path, cards=[*_confirmation(e, entries), *entries], actions=[add_action(e, path)])
 
 
 def _leading(e: Editing) -> Iterator[Card]:
@@ -91,15 +91,15 @@ def _section(e: Editing, card: str, title: str, earlier: Questions) -> Card:
         *conditions.fields(e, path, earlier, e.t("editor.asked-when")),
     ]
     own = Card(f"{card}-own", e.t("editor.section-own"), (*path, "if"), fields, is_folded=True)
-    entries = [own, *_questions(e, "question", path, earlier)]
+    entries = [own, *question_cards(e, "question", path, earlier)]
     tags = [conditions.in_words(e, path, earlier)]
     remove = partial(_remove, e, path, set(questions_at(e, path)))
     return e.entry(
-        card, title, path, remove=remove, cards=entries, actions=[_adding(e, path)], tags=tags, is_folded=False
+        card, title, path, remove=remove, cards=entries, actions=[add_action(e, path)], tags=tags, is_folded=False
     )
 
 
-def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterator[Card]:
+def question_cards(e: Editing, group: str, parent: Path, outer: Questions) -> Iterator[Card]:
     earlier = dict(outer)
     for code, question in questions_at(e, parent).items():
         path, kind = (*parent, code), kind_of(question)
@@ -115,8 +115,8 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
         else:
             card.remove = partial(safeguards.replace_questions, e, path, None)
         if kind == "rows":
-            card.cards = list(_questions(e, card.id, (*path, "rows"), earlier | {code: question}))
-            card.actions = [_adding(e, (*path, "rows"))]
+            card.cards = list(question_cards(e, card.id, (*path, "rows"), earlier | {code: question}))
+            card.actions = [add_action(e, (*path, "rows"))]
         if any(f"{each}-".startswith(f"{card.id}-") for each in e.opened):
             # it stays open if another kind removes the column that was open
             e.opened.append(card.id)
@@ -129,10 +129,15 @@ def _questions(e: Editing, group: str, parent: Path, outer: Questions) -> Iterat
         earlier[code] = question
 
 
-def _remove(e: Editing, path: Path, codes: set[str]) -> None:
+def require_unused(e: Editing, path: Path, codes: set[str]) -> None:
     """Refuse while others depend on the questions, since their errors could then only name a code."""
-    if names := [name for at, name in conditions.dependents(e.source, codes) if at[: len(path)] != path]:
+    found = [(at, name) for at, name in conditions.dependents(e.source, codes) if at[: len(path)] != path]
+    if names := [e.name_section(name) if at[:-1] == ("asks",) else name for at, name in found]:
         raise Refused(e.t("editor.in-use", names="、".join(names)))
+
+
+def _remove(e: Editing, path: Path, codes: set[str]) -> None:
+    require_unused(e, path, codes)
     safeguards.replace_questions(e, path, None)
     # no field could correct these
     for question in conditions.all_questions(e).values():
@@ -165,7 +170,7 @@ def _pasted_details(e: Editing, card: Card, question: dict[str, Any]) -> str:
     return " / ".join(labels) or chinese(question.get("hint"))
 
 
-def _adding(e: Editing, path: Path) -> Action:
+def add_action(e: Editing, path: Path) -> Action:
     label = e.t("editor.paste-columns" if path[-1] == "rows" else "editor.paste-questions")
     return Action("paste", e.t("editor.add"), partial(_paste, e, path), label)
 

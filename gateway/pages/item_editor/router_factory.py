@@ -12,10 +12,10 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from gateway.pages.item_editor.fields import Card, Editing, Refused, chinese
-from gateway.pages.item_editor.form_binding import BoundForm, Outcome
+from gateway.pages.item_editor.fields import Card, Editing, chinese
+from gateway.pages.item_editor.form_binding import BoundForm, Outcome, apply_post
 from gateway.rpc_methods import cases
-from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
 from onehall.contracts.responses.item_editing import ItemDraft
 
@@ -112,19 +112,8 @@ class _EditorPage:
 
     async def change(self, posted: FormData) -> Response:
         editing = Editing(self.draft, self.page.translate, self.opened)
-        outcome = self.outcome = BoundForm(editing, self.cards(editing)).write(posted)
-        outcome.typed |= {name: [text] for name in posted if ":" in name and (text := text_in(posted, name))}
-        pressed = "" if outcome.errors or outcome.conflicts else text_in(posted, "do")
-        if text_in(posted, "revision") != str(self.draft["revision"]) and (pressed or not self.draft["saved_by_me"]):
-            # the button may now stand for another entry, or undo what a colleague has written
-            outcome.notice = editing.t("editor.press-again" if pressed else "editor.merged")
-            pressed = ""
-        opened = text_in(posted, "show") if "show" in posted and not outcome.errors else None
-        if ":" in pressed:
-            try:
-                opened = BoundForm(editing, self.cards(editing)).act(pressed, text_in(posted, pressed))
-            except Refused as error:
-                outcome.notice, pressed = str(error), ""
+        outcome, pressed, opened = apply_post(editing, lambda: self.cards(editing), posted)
+        self.outcome = outcome
         try:
             await self._save(editing, pressed)
         except (InvalidInput, NotPermitted) as error:

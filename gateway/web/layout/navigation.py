@@ -71,6 +71,10 @@ _SETUP: Final = (
         {"editor", "supervisor"},
         Link("setup.services", "/department/blank-forms", "bulk-blanks.title", "upload", "setup.blanks"),
     ),
+    (
+        {"editor", "supervisor"},
+        Link("setup.services", "/department/online-forms", "online-forms.title", "forms", "online-forms.setup"),
+    ),
     ({"officer"}, Link("setup.services", "/department/places", "rated-places.title", "qrcode", "setup.places")),
     ({"officer"}, Link("setup.systems", SUBSCRIPTIONS, "subscriptions.title", "rss", "setup.subscriptions")),
     ({"officer"}, Link("setup.systems", "/work/systems", "workplace.systems", "plug", "setup.case-systems")),

@@ -25,13 +25,14 @@ from tests.access_matrix.booking_objects import BookingObjects
 from tests.access_matrix.callers import CONCURRENCY, OF_STRANGER, PEOPLE, Caller
 from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
 from tests.access_matrix.company import company, company_rows
-from tests.access_matrix.department_objects import OfficeObjects
+from tests.access_matrix.department_objects import FORM_ITEM, OfficeObjects
 from tests.access_matrix.membership_objects import MembershipObjects
 from tests.access_matrix.objects import Objects
 from tests.access_matrix.partner_objects import PartnerObjects
 from tests.access_matrix.personal_objects import PersonalObjects
 from tests.access_matrix.routes import MethodsByPath, paths_of
 from tests.access_matrix.table import routes_of, rows
+from tests.support.e2e.form_editor import services_with_form
 from tests.support.fakes.case_systems import register_system
 from tests.support.fakes.webhook_endpoint import listening
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
@@ -69,6 +70,7 @@ def objects(
     issuer: str,
     registration_token: str,
     webhook_ca: trustme.CA,
+    onehall: Callable[..., str],
 ) -> Iterator[Objects]:
     def register() -> str:
         headers = {"Authorization": f"Bearer {registration_token}"}
@@ -77,7 +79,11 @@ def objects(
         return str(response.raise_for_status().json()["client_id"])
 
     of_person = personal(platform, everybody, "citizen", "officer")
-    with listening(webhook_ca) as endpoint, closing(of_person) as of_citizen:
+    with (
+        listening(webhook_ca) as endpoint,
+        closing(of_person) as of_citizen,
+        services_with_form(onehall, platform, FORM_ITEM),
+    ):
         of_partner = PartnerObjects(everybody["partner"])
         yield Objects(
             of_citizen,

@@ -111,7 +111,7 @@ class EditorPage(HTMLParser):
         if tag in ("input", "select", "textarea"):
             self._name = given["name"]
             self.values.setdefault(self._name, [""] if tag == "textarea" else [])
-        if given.keys() & {"selected", "checked"} or (tag == "input" and given["type"] != "checkbox"):
+        if given.keys() & {"selected", "checked"} or (tag == "input" and given["type"] not in ("checkbox", "radio")):
             self.values[self._name].append(given.get("value", ""))
 
     def handle_data(self, data: str) -> None:
