@@ -10,12 +10,14 @@ from typing import Final
 
 from chassis.domain.paper_forms.blank import BOX
 from gateway.form_proposals.fields import Condition, Field, Line, Place
-from gateway.form_proposals.grid import GridCell, Role
+from gateway.form_proposals.grid import GridCell, Role, list_printed_choices
 from gateway.form_proposals.running_text import TextReader
-from gateway.form_proposals.words import PARTY, make_title
+from gateway.form_proposals.words import NOTE, PARTY, make_title
 
 _MAX_COLUMNS: Final = 25
 _ROW_NUMBER: Final = re.compile(r"[\d.、…()（）一二三四五六七八九十]{0,6}")
+_PERSON: Final = re.compile(f"(?!工作单位)(?:本人|申请人|{PARTY.pattern})")
+_OLD_OR_NEW: Final = re.compile("^[原现新]|变更")
 _DIGIT_WIDTH: Final = 26
 _ROOMY_HEIGHT: Final = 70
 
@@ -45,12 +47,13 @@ class TableReader:
             if not label and node.left and BOX in node.text:
                 label = labels.get(node.left)
             if label is None:
-                yield from TextReader().read(self._lines[node])
+                heading = node.above.text if node.above and node.above.role is Role.HEADING else ""
+                yield from TextReader(heading=heading).read(self._lines[node])
                 continue
             labels[node] = label
             if node.role is Role.ENTRY:
                 yield from readers.setdefault(label, TextReader(label.text)).read(self._lines[node])
-            elif label.right is node and not _ROW_NUMBER.fullmatch(label.text):
+            elif (label.right is node or node.text) and not _ROW_NUMBER.fullmatch(label.text):
                 yield from self._read_cell(node, label.text)
 
     def _read_cell(self, node: GridCell, label: str) -> list[Field]:
@@ -60,8 +63,17 @@ class TableReader:
         if node.role is Role.ENTRY:
             return list(TextReader(label).read(lines))
         line = node.lines[0]
-        note = node.text.strip("_")
-        field = Field(label, line.paragraph, [Place(line.span(0, len(line.text)))], hint=note[1:-1])
+        field = Field(label, line.paragraph, [Place(line.span(0, len(line.text)))])
+        if note := NOTE.fullmatch(node.text):
+            field.hint = note[1]
+        elif choices := list_printed_choices(node):
+            field.listed = tuple(choices)
+            last = node.lines[-1]
+            field.places = [Place(last.span(len(last.text), len(last.text)))]
+        elif node.text[:1].isdigit():
+            field.label += node.text[0]
+            field.is_optional = node.text[0] != "1"
+            field.places = [Place(line.span(len(line.text), len(line.text)))]
         field.is_roomy = node.height >= _ROOMY_HEIGHT or len(node.lines) > 3
         if node.right and not node.right.text and max(node.width, node.right.width) < _DIGIT_WIDTH:
             field.places = []
@@ -70,7 +82,7 @@ class TableReader:
 
     def _read_columns(self, headers: list[GridCell]) -> Iterator[Field]:
         rows = list(_iter_rows(headers))
-        if len(headers) == 1 and not (headers[0].left and headers[0].left.is_label and len(rows) > 1):
+        if len(headers) == 1:
             if rows and not _find_row_label(rows[0][0], headers[0]):
                 yield from self._read_cell(rows[0][0], headers[0].text)
             return
@@ -97,15 +109,16 @@ class TableReader:
     ) -> Iterator[Field]:
         name = make_title(label.text)
         condition = None
-        if label.text.startswith(BOX) and self._lines.pop(label, None):
+        if label.text.startswith(BOX) and label in self._lines:
+            del self._lines[label]
             line = next(line for line in label.lines if BOX in line.text)
             ticked.places.append(Place(line.cut(line.text.index(BOX)).span(0, 1), name))
             condition = Condition(ticked, name)
         for node, title in zip(row, titles, strict=True):
-            separator = "" if PARTY.fullmatch(name) or name in ("本人", "申请人") else "："
-            for field in self._read_cell(node, f"{name}{separator}{title}"):
+            for field in self._read_cell(node, _title_crossing(name, title)):
+                field.matter = name if _PERSON.fullmatch(title) or _OLD_OR_NEW.search(title) else title
                 field.condition = field.condition or condition
-                field.is_optional = field.condition is None
+                field.is_optional = field.condition is None and not _PERSON.fullmatch(title)
                 yield field
 
     def _read_list(self, rows: list[list[GridCell]], titles: list[str]) -> Iterator[Field]:
@@ -127,6 +140,8 @@ def _iter_rows(headers: list[GridCell]) -> Iterator[list[GridCell]]:
         below = [node.below for node in row if node.below]
         if len(below) < len(row) or not all(node.is_answer or node.text in "——/" for node in below):
             return
+        if headers[0].groups and below[0].cell.row >= headers[0].groups[-1].end_row:
+            return
         yield below
         row = below
 
@@ -138,9 +153,18 @@ def _find_row_label(first: GridCell, header: GridCell) -> GridCell | None:
     return label if label.end_row == first.end_row and label.cell.row == first.cell.row else None
 
 
+def _title_crossing(row: str, column: str) -> str:
+    if _PERSON.fullmatch(column):
+        return column + row
+    if _PERSON.fullmatch(row) and not _OLD_OR_NEW.search(column):
+        return row + column
+    return f"{row}：{column}"
+
+
 def _title_column(header: GridCell) -> str:
     upper = header.above
-    if upper and upper.is_label and upper.width > header.width and not upper.has_answer_beside:
-        if upper.right or (upper.left and upper.left.end_row <= header.end_row):
-            return make_title(upper.text) + header.text
+    if not upper or not upper.is_label or upper.width <= header.width or upper.has_answer_beside:
+        return header.text
+    if upper.right or (upper.left and upper.left.end_row <= header.end_row):
+        return f"{make_title(upper.text)}（{header.text}）"
     return header.text

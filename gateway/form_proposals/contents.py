@@ -67,7 +67,7 @@ def _read_area(contents: Contents, lines: Sequence[Line]) -> list[Line]:
         _add_pasted(contents, Line(lines[0].paragraph, position.cell.text))
         return []
     written = _without_footnotes(lines)
-    reader = SignatureReader(is_closing=position.section.use == "office")
+    reader = SignatureReader(is_closing=position.section.use == "office" or _has_office_roles(written))
     rest: list[Line] = []
     for line, following in pairwise([*written, Line(0, "")]):
         text = words.compact(line.text)
@@ -81,9 +81,21 @@ def _read_area(contents: Contents, lines: Sequence[Line]) -> list[Line]:
     if not position.section.is_asked:
         return []
     _add_statement(contents, rest)
-    if reader.signatures and position.cell and position.cell.role is Role.EMPTY:
+    if position.cell and _is_for_signing(position.cell, reader.signatures):
         return []
     return rest if written else list(lines[:1] if not lines[0].text.strip() else ())
+
+
+def _has_office_roles(lines: Sequence[Line]) -> bool:
+    return any(re.search("(?:审[核批]|复核)人：", line.text) for line in lines[-3:]) and len(lines) <= 5
+
+
+def _is_for_signing(cell: GridCell, signatures: Sequence[Signature]) -> bool:
+    """Whoever stamps a cell also fills in its gaps, unless its words are the applicant's."""
+    text = cell.text + (cell.left.text if cell.left else "")
+    if re.search("(?<!该)申[请报]|本(?:人|单位|公司|企业|机构)|名称", text) and cell.role is not Role.EMPTY:
+        return False
+    return any("章" in signature.label or cell.role is Role.EMPTY for signature in signatures)
 
 
 def _without_footnotes(lines: Sequence[Line]) -> list[Line]:
@@ -102,7 +114,7 @@ def _add_statement(contents: Contents, lines: Sequence[Line]) -> None:
     first = next((index for index, line in enumerate(prose) if _STATEMENT.search(line.text)), None)
     if first is None:
         return
-    if not contents.outline.positions[prose[first].paragraph].cell:
+    if not contents.outline.positions[prose[first].paragraph].cell or FORM_NAME.search(prose[0].text.strip()):
         prose = prose[first:]
     texts = takewhile(lambda text: not re.match(r"附[件表]\d", text), (line.text.strip() for line in prose))
     # typists break the lines of a sentence by hand
@@ -113,7 +125,9 @@ def _add_statement(contents: Contents, lines: Sequence[Line]) -> None:
 
 def _add_pasted(contents: Contents, line: Line) -> None:
     position = contents.outline.positions[line.paragraph]
-    name = re.sub("[()（）]|请|在?此处|[粘张]?贴[处栏页]?|处$", "", words.compact(line.text).partition("，")[0])
+    name = re.sub(
+        "[()（）]|请|在?此处|[该此本]页面?|[粘张]?贴[处栏页]?|处$", "", words.compact(line.text).partition("，")[0]
+    )
     subject = words.make_subject(position.headings[-1])
     if words.PARTY.search(subject) and not words.PARTY.search(name) and not FORM_NAME.search(subject):
         name = subject + name
@@ -131,8 +145,11 @@ def _read_signature_cells(contents: Contents, grid: Sequence[GridCell]) -> set[G
             taken |= {node, room}
             line = room.lines[0]
             date = None
-            label = room.right
-            if label and is_date_label(label.text) and label.right and label.right.is_answer:
+            label = room.right or node.below
+            if room.text.endswith("日"):
+                dated = next(line for line in reversed(room.lines) if line.text.strip())
+                date = dated.span(len(dated.text) - len(dated.text.lstrip()), len(dated.text))
+            elif label and is_date_label(label.text) and label.right and label.right.is_answer:
                 taken |= {label, label.right}
                 date = label.right.lines[-1].span(0, len(label.right.lines[-1].text))
             contents.signatures.append(Signature(span=line.span(0, 0), label=node.text.rstrip("："), date=date))

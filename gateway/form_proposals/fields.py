@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, field
+from typing import Final
 
-from chassis.domain.paper_forms.blank import Paragraph
+from chassis.domain.paper_forms.blank import BOX, Paragraph
 from chassis.domain.paper_forms.layout import Span
+from gateway.form_proposals.words import UNIT
+
+_BRACKETS_TO_TICK: Final = re.compile(rf"[(（]\s{{1,4}}[)）](?!(?:{UNIT}|[月日号])(?!\w))")
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +35,8 @@ class Field:
     columns: list[Field] = field(default_factory=list)
     kind: str = ""
     """Is set if the shape of the place shows it, as 年 月 日 does."""
+    matter: str = ""
+    """The part of a composed label that shows the kind."""
     unit: str = ""
     hint: str = ""
     listed: tuple[str, ...] = ()
@@ -58,7 +65,11 @@ class Line:
 
     @classmethod
     def from_paragraph(cls, paragraph: Paragraph) -> Line:
-        return cls(paragraph.id, paragraph.text.replace("＿", "_").replace(":", "："))
+        """Unify the spellings of a gap, a colon and a checkbox. Each character keeps its position."""
+        text = paragraph.text.replace("＿", "_").replace(":", "：")
+        text = re.sub('□(?=[”"]?[内中里]?[打划画][“√✓勾钩])', "口", text)
+        boxed, count = _BRACKETS_TO_TICK.subn(lambda pair: f" {BOX}".ljust(len(pair[0])), text)
+        return cls(paragraph.id, boxed if count > 1 else text)
 
     def span(self, start: int, end: int) -> Span:
         return Span(paragraph=self.paragraph, start=self.offset + start, end=self.offset + end)

@@ -20,7 +20,7 @@ _GAP: Final = re.compile(
 )
 _ADDRESS_LEVEL: Final = re.compile(r"(?:^|[\s_])(?:[省市县区乡镇村路号]|街道)")
 _INTRODUCTION: Final = re.compile(
-    "(?:如下|以下.{0,9}|下列.{0,9}|承诺|声明|保证|^注|^说明|注意事项|提示|须知|^附.{0,3}|其中|[局厅委府处]|中心)$"
+    "(?:如下|以下.{0,9}|下列.{0,9}|承诺|声明）?|保证|^注|^说明|注意事项|提示|须知|^附.{0,3}|其中|[局厅委府处]|中心)$"
 )
 _SENTENCE_LABELS: Final = {
     "本人": "本人姓名",
@@ -50,8 +50,9 @@ def _is_writable(gap: re.Match[str]) -> bool:
     if "_" in gap["space"]:
         return True
     if gap["unit"]:
-        is_spread = re.search(r"(?:^|\s)[^\s共计第约(（]$", before) and len(gap["unit"]) == 1
-        return not is_spread and (is_wide or not after.strip() or before.endswith("："))
+        is_spread = re.search(r"(?:^|\s)[^\s共计第约长宽高深男女¥￥(（]$", before) and len(gap["unit"]) == 1
+        is_caption = before.endswith("单位：")
+        return not is_spread and not is_caption and (is_wide or not after.strip(" )）") or before.endswith("："))
     if before.endswith("："):
         return (is_wide or not after or "：" in after) and not _INTRODUCTION.search(compact(before[:-1]))
     return is_wide and bool(before) and after.startswith(("，", ",", "。", "；"))
@@ -90,19 +91,25 @@ def _make_field(line: Line, gap: re.Match[str]) -> Field:
 
 def _name_gap(field: Field, before: str, after: str, label: str) -> None:
     lead = re.split("[，,。；;：](?![^(（]{0,40}[)）])", before[-2 * MAX_LABEL :].rstrip("："))[-1]
-    lead = re.sub("^.{0,40}[(（](?=[^)）]{1,20}$)|^[)）]?(?:其中|兹|现(?=申|委))|[为是系于自从]$", "", compact(lead))
-    if re.fullmatch("[(（]?(?:人民币|[共计约第¥￥]{0,2})", make_title(lead)):
+    lead = re.sub(
+        "^.{0,40}[(（](?=[^)）]{1,20}$)|^[)）]?(?:其中|兹|现(?=申|委))|(?:(?<!行)为|(?<![关联院])系|[是于自从])$",
+        "",
+        compact(lead),
+    )
+    if re.fullmatch("[(（]?(?:人民币|[共计约第¥￥]{0,2})", make_title(lead)) or (label and lead.endswith(("¥", "￥"))):
         lead = ""
     note = NOTE.match(after)
     if note and re.fullmatch(r"\w{1,6}(?:[、/]\w{1,6}){1,12}(?<!等)", note[1]) and not field.unit:
         field.listed = tuple(re.split("[、/]", note[1]))
-    if note and "：" not in before and re.search("(?:名称|姓名|号码|地址)$", note[1]):
+    if field.kind and (lead == "至" or after.startswith("起")) and label:
+        field.label = make_title(label) + ("（止）" if lead == "至" else "（起）")
+    elif note and "：" not in before and re.search("(?:名称|姓名|号码|地址)$", note[1]):
         field.label = note[1]
     elif not lead and (label or not before.strip()):
         field.label = label
     elif field.kind and len(lead) <= 2 and (event := re.match(r"[^\W_]{2,12}", after)):
         field.label = f"{event[0]}时间"
-    elif re.fullmatch("[(（]?[大小]写[)）]?|[长宽高男女]|地[上下]", lead):
+    elif re.fullmatch("[(（]?[大小]写[)）]?|[长宽高深男女]|地[上下]", lead):
         field.label = f"{make_title(label)}（{lead.strip('()（）')}）" if label else lead
     else:
         field.label = _SENTENCE_LABELS.get(lead, lead)

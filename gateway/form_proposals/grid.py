@@ -14,7 +14,7 @@ from gateway.form_proposals.words import MAX_LABEL, NOTE, PASTED, UNIT, compact,
 
 class Role(Enum):
     EMPTY = auto()
-    """It may have an instruction in brackets."""
+    """It may have an instruction in brackets, a number, or choices to circle."""
     ENTRY = auto()
     """It has gaps or checkboxes."""
     LABEL = auto()
@@ -115,16 +115,16 @@ def _find_role(node: GridCell) -> Role:
         return Role.PROSE
     if len(text) <= MAX_LABEL and PASTED.search(text) and not re.search("[_：□]", text):
         return Role.PASTED
-    if (
-        re.fullmatch(rf"[(（]?(?:{UNIT}|年月日?|.{{0,8}}[章字名][)）])[)）]?", text)
-        and not make_title(text)[3:]
-        and node.left
-    ):
+    is_labelled = node.left is not None and node.left.is_label
+    if node.left and re.fullmatch(rf"[(（]?(?:{UNIT}|年月日?)[)）]?", text):
         return Role.ENTRY
+    if is_labelled and not (node.right and not node.right.text) and _is_prompt(node):
+        return Role.EMPTY
     if not text.strip("_") or NOTE.fullmatch(text):
         return Role.EMPTY
     is_short = 0 < len(make_title(text)) <= MAX_LABEL and "。" not in make_title(text) and not text.endswith("。")
-    is_before_empty = node.right is not None and not node.right.text and not (node.left and node.left.is_label)
+    is_short &= len(text) <= 4 * MAX_LABEL
+    is_before_empty = node.right is not None and not node.right.text and not is_labelled
     if is_short and is_before_empty and not re.search("[_□]|^年月", text[text.startswith(BOX) :]):
         return Role.LABEL
     if BOX in text or _has_gaps(node):
@@ -132,8 +132,34 @@ def _find_role(node: GridCell) -> Role:
     return Role.LABEL if is_short else Role.PROSE
 
 
+def list_printed_choices(node: GridCell) -> list[str]:
+    """Return choices that are circled on paper: 是  否, or 1.城镇 2.农村."""
+    written = "  ".join(line.text for line in node.lines).strip()
+    if len(node.text) > 4 * MAX_LABEL or re.search("[_□：。]", written):
+        return []
+    if re.fullmatch("是[/、]?否|男[/、]?女|有[/、]?无", node.text):
+        return [node.text[0], node.text[-1]]
+    first, *numbered = re.split(r"\d{1,2}[.、．]|[①-⑳]", node.text)
+    choices = [make_title(choice) for choice in numbered]
+    if first:
+        is_spaced = any(re.search(r"\w\s\s+\w|^\s\s+\w", line.text[:200]) for line in node.lines)
+        is_header = node.below is not None and not node.below.text
+        choices = written.split() if is_spaced and not is_header and not _has_gaps(node) else []
+    fits = all((2 if first else 1) <= len(choice) <= 16 for choice in choices)
+    return choices if len(choices) > 1 and fits else []
+
+
+def _is_prompt(node: GridCell) -> bool:
+    # one answer in several gaps, such as  室  厅, replaces them all
+    if re.fullmatch("(?:年级|年_*+个月|学院|专业|单元|号楼|[_室厅卫班系栋幢区]){2,60}+|年个月|年级", node.text):
+        return node.lines[0].text.startswith((" ", "_", "\u3000"))
+    return bool(re.fullmatch(r"\d[.、．]", node.text) or list_printed_choices(node))
+
+
 def _has_gaps(node: GridCell) -> bool:
     if node.text.endswith("：") and node.right and not node.right.text:
+        return False
+    if re.fullmatch(rf"[^\W_]{{2,20}}[(（]{UNIT}[)）]", node.text):
         return False
     # a label that is written downwards or spread out has units by chance: 申 请 人, 出 生 年 月
     written = " ".join(line.text for line in node.lines)

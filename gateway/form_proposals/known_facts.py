@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from gateway.form_proposals.fields import Field
@@ -13,10 +13,10 @@ from gateway.form_proposals.words import make_title
 
 _OF_PERSON: Final = {
     "name": "姓名",
-    "id-number": "(?:[公居]民)?身份证?件?号码?(?:（社会保障号码?）)?|证件号码?",
+    "id-number": "(?:[公居]民)?身份证?件?号码?(?:（社会保障号码?）)?|证件号码?|社会保障号码?",
     "phone": "(?:联系|移动)?(?:电话|手机)(?:号码?)?|联系方式",
-    "mail": "(?:电子)?邮箱",
-    "birth-date": "出生(?:日期|年月日)",
+    "mail": "(?:电子)?邮箱|电子邮件|(?i:e-?mail)",
+    "birth-date": "出生(?:日期|年月日?)",
     "sex": "性别",
     "age": "年龄",
     "address": "(?:家庭|现)?住址|现?居住地址?|常住地址",
@@ -31,29 +31,54 @@ _OF_COMPANY: Final = {
     "representative": "(?:法定代表人|法人代表)(?:姓名)?",
 }
 _SELF: Final = re.compile("^(?:申[请报领]人|本人|个人)")
-_OWN_SUBJECT: Final = re.compile("申[请报领]人?|本人|个人|(?:申[请报])?(?:企业|公司|单位|机构)")
+_OWN_SUBJECT: Final = re.compile("联系方式|申[请报领]人?|本人|个人|(?:申[请报])?(?:企业|公司|单位|机构)")
 _ABOUT_OTHERS: Final = re.compile(
     "死亡|丧葬|抚恤|遗[属体]|火化|儿|出生|子女|学生|入[学园]|转学|未成年|工伤|收养|[员人]信息"
 )
+_LOOKALIKE: Final = re.compile("出生日期|出生年月|邮箱|电子邮件|(?i:e-?mail)")
 _FOUNDING: Final = re.compile("设立|开办|开业|名称预先")
 
 
 def mark_known_facts(fields: Sequence[Field], outline: Outline) -> None:
-    own = [field for field in fields if _is_own(field, outline)]
+    own = [field for field in _skip_rows_of_others(fields, outline) if _is_own(field, outline)]
     # a form begins with whom it is about: on a person's form, 单位名称 is the employer
     first = next((field for field in own if re.search("姓名|名称|全称|^申[请报](?:人|单位|企业)$", field.title)), None)
-    if first and re.search("姓名|人$", first.title):
+    # a bare 申请人 may be a company
+    is_person = any(re.search("姓名|性别|身份证号|身份号码", field.title) and not field.owner for field in own)
+    if first and is_person and re.search("姓名|人$", first.title):
         _mark_person(own, outline)
-    elif first and not _FOUNDING.search(outline.title) and not any(_find_fact(f.title, {"name": "姓名"}) for f in own):
+    elif first and not first.title.endswith("人") and not _may_be_about_other_company(fields, outline):
         _mark_once([(field, _find_fact(field.title, _OF_COMPANY)) for field in own])
+    _mark_lookalikes(fields, outline)
+
+
+def _may_be_about_other_company(fields: Sequence[Field], outline: Outline) -> bool:
+    """A company that is being founded is not the one for which somebody acts, and neither is an employer."""
+    texts = [outline.title, *(choice for field in fields for choice in field.choices)]
+    return any(map(_FOUNDING.search, texts)) or any(
+        field.title in ("姓名", "申请人姓名", "职工姓名") for field in fields
+    )
+
+
+def _mark_lookalikes(fields: Sequence[Field], outline: Outline) -> None:
+    """The catalogue refuses an unmarked birthday or email address in a section about the applicant."""
+    personal = {outline.positions[field.paragraph].section for field in fields if field.known in ("name", "id-number")}
     for field in fields:
-        # the catalogue refuses these beside the applicant's facts unless they are marked
-        if (
-            not field.known
-            and not field.columns
-            and re.search("出生日期|出生年月|生日|邮箱|邮件|(?i:e-?mail)", field.title)
-        ):
+        section = outline.positions[field.paragraph].section
+        is_personal = section in personal or re.match("申[请报领]人|办理人|本人", make_title(section.heading))
+        if is_personal and not field.known and not field.columns and _LOOKALIKE.search(field.title):
             field.known = "somebody-else"
+
+
+def _skip_rows_of_others(fields: Sequence[Field], outline: Outline) -> Iterator[Field]:
+    """After 监护人, the rest of a row or a line may be the guardian's."""
+    skipped = None
+    for field in fields:
+        node = outline.positions[field.paragraph].cell
+        row = ("row", node.cell.row) if node else ("line", field.paragraph)
+        if row != skipped:
+            skipped = row if field.owner else None
+            yield field
 
 
 def _is_own(field: Field, outline: Outline) -> bool:
@@ -86,7 +111,7 @@ def _find_fact(title: str, patterns: Mapping[str, str]) -> str:
 def _mark_once(facts: Sequence[tuple[Field, str]]) -> None:
     marked = set()
     for field, fact in facts:
-        fits = field.choices in ([], ["男", "女"]) and field.kind in ("", "text", "date")
+        fits = field.choices in ([], ["男", "女"]) and field.kind in ("", "text", "date", "month")
         if fact not in marked and fits:
             field.known = fact
             marked.add(fact)

@@ -60,30 +60,36 @@ class Outline:
 
 
 def read_outline(blank: Blank) -> Outline:
-    reader = _OutlineReader(_find_title(blank))
+    reader = _OutlineReader(_find_title(blank) or Paragraph(id=0, text="申请表"))
     reader.read(blank.blocks)
     return reader.outline
 
 
-def _find_title(blank: Blank) -> str:
+def _find_title(blank: Blank) -> Paragraph | None:
     first = [paragraph for paragraph in iter_paragraphs(blank.blocks) if paragraph.text.strip()][:8]
     short = [paragraph for paragraph in first if 3 < len(words.make_title(paragraph.text)) <= words.MAX_LABEL]
     if not short:
-        return "申请表"
+        return None
     best = max(short, key=lambda line: (bool(FORM_NAME.search(words.strip_notes(line.text))), line.size))
     is_title = FORM_NAME.search(words.strip_notes(best.text)) or best in blank.blocks
-    return words.make_title(best.text) if is_title else "申请表"
+    return best if is_title else None
 
 
 def _can_be_heading(text: str) -> bool:
     title = words.make_title(text)
-    if not 2 <= len(title) <= 32 or re.search(r"[□：。，；]|^附[件表录]?\d|^第.{0,3}页|制$|^年月", title):
+    if (
+        len(text) > 200
+        or not 2 <= len(title) <= 32
+        or re.search(r"[□：。，；]|^附[件表录]?\d|[第共].{0,3}页|复印件$|制$|^年月", title)
+    ):
         return False
     return "_" not in text and not is_signature_label(words.compact(text)) and not words.PASTED.search(title)
 
 
 class _OutlineReader:
-    def __init__(self, title: str) -> None:
+    def __init__(self, heading: Paragraph) -> None:
+        title = words.make_title(heading.text)
+        self._title_paragraph = heading.id
         self.outline = Outline(title, passages=[[]])
         self._section = Section(title)
         self._headings = {title}
@@ -101,7 +107,7 @@ class _OutlineReader:
             if is_heading:
                 self._begin_section(line.text, line)
                 self.outline.passages.append([])
-            if not is_heading or "：" in line.text:
+            if not is_heading or line.text.partition("：")[2].strip():
                 self.outline.passages[-1].append(line)
             self.outline.positions[block.id] = Position(self._section)
 
@@ -115,9 +121,9 @@ class _OutlineReader:
             and not self._section.is_notes
         ):
             return True
-        if not _can_be_heading(text):
+        if not _can_be_heading(text) or paragraph.id < self._title_paragraph:
             return False
-        if _NOTES.search(text) or _SAMPLE.search(text):
+        if re.search("(?:人员|信息|基本情况|明细)：$", text) or _NOTES.search(text) or _SAMPLE.search(text):
             return True
         if any(iter_gaps(paragraph.text)):
             return False
@@ -142,7 +148,7 @@ class _OutlineReader:
         self._section = Section(text, is_notes=bool(_NOTES.search(text)), line=line)
         if is_later and _SAMPLE.search(text):
             self._section.use = "dropped"
-        elif self._is_office_below or words.is_for_office(text):
+        elif self._is_office_below or (words.is_for_office(text) and BOX not in text and title != self.outline.title):
             self._section.use = "office"
 
     def _begin_table(self, table: Table) -> None:
@@ -176,6 +182,8 @@ class _OutlineReader:
                 opinion = None
                 if not (node.below and node.below.role is Role.EMPTY) or not node.is_label:
                     node.role = Role.HEADING
+            elif words.make_title(node.text) == self.outline.title:
+                node.role = Role.HEADING
             section = sections[node] = self._find_section(node, sections, opinion)
             if section.use == "office" and words.is_opinion(section.heading) and not node.left and node.cell.row > 1:
                 opinion = section
@@ -199,14 +207,13 @@ class _OutlineReader:
             return beside
         if _is_office_cell(node):
             return Section(label[:30], "office")
-        above = node.above
-        if above in sections and sections[above].use == "office" and node.is_answer and above.below is node:
-            if not (node.left and node.left.is_label) or above.is_column_header:
-                return sections[above]
+        if (header := _find_header(node)) and sections[header].use == "office":
+            return sections[header]
         if node.groups:
             return sections.get(node.groups[0], self._section)
-        if node.is_label and _NOTES.search(label):
-            return Section(label, is_notes=True)
+        caption = label if node.is_label else _get_first_line(node)
+        if len(caption) < 16 and _NOTES.search(caption):
+            return Section(caption, is_notes=True)
         if node.is_group and node.cell.row_span > 1:
             return Section(label, parent=self._section)
         if beside and beside.use != "office":
@@ -215,9 +222,20 @@ class _OutlineReader:
         return opinion if opinion and not _APPLICANTS.search(node.text) else self._section
 
 
+def _find_header(node: GridCell) -> GridCell | None:
+    """Return the cell above, if that rather than a label to the left says who writes here."""
+    above = node.above
+    if above is None or above.below is not node or not node.is_answer:
+        return None
+    return above if above.is_column_header or not (node.left and node.left.is_label) else None
+
+
+def _get_first_line(node: GridCell) -> str:
+    return next((words.compact(line.text) for line in node.lines if line.text.strip()), "")
+
+
 def _is_office_cell(node: GridCell) -> bool:
-    first = next((line.text for line in node.lines if line.text.strip()), "")
-    labels = [node.text] if node.is_label else [node.text.partition("：")[0], words.compact(first)]
+    labels = [node.text] if node.is_label else [node.text.partition("：")[0], _get_first_line(node)]
     if re.match("经(?:审[核查]|核[实查]|调查|研究)|情况属实", node.text):
         return True
     return any(len(label) <= 40 and BOX not in label and words.is_for_office(label) for label in labels)

@@ -14,6 +14,7 @@ from gateway.form_proposals.fields import Field, Line, Place
 from gateway.form_proposals.grid import GridCell
 from gateway.form_proposals.known_facts import mark_known_facts
 from gateway.form_proposals.outline import FORM_NAME, Outline, Section, read_outline
+from gateway.form_proposals.repeats import merge_repeats
 from gateway.form_proposals.running_text import TextReader
 from gateway.form_proposals.situations import add_situations
 from gateway.form_proposals.sources import is_exclusion_unclear, iter_slots, make_code, write_source
@@ -24,12 +25,13 @@ from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 # a source takes 30 sections of 100 questions, and the service may have some of its own
 _MAX_ASKED_PARTS: Final = 20
 _MAX_IN_PART: Final = 80
+_MAX_STATEMENT: Final = 5000
 
 
 def propose(blank: Blank) -> Proposal:
     outline = read_outline(blank)
     contents = read_contents(outline)
-    fields = add_situations(contents.fields, outline)
+    fields = add_situations(list(merge_repeats(contents.fields, outline)), outline)
     name_fields(fields, outline)
     mark_known_facts(fields, outline)
     parts = _make_parts(outline, fields)
@@ -44,7 +46,7 @@ def propose(blank: Blank) -> Proposal:
         ),
         parts=tuple(parts),
         questions=tuple(_make_question(field, codes[field.paragraph]) for field in fields),
-        statement=contents.statements[min(contents.statements)] if contents.statements else "",
+        statement=contents.statements[min(contents.statements)][:_MAX_STATEMENT] if contents.statements else "",
         pasted_documents=tuple(dict.fromkeys(contents.pasted_documents)),
         doubts=(*_iter_form_doubts(blank, contents, parts), *_iter_question_doubts(fields)),
     )
@@ -103,6 +105,8 @@ def _make_parts(outline: Outline, fields: Sequence[Field]) -> list[Part]:
                 section = continued[position.section] = Section(section.heading)
             sizes[section] += count
         paragraphs[section].append(paragraph)
+    # parts are asked in the order of their first questions
+    paragraphs = dict(sorted(paragraphs.items(), key=lambda part: next(filter(counts.get, part[1]), part[1][0])))
     titles = make_distinct(make_title(section.heading) or outline.title for section in paragraphs)
     return [
         Part(code=make_code(f"part {title}"), title=title, paragraphs=tuple(paragraphs[section]), use=section.use)
@@ -115,12 +119,13 @@ def _iter_form_doubts(blank: Blank, contents: Contents, parts: Sequence[Part]) -
         yield Doubt(reason="unread-text")
     if not contents.fields:
         yield Doubt(reason="no-questions")
-    if len(set(contents.statements.values())) > 1:
-        yield Doubt(reason="several-statements", paragraph=max(contents.statements))
-    for part in parts[1:]:
+    statements = set(contents.statements.values())
+    if len(statements) > 1 or any(len(statement) > _MAX_STATEMENT for statement in statements):
+        yield Doubt(reason="statement", paragraph=max(contents.statements))
+    for part in parts:
         if part.use == "dropped":
             yield Doubt(reason="dropped", paragraph=part.paragraphs[0])
-        elif part.use == "applicant" and FORM_NAME.search(part.title) and "材料" not in part.title:
+        elif part.use == "applicant" and FORM_NAME.search(part.title) and part.title != contents.outline.title:
             yield Doubt(reason="further-form", paragraph=part.paragraphs[0])
 
 

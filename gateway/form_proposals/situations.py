@@ -19,10 +19,12 @@ def add_situations(fields: Sequence[Field], outline: Outline) -> list[Field]:
         ticked.paragraph = fields[1].paragraph
     conditions: dict[str, Condition] = {}
     for field in fields:
-        if not conditions and sum(bool(SITUATION.match(choice)) for choice in field.choices) > 1:
+        if not conditions and (field is ticked or sum(bool(SITUATION.match(choice)) for choice in field.choices) > 1):
             conditions = _index_choices(field)
         elif not field.condition:
-            for heading in outline.positions[field.paragraph].headings:
+            position = outline.positions[field.paragraph]
+            beside = [field.label] if field.label.endswith("填写") else []
+            for heading in (*position.headings, *beside):
                 _apply_heading(field, heading, conditions)
     return fields
 
@@ -32,11 +34,15 @@ def _read_ticked_headings(outline: Outline) -> Field | None:
     for section in dict.fromkeys(position.section for position in outline.positions.values()):
         line = section.line
         title = strip_notes(section.heading)
-        if section.is_asked and line and BOX in line.text and SITUATION.match(title):
+        if section.is_asked and line and BOX in line.text and _is_situation(title):
             field.places.append(Place(line.cut(line.text.index(BOX)).span(0, 1), title))
     # a change and a record are often filed together
     field.kind = "several" if "备案" in field.choices else "choice"
     return field if len(field.choices) > 1 else None
+
+
+def _is_situation(title: str) -> bool:
+    return bool(SITUATION.search(title)) and not re.search("基本|声明|承诺|人信息", title)
 
 
 def _index_choices(field: Field) -> dict[str, Condition]:
@@ -47,9 +53,8 @@ def _index_choices(field: Field) -> dict[str, Condition]:
 
 def _apply_heading(field: Field, heading: str, conditions: dict[str, Condition]) -> None:
     title = strip_notes(heading)
-    situation = SITUATION.match(title)
-    if situation and re.search("^□|填写", heading):
-        field.condition = conditions.get(title) or conditions.get(situation[0])
+    if _is_situation(title) and re.search("^□|填写", heading):
+        field.condition = conditions.get(title) or conditions.get(title[:2])
         field.is_optional |= field.condition is None
     elif any(map(OPTIONAL.search, list_instructions(heading))):
         field.is_optional = True

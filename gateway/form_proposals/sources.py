@@ -13,9 +13,9 @@ from gateway.form_proposals.fields import Field
 from gateway.questions.guessing import choice_code, guess_kind, guess_measure
 
 _OFTEN_ABSENT: Final = re.compile(
-    "备注|传真|曾用名|固定电话|邮箱|(?i:e-?mail)|网址|^其[他它]|配偶|代[理办](?:人|机构)|备[选用]"
+    "备注|传真|曾用名|固定电话|邮箱|(?i:e-?mail)|网址|^其[他它]|[合小]计$|特长|奖惩|配偶|(?<![/或])代[理办](?:人|机构)|备用"
 )
-_SEVERAL: Final = re.compile("多选|(?:项目|范围|事项|内容|材料|设施|权限|其他)$")
+_SEVERAL: Final = re.compile("多选|(?:项目|范围|事项|内容|材料|设施|权限|制度|其他)$|^经营项目")
 _SINGLE: Final = re.compile("单选|类[型别]|性质|方式|形式|状[况态]|情况|程度|学历|等级|原因|职务|性别|面貌|关系")
 
 
@@ -30,7 +30,11 @@ def write_source(field: Field) -> dict[str, Any]:
     hints = [note for note in (*notes, field.hint) if len(note) > 4]
     if hints:
         source["hint"] = "；".join(hints)[:500]
-    if field.is_optional or _OFTEN_ABSENT.search(field.title) or any(map(words.OPTIONAL.search, notes)):
+    if (
+        field.is_optional
+        or (_OFTEN_ABSENT.search(field.title) and "同意" not in field.choices)
+        or any(map(words.OPTIONAL.search, notes))
+    ):
         source["optional"] = True
     if field.known:
         source["known"] = field.known
@@ -72,6 +76,8 @@ def _write_kind(field: Field) -> dict[str, Any]:
         return {"kind": "yes-no"}
     if field.choices:
         return _write_choices(field)
+    if field.known == "birth-date":
+        return {"kind": "date"}
     if field.kind:
         return {} if field.kind == "text" else {"kind": field.kind}
     if field.unit:
@@ -81,24 +87,29 @@ def _write_kind(field: Field) -> dict[str, Any]:
 
 def _write_choices(field: Field) -> dict[str, Any]:
     source: dict[str, Any] = {"choices": {choice_code(choice): choice for choice in field.choices}}
-    is_situation = all(map(words.SITUATION.match, field.choices))
-    is_list = "多选" in field.label or (_SEVERAL.search(field.title) and not is_situation)
-    if field.kind == "several" or (is_list and "单选" not in field.label and "同意" not in field.choices):
+    is_situation = all(words.SITUATION.match(choice) and len(choice) < 7 for choice in field.choices)
+    is_list = "多选" in field.label or (_SEVERAL.search(field.matter or field.title) and not is_situation)
+    if field.kind == "several" or (
+        is_list and not field.kind and "单选" not in field.label and "同意" not in field.choices
+    ):
         source["several"] = True
     return source
 
 
 def _guess_from_label(field: Field) -> dict[str, Any]:
-    plain = words.strip_notes(field.label)
+    plain = words.strip_notes(field.matter or field.label)
     if plain.endswith("性别"):
         return {"choices": {choice_code(label): label for label in "男女"}}
     if "title" in (measure := guess_kind(field.title)) and measure["title"]:
         return measure
     if field.known in ("id-number", "credit-code"):
         return {"kind": field.known}
+    if plain.endswith("比例"):
+        return guess_measure("%")
     # a place for two things, or for either of them, must take any text
     if re.search("[及和/、或]", plain) and re.search("号|代码|电话|时间|数量|邮编", plain):
         return {}
     if field.condition and field.title.endswith("）"):
         return {}
-    return guess_kind(plain) or ({"kind": "long-text"} if field.is_roomy and not field.known else {})
+    is_long = field.is_roomy and not re.search("[地住]址|[场住]所|名称|姓名|职务|号$", plain)
+    return guess_kind(plain) or ({"kind": "long-text"} if is_long and not field.known else {})

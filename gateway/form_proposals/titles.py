@@ -9,16 +9,17 @@ from typing import Final
 
 from gateway.form_proposals.fields import Field
 from gateway.form_proposals.outline import FORM_NAME, Outline, Position
-from gateway.form_proposals.words import PARTY, make_subject, make_title, strip_notes
+from gateway.form_proposals.words import PARTY, SITUATION, make_subject, make_title, strip_notes
 
 _PERSONAL: Final = re.compile(
-    "姓名(?:或名称)?|性别|民族|国籍|年龄|职[务称业]|学历|文化程度|政治面貌|出生(?:日期|年月日?)|工作单位"
+    "姓名(?:或名称)?|性别|民族|国籍|年龄|婚姻状况|.{0,6}关系|职[务称业]|学历|文化程度|政治面貌|出生(?:日期|年月日?)|工作单位"
     "|(?:[公居]民|有效)?(?:身份证?件?|证[件照])(?:号码?|类型|种类|名称)|(?:联系|固定|移动|办公)?(?:电话|手机)(?:号码?)?|联系方式"
 )
 _GENERAL: Final = re.compile(
-    "名称|单位名称|.{0,3}[地住]址|住所|户籍.{0,3}|邮编|邮政编码|(?:电子)?邮箱|传真|注册号|.{0,4}信用代码|资质.{0,4}"
+    "名称|单位名称|.{0,3}[地住]址|住所|户籍.{0,4}|邮编|邮政编码|(?:电子)?邮箱|传真|注册号|.{0,4}信用代码|资质.{0,4}"
     "|法定代表人.{0,4}|(?:项目)?负责人|联系人|代理.{1,4}|成员"
 )
+_NAME: Final = re.compile("(.{2,12}?)(?:姓名或名称|姓名|名称)|((?!工作).{2,6}(?:单位|机构))")
 _VAGUE: Final = re.compile(
     "名称|成员|负责人|日期|时间|编号|号码|类[型别]|数量|金额|事项|其[他它]|[合小]计|[大小]写|变更[前后]|."
 )
@@ -36,21 +37,36 @@ def name_fields(fields: Sequence[Field], outline: Outline) -> None:
             party = previous.owner
         if party and (_PERSONAL.fullmatch(plain) or _GENERAL.fullmatch(plain)):
             field.title = _join(party, field.title)
-        elif subjects and _VAGUE.fullmatch(plain):
+        elif subjects and not field.columns and _VAGUE.fullmatch(plain):
             field.title = _join(subjects[-1], field.title)
         named = list(PARTY.finditer(field.title))
         field.owner = party
         if named and not _PERSONAL.fullmatch(plain):
-            field.owner = field.title[: named[-1].end()]
+            end = named[-1].end()
+            field.owner = field.title[: end + field.title.startswith(("）", ")"), end)]
         previous = field
         for column in field.columns:
             column.title = make_title(column.label) or "内容"
         _number_repeats(field.columns)
-    counts = Counter(field.title for field in fields)
-    for field in fields:
-        if counts[field.title] > 1 and (subjects := list_subjects(outline.positions[field.paragraph], field)):
-            field.title = _join(subjects[-1], field.title)
+    _qualify_repeats(fields, outline)
     _number_repeats(fields)
+
+
+def _qualify_repeats(fields: Sequence[Field], outline: Outline) -> None:
+    """Tell equal titles apart by their headings, or else by the last person or body that was named before them."""
+    subjects = {field: "".join(list_subjects(outline.positions[field.paragraph], field)[-1:]) for field in fields}
+    counts = Counter(field.title for field in fields)
+    under_heading = Counter((subjects[field], field.title) for field in fields)
+    named = ""
+    for field in fields:
+        subject = subjects[field]
+        if counts[field.title] == 1:
+            if name := _NAME.fullmatch(strip_notes(field.title)):
+                named = name[1] or name[2]
+        elif subject and under_heading[subject, field.title] == 1:
+            field.title = _join(subject, field.title)
+        elif named and not field.condition and field.choices in ([], ["男", "女"]):
+            field.title = _join(named, field.title)
 
 
 def list_subjects(position: Position, field: Field) -> list[str]:
@@ -78,9 +94,11 @@ def _make_own_title(field: Field, position: Position) -> str:
     title = make_title(field.label)
     if field.columns:
         heading = make_title(position.headings[-1])
-        if len(heading) > 2 and not re.search("(?:申[请报]|登记|审批|备案)[表书]|^基本", heading):
-            return heading.removesuffix("表")
-        return re.sub("(?<=..)(?:姓名|名称)$", "", make_title(field.columns[0].label)) + "明细"
+        if len(heading) > 2 and not re.search("(?:申[请报领]|(?<!情况)(?<!设备)登记|审批|备案)[表书]|^基本", heading):
+            return re.sub("(?:登记)?表$", "", heading)
+        field.doubt = "title"
+        first = make_title(field.columns[0].label)
+        return "人员名单" if first == "姓名" else re.sub("(?:姓名|名称)$", "", first) + "明细"
     if len(field.choices) == 1 and field.choices != ["是"]:
         return f"{title}：{field.choices[0]}"
     return title[-100:] or "内容"
@@ -92,6 +110,8 @@ def _continues(previous: Field, field: Field, outline: Outline) -> bool:
     here = outline.positions[field.paragraph]
     if previous.columns or before.headings != here.headings or strip_notes(field.label) == "姓名":
         return False
+    if before.cell is here.cell and field.paragraph - previous.paragraph > 2:
+        return False
     rest = strip_notes(previous.title.removeprefix(previous.owner))
     if before.cell and here.cell and before.cell.cell.row == here.cell.cell.row:
         return True
@@ -101,6 +121,8 @@ def _continues(previous: Field, field: Field, outline: Outline) -> bool:
 def _join(subject: str, title: str) -> str:
     if subject in title:
         return title
+    if (len(subject) > 6 or SITUATION.fullmatch(subject)) and not PARTY.search(subject[-5:]):
+        return f"{subject}：{title}"
     return subject + title.removeprefix(subject[-2:])
 
 
@@ -109,4 +131,4 @@ def _number_repeats(fields: Sequence[Field]) -> None:
         if title != field.title:
             field.title = title
             field.doubt = "repeated"
-            field.is_optional = True
+            field.is_optional = field.condition is None

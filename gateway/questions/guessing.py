@@ -10,7 +10,7 @@ from typing import Any, Final
 from onehall.contracts.questions.unit_conversion import MONEY_IN_TITLE
 from onehall.contracts.responses.item_editing import new_code
 
-_COUNTED: Final = (*"人个台间天份户套辆张次岁月件页层座名", "个月", "周岁")
+_COUNTED: Final = (*"人个台间天份户套辆张次岁月件页层座名级", "个月", "周岁")
 _UNIT: Final = re.compile(
     r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
     rf"|{'|'.join(_COUNTED)})[)）]$"
@@ -33,7 +33,7 @@ _KINDS: Final = {
     "日期$|年月日$|时间$|有效期至$": {"kind": "date"},
     "额$|资本$|资金$|收入$|费用$|租金$|预算$|工资$|总投资$|造价$|价格$|基数$": {"kind": "amount"},
     "面积$|长度$|宽度$|重量$|高度$": {"kind": "decimal"},
-    "数量?$|年龄$": {"kind": "number"},
+    "数量?$|年龄$|人口$": {"kind": "number"},
     "说明$|理由$|原因$|范围$|备注$|内容$|简历$|经历$|简介$|经过$|简述$": {"kind": "long-text"},
 }
 """The first pattern that a title matches gives its kind."""

@@ -1,0 +1,196 @@
+"""What the rules propose for made-up blanks."""
+
+import json
+import random
+from itertools import pairwise
+
+import pytest
+
+from chassis.domain.paper_forms.blank import iter_paragraphs
+from gateway.form_proposals.proposer import propose, propose_question
+from gateway.questions.guessing import choice_code
+from services.cases.catalogue.source.file_validation import check_files
+from tests.support.drawn_blanks import FORMS, draw_blank
+
+
+def ask(drawing):
+    return {question.source["title"]: question.source for question in propose(draw_blank(drawing)).questions}
+
+
+def list_errors(proposal, folder):
+    titles = {part.code: part.title for part in proposal.parts}
+    asks = {}
+    for question in proposal.questions:
+        asks.setdefault(titles[question.part], {})[question.code] = question.source
+    source = {"code": "aid", "name": "补贴", "department": "civil-affairs", "region": "511602", "asks": asks}
+    path = folder / "aid.yaml"
+    path.write_text(json.dumps(source | {"promised_days": 3, "statutory_days": 5}))
+    return check_files([path], []).errors
+
+
+def assert_consistent(proposal):
+    layout = proposal.layout
+    texts = {paragraph.id: paragraph.text for paragraph in iter_paragraphs(layout.blank.blocks)}
+    assert sorted(paragraph for part in proposal.parts for paragraph in part.paragraphs) == sorted(texts)
+    asked = {paragraph for part in proposal.parts if part.use == "applicant" for paragraph in part.paragraphs}
+    assert {slot.span.paragraph for slot in layout.slots} <= asked
+    assert len({question.code for question in proposal.questions}) == len(proposal.questions)
+    assert not any(signature.signer for signature in layout.signatures)
+    spans = [slot.span for slot in layout.slots]
+    spans += [span for signature in layout.signatures for span in (signature.span, signature.date) if span]
+    assert all(0 <= span.start <= span.end <= len(texts[span.paragraph]) for span in spans)
+    for first, second in pairwise(sorted(spans, key=lambda span: (span.paragraph, span.start, span.end))):
+        assert first.paragraph != second.paragraph or first.end <= second.start, texts[first.paragraph]
+
+
+def shuffle_form(seed):
+    chance = random.Random(seed)
+    cells = [cell for form in FORMS.values() for cell in form.replace("\n", "|").split("|") if cell not in ("<", "^")]
+    cells += ["□变更", "□注销", "□", "（", "1.", "电子邮箱"] * 4
+    rows = [
+        ["".join(chance.choices(cells, k=chance.randint(0, 2))) for _ in range(chance.randint(1, 4))] for _ in range(12)
+    ]
+    return "\n".join(chance.choice(["|", "|", "|", ""]) + "|".join(row) for row in rows)
+
+
+@pytest.mark.parametrize("drawing", [*FORMS.values(), *map(shuffle_form, range(8))], ids=[*FORMS, *"01234567"])
+def test_a_proposal_compiles_and_its_places_do_not_overlap(drawing, tmp_path):
+    proposal = propose(draw_blank(drawing))
+    assert_consistent(proposal)
+    assert list_errors(proposal, tmp_path) == []
+
+
+@pytest.mark.parametrize(
+    ("form", "titles"),
+    [
+        ("letter", "本人姓名 性别 身份证号码 退休时间 申请提取 户名 开户行 账号 提取方式"),
+        ("funeral", "死者姓名 死者身份证号 死亡时间 火化地点 姓名 身份证号 与死者关系 电话 申请金额"),
+        (
+            "school",
+            "姓名 性别 学籍号 转出学校 年级 联系电话 父亲姓名 父亲工作单位 父亲联系电话 "
+            "母亲姓名 母亲工作单位 母亲联系电话 转学理由",
+        ),
+    ],
+)
+def test_the_applicants_fields_are_asked_and_no_others(form, titles):
+    assert list(ask(FORMS[form])) == titles.split()
+
+
+@pytest.mark.parametrize(
+    ("form", "titles"),
+    [
+        ("housing", "姓名 性别 出生年月 身份证号 联系电话 工作单位 现住址"),
+        ("funeral", "姓名 身份证号 电话"),
+        ("road", "申请单位"),
+        ("school", ""),
+        ("birth", ""),
+    ],
+)
+def test_only_the_applicants_facts_are_known(form, titles):
+    assert [title for title, source in ask(FORMS[form]).items() if "known" in source] == titles.split()
+
+
+def test_the_rest_of_a_guardians_row_is_not_known():
+    assert "known" not in ask("|姓名|\n|监护人||住址|")["住址"]
+
+
+@pytest.mark.parametrize(
+    "cell", ["□自有 □租住", "自有□ 租住□", "□自有¶□租住", "□自有|□租住", "自有（ ）租住（ ）", "1.自有 2.租住"]
+)
+def test_choices_are_read_in_each_spelling(cell):
+    assert list(ask(f"|住房|{cell}")["住房"]["choices"].values()) == ["自有", "租住"]
+
+
+def test_a_box_after_its_word_is_ticked_for_that_word():
+    slots = propose(draw_blank("是否在职：是□ 否□")).layout.slots
+    assert [(slot.span.start, slot.choice) for slot in slots] == [(6, True), (9, False)]
+
+
+@pytest.mark.parametrize(
+    ("cell", "keys"),
+    [
+        ("  年  月", {"kind": "month"}),
+        ("自  年 月 日至  年 月 日", {"kind": "period"}),
+        ("（万元）", {"kind": "amount", "unit": "万元"}),
+        ("__省__市__县", {}),
+    ],
+)
+def test_the_shape_of_a_place_gives_the_kind(cell, keys):
+    assert ask(f"|登记|{cell}") == {"登记": {"title": "登记"} | keys}
+
+
+def test_a_list_has_a_slot_in_each_cell_but_the_offices():
+    slots = propose(draw_blank("|车牌号|车型|审核结果\n|||\n|||")).layout.slots
+    assert [(slot.span.paragraph, slot.row) for slot in slots] == [(3, 0), (6, 1), (4, 0), (7, 1)]
+
+
+def test_repeated_blocks_are_a_list():
+    questions = ask("#登记表格\n#董事信息\n" + "|姓名____ 职务____\n" * 3)
+    assert [column["title"] for column in questions["董事信息"]["rows"].values()] == ["姓名", "职务"]
+
+
+def test_headings_with_boxes_are_situations():
+    proposal = propose(draw_blank("|□变更\n|项目|原内容|新内容\n|住所||\n|□注销\n|注销原因|"))
+    situation, *questions = proposal.questions
+    assert {question.source["title"]: question.source["if"][situation.code] for question in questions} == {
+        "住所：原内容": choice_code("变更"),
+        "住所：新内容": choice_code("变更"),
+        "注销原因": choice_code("注销"),
+    }
+
+
+@pytest.mark.parametrize(
+    "area",
+    [
+        "|单位意见|月收入____元",
+        "|审核意见：¶□同意 □不同意",
+        "|村委会|电话：¶（盖章）",
+        "|以下由经办机构填写\n|金额|",
+        "|学校意见|街道意见\n||",
+        "|配偶签字||日期|",
+        "|配偶签字|\n|日期|",
+    ],
+)
+def test_nothing_is_asked_in_the_area_of_others(area):
+    assert list(ask(f"|姓名|\n{area}")) == ["姓名"]
+
+
+def test_a_date_belongs_to_one_signature_or_to_none():
+    own, spouse, employer = propose(draw_blank(FORMS["housing"])).layout.signatures
+    assert own.date.end <= spouse.date.start
+    assert employer.date.paragraph > employer.span.paragraph > own.date.paragraph
+    shared = propose(draw_blank("|申请人签字：     单位盖章¶  年  月  日"))
+    assert [signature.date for signature in shared.layout.signatures] == [None, None]
+    assert shared.questions == ()
+
+
+def test_the_statement_and_the_photo_are_found():
+    proposal = propose(draw_blank(FORMS["housing"]))
+    assert (proposal.statement, proposal.pasted_documents) == ("本人承诺以上内容真实有效。", ("一寸照片",))
+
+
+@pytest.mark.parametrize("further", ["#补贴申请表\n|姓名||备注|", "示范文本\n#补贴申请表\n|姓名|张三|备注|"])
+def test_a_copy_or_a_sample_is_dropped(further):
+    proposal = propose(draw_blank(f"#补贴申请表\n|姓名||备注|\n{further}"))
+    assert [question.source.get("optional") for question in proposal.questions] == [None, True]
+    assert proposal.layout.omitted[0] == 5
+    assert [doubt.reason for doubt in proposal.doubts] == ["dropped"]
+
+
+def test_too_many_questions_are_kept_with_a_doubt(tmp_path):
+    proposal = propose(draw_blank("\n".join(f"|指标{number}|" for number in range(201))))
+    assert len(proposal.questions) == 201
+    assert [doubt.reason for doubt in proposal.doubts] == ["too-many-questions"]
+    assert list_errors(proposal, tmp_path) == []
+
+
+def test_an_unchanged_question_keeps_its_code():
+    assert propose(draw_blank("|民族|")).questions[0].code == propose(draw_blank("|籍贯||民族|")).questions[1].code
+
+
+def test_a_pressed_cell_gets_a_question_of_its_own():
+    proposal = propose(draw_blank("|电话||"))
+    question, (slot,) = propose_question(proposal, 2)
+    assert question.source == {"title": "电话（2）", "kind": "phone"}
+    assert slot.question == question.code != proposal.questions[0].code
+    assert slot.span.paragraph == 2
