@@ -41,6 +41,9 @@ class TableReader:
         labels: dict[GridCell, GridCell] = {}
         readers: dict[GridCell, TextReader] = {}
         for node in self._grid:
+            if node.has_room_inside and any(line.text.strip() for line in self._lines.get(node, ())):
+                room = node.lines[1]
+                yield Field(node.text, room.paragraph, [Place(room.span(0, 0))], kind="long-text")
             if node not in self._lines or not node.is_answer:
                 continue
             label = node.left if node.left and node.left.is_label else None

@@ -51,7 +51,7 @@ def read_contents(outline: Outline) -> Contents:
 def _is_question(found: Field) -> bool:
     if found.condition and not _is_question(found.condition.field):
         return False
-    return not words.is_for_office(found.label) and bool(
+    return (found.label == "收件人" or not words.is_for_office(found.label)) and bool(
         found.choices or not _NO_QUESTION.match(words.make_title(found.label))
     )
 
@@ -139,7 +139,13 @@ def _read_signature_cells(contents: Contents, grid: Sequence[GridCell]) -> set[G
     """Add the signatures that have a cell of their own, and return the cells that they take."""
     taken: set[GridCell] = set()
     for node in grid:
-        if not node.is_label or not is_signature_label(node.text):
+        if not (node.is_label or node.text.startswith("□")) or not is_signature_label(node.text):
+            continue
+        if node.cell.row == 0 and node.text.endswith("章）") and len(grid) > 6:
+            # at the top of a form, the seal is put on the name
+            line = node.lines[-1]
+            contents.signatures.append(Signature(span=line.span(len(line.text), len(line.text)), label=node.text))
+            taken.add(node)
             continue
         for room in _list_rooms(node):
             taken |= {node, room}

@@ -24,6 +24,8 @@ _INTRODUCTION: Final = re.compile(
 )
 _SENTENCE_LABELS: Final = {
     "本人": "本人姓名",
+    "本人因": "申请原因",
+    "因": "申请原因",
     "我": "本人姓名",
     "本单位": "单位名称",
     "我单位": "单位名称",
@@ -72,6 +74,10 @@ def read_gaps(line: Line, label: str) -> list[Field]:
             before = before[note.end() :]
         end = gap.end()
         field = _make_field(line, gap)
+        if gap["moment"] and re.search("(?:号码?|名称?|人|电话|单位|章[)）])：$", before):
+            # the date only shares the line: 单位编号：      年  月  日
+            room = len(gap[0]) - len(gap[0].lstrip("_ \u3000"))
+            field = Field("", line.paragraph, [Place(line.span(gap.start(), gap.start() + room))])
         _name_gap(field, before, line.text[end : end + MAX_LABEL], label)
         if make_title(field.label) and not (fields and field.label == label):
             fields.append(field)

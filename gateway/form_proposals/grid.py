@@ -52,6 +52,12 @@ class GridCell:
         return self.role is Role.LABEL
 
     @property
+    def has_room_inside(self) -> bool:
+        """Whether it is a whole row with a label at its top, and empty lines below."""
+        is_row = self.is_label and not self.left and not self.right
+        return is_row and len(self.lines) > 3 and compact(self.lines[0].text) == self.text
+
+    @property
     def has_answer_beside(self) -> bool:
         return self.right is not None and self.right.is_answer
 
@@ -135,7 +141,7 @@ def _find_role(node: GridCell) -> Role:
 def list_printed_choices(node: GridCell) -> list[str]:
     """Return choices that are circled on paper: 是  否, or 1.城镇 2.农村."""
     written = "  ".join(line.text for line in node.lines).strip()
-    if len(node.text) > 4 * MAX_LABEL or re.search("[_□：。]", written):
+    if len(node.text) > 4 * MAX_LABEL or re.search("[_□：。]|东经|大写", written):
         return []
     if re.fullmatch("是[/、]?否|男[/、]?女|有[/、]?无", node.text):
         return [node.text[0], node.text[-1]]
@@ -163,7 +169,9 @@ def _has_gaps(node: GridCell) -> bool:
         return False
     # a label that is written downwards or spread out has units by chance: 申 请 人, 出 生 年 月
     written = " ".join(line.text for line in node.lines)
-    if re.fullmatch(r"[^\W_年自从至共省市\d][^\W_]{1,20}", node.text) and not re.search(r"\w\w\s{3,99}\w", written):
+    if re.fullmatch(r"[^\W_年自从至共省市\d][^\W_]{1,20}", node.text) and not re.search(
+        r"\w\w\s{2,99}[^\W人名]|\w\w\s{3,99}\w", written
+    ):
         return False
     return any(is_address(line.text) or any(iter_gaps(line.text)) for line in node.lines)
 

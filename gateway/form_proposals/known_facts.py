@@ -45,6 +45,8 @@ def mark_known_facts(fields: Sequence[Field], outline: Outline) -> None:
     first = next((field for field in own if re.search("姓名|名称|全称|^申[请报](?:人|单位|企业)$", field.title)), None)
     # a bare 申请人 may be a company
     is_person = any(re.search("姓名|性别|身份证号|身份号码", field.title) and not field.owner for field in own)
+    if first and "姓名" not in first.title and any("信用代码" in field.title for field in own):
+        is_person = False
     if first and is_person and re.search("姓名|人$", first.title):
         _mark_person(own, outline)
     elif first and not first.title.endswith("人") and not _may_be_about_other_company(fields, outline):

@@ -14,13 +14,13 @@ from gateway.form_proposals.gaps import iter_gaps
 from gateway.form_proposals.grid import GridCell, Role, build_grid
 from gateway.form_proposals.signatures import is_signature_label
 
-FORM_NAME: Final = re.compile("[表书单函卡]$")
+FORM_NAME: Final = re.compile("(?:(?<!代)表|(?<![证秘])书|(?<![名清])单|函|登记卡)$")
 _NOTES: Final = re.compile(
     "填[写表报](?:说明|须知|要求)|须知$|注意事项|^敬告|^说明$|提示$|材料(?:清单|目录|规范)|(?:提[交供]|所附|附送)的?(?:申请)?(?:[材资]料|文件)"
 )
 _SAMPLE: Final = re.compile("示范文本|样[表本例张]|范[本例]|示例")
 _OFFICE_FORM: Final = re.compile("审[核批查]表|意见表|归档|回执|通知书|存根|核发.{0,12}表")
-_APPLICANTS: Final = re.compile("申[请报]|本人|承诺|声明|银行|账|送达|领取方式")
+_APPLICANTS: Final = re.compile("申[请报]|本人|承诺|声明|银行|账|送达|方式|地址|收件人")
 
 
 @dataclass(eq=False, slots=True)
@@ -113,6 +113,8 @@ class _OutlineReader:
 
     def _is_heading(self, paragraph: Paragraph) -> bool:
         text = words.compact(paragraph.text)
+        if self._tables and re.match("(?:经办|受理)(?:机构|单位|部门)[：(（]", text):
+            return True
         if len(text) < 30 and "以下" in text and words.OFFICE_FILLS.search(text):
             return True
         if (
@@ -211,7 +213,7 @@ class _OutlineReader:
             return sections[header]
         if node.groups:
             return sections.get(node.groups[0], self._section)
-        caption = label if node.is_label else _get_first_line(node)
+        caption = label if node.is_label else _get_first_line(node).partition("：")[0]
         if len(caption) < 16 and _NOTES.search(caption):
             return Section(caption, is_notes=True)
         if node.is_group and node.cell.row_span > 1:
@@ -236,12 +238,16 @@ def _get_first_line(node: GridCell) -> str:
 
 def _is_office_cell(node: GridCell) -> bool:
     labels = [node.text] if node.is_label else [node.text.partition("：")[0], _get_first_line(node)]
+    if node.text == "收件人":
+        # this is also the addressee of a posted result
+        nearby = (node.right and node.right.right, node.below, node.above)
+        return not any(cell and re.search("地址|电话|邮", cell.text) for cell in nearby)
     if re.match("经(?:审[核查]|核[实查]|调查|研究)|情况属实", node.text):
         return True
     return any(len(label) <= 40 and BOX not in label and words.is_for_office(label) for label in labels)
 
 
 def _is_heading_row(node: GridCell) -> bool:
-    if node.left or node.right or not _can_be_heading(node.text):
+    if node.left or node.right or node.has_room_inside or not _can_be_heading(node.text):
         return False
     return node.is_label or (node.text.startswith(BOX) and not (node.below and node.below.text.startswith(BOX)))

@@ -13,7 +13,7 @@ from gateway.form_proposals.fields import Condition, Field, Line, Place
 from gateway.form_proposals.gaps import is_address, iter_gaps, read_gaps
 from gateway.form_proposals.words import MAX_LABEL, UNIT, make_title
 
-_NEXT_LABEL: Final = re.compile(r"(?<=[\s_；，])(?<!□\s)(?<!□\s\s)(?!其[他它中])[^\W_]{2,14}：")
+_NEXT_LABEL: Final = re.compile(r"(?<=[\s_；，])(?<!□\s)(?<!□\s\s)(?!其[他它中])[^\W_]{2,14}：(?![^(（]{0,40}[)）])")
 _MAX_CHOICES: Final = 200
 _MAX_CHOICE_LENGTH: Final = 100
 
@@ -86,7 +86,11 @@ def _add_option(field: Field, option: _Option) -> Iterator[Field]:
         text = f"若干{measure[1]}"
     elif gap:
         text = re.split(r"\s\s|[(（]|，(?=[^，]{0,8}$)", text[: gap.start()])[0]
-    choice = re.sub(r"^\d{1,2}[.、．](?!\d)|[\s_]", "", text).strip("：,，;；。、/").rstrip("(（")[:_MAX_CHOICE_LENGTH]
+    choice = (
+        re.sub(r"^[；;，、]?\d{1,2}[.、．](?!\d)|[\s_]", "", text)
+        .strip("：,，;；。、/")
+        .rstrip("(（")[:_MAX_CHOICE_LENGTH]
+    )
     if not re.search("[(（]", choice):
         choice = choice.rstrip(")）")
     choice = choice or "是"

@@ -14,12 +14,13 @@ from gateway.form_proposals.words import compact
 
 _VERB: Final = r"(?:签\s{0,6}[字名章收]|[盖公印]\s{0,6}章|[捺手指]印|(?<=[(（])章)"
 _SIGN: Final = rf"{_VERB}(?:确认|处|栏)?[)）]?(?:[(（][^()（）]{{1,20}}[)）])?(?:\s?：|(?=[\s_]|$))"
-_ROLE: Final = r"(?:(?:申[请报]|承诺|声明|[委受]托|经办|负责|代表|审[核批]|复核|受理)人|领导)\s?："
+_ROLE: Final = r"(?:(?:申[请报]|承诺|声明|[委受]托|经办|负责|代表|审[核批查]|调查|复核|受理)人|领导)\s?："
 _DATE: Final = r"(?:申请|签[字名署]|填[表报写]|承诺)?(?:日\s{0,6}期|时\s{0,6}间)"
 _MARK: Final = re.compile(
     rf"(?:(?P<sign>{_SIGN})|(?P<role>{_ROLE})(?!{SPACE}[(（][^()（）]{{0,6}}{_VERB}))"
     rf"|(?<![^\W_]){_DATE}：(?P<labelled>{DAY}|{SPACE})|{RUN_START}(?P<day>{DAY})(?![^\W_])"
 )
+_DAY: Final = re.compile(DAY)
 _ROOM: Final = re.compile(r"\s{0,2}_++|\s{0,12}(?=\s|$)|")
 _SEALED_NAME: Final = re.compile(r"(?:名称|(?:申[请报]|填报)单位)[(（]加?盖?公?章[)）]：?$")
 _MAX_LABEL: Final = 32
@@ -49,7 +50,7 @@ class SignatureReader:
         end = 0
         for mark in _MARK.finditer(line.text):
             before = line.text[max(end, mark.start() - 200) : mark.start()]
-            if mark["sign"] or (mark["role"] and self.is_closing):
+            if mark["sign"] or (mark["role"] and (self.is_closing or _DAY.match(line.text, mark.end()))):
                 lead = _find_lead(before, mark[0])
                 label = compact(lead + mark[0]).replace("_", "").rstrip("：")
                 if len(label) > _MAX_LABEL or "□" in label:

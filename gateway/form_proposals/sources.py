@@ -13,7 +13,7 @@ from gateway.form_proposals.fields import Field
 from gateway.questions.guessing import choice_code, guess_kind, guess_measure
 
 _OFTEN_ABSENT: Final = re.compile(
-    "备注|传真|曾用名|固定电话|邮箱|(?i:e-?mail)|网址|^其[他它]|[合小]计$|特长|奖惩|配偶|(?<![/或])代[理办](?:人|机构)|备用"
+    "备注|传真|曾用名|固定电话|邮箱|(?i:e-?mail)|网址|^其[他它]|[合小]计$|特长|奖惩|配偶|(?<![/或])代[理办](?:人|机构)|备用|电话2$"
 )
 _SEVERAL: Final = re.compile("多选|(?:项目|范围|事项|内容|材料|设施|权限|制度|其他)$|^经营项目")
 _SINGLE: Final = re.compile("单选|类[型别]|性质|方式|形式|状[况态]|情况|程度|学历|等级|原因|职务|性别|面貌|关系")
@@ -102,6 +102,8 @@ def _guess_from_label(field: Field) -> dict[str, Any]:
         return {"choices": {choice_code(label): label for label in "男女"}}
     if "title" in (measure := guess_kind(field.title)) and measure["title"]:
         return measure
+    if "信用代码" in field.label and "身份证" in field.label:
+        return {}
     if field.known in ("id-number", "credit-code"):
         return {"kind": field.known}
     if plain.endswith("比例"):

@@ -34,7 +34,7 @@ _KINDS: Final = {
     "额$|资本$|资金$|收入$|费用$|租金$|预算$|工资$|总投资$|造价$|价格$|基数$": {"kind": "amount"},
     "面积$|长度$|宽度$|重量$|高度$": {"kind": "decimal"},
     "数量?$|年龄$|人口$": {"kind": "number"},
-    "说明$|理由$|原因$|范围$|备注$|内容$|简历$|经历$|简介$|经过$|简述$": {"kind": "long-text"},
+    "说明$|[理事]由$|原因$|范围$|备注$|内容$|简历$|经历$|简介$|经过$|简述$": {"kind": "long-text"},
 }
 """The first pattern that a title matches gives its kind."""
 

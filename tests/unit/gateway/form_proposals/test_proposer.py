@@ -67,8 +67,10 @@ def test_a_proposal_compiles_and_its_places_do_not_overlap(drawing, tmp_path):
         ("funeral", "死者姓名 死者身份证号 死亡时间 火化地点 姓名 身份证号 与死者关系 电话 申请金额"),
         (
             "school",
-            "姓名 性别 学籍号 转出学校 年级 联系电话 父亲姓名 父亲工作单位 父亲联系电话 "
-            "母亲姓名 母亲工作单位 母亲联系电话 转学理由",
+            (
+                "姓名 性别 学籍号 转出学校 年级 联系电话 父亲姓名 父亲工作单位 父亲联系电话 "
+                "母亲姓名 母亲工作单位 母亲联系电话 转学理由"
+            ),
         ),
     ],
 )
@@ -194,3 +196,19 @@ def test_a_pressed_cell_gets_a_question_of_its_own():
     assert question.source == {"title": "电话（2）", "kind": "phone"}
     assert slot.question == question.code != proposal.questions[0].code
     assert slot.span.paragraph == 2
+
+
+def test_a_representative_is_not_taken_for_the_applicant():
+    questions = ask("|法人代表|姓名|\n|^|电话|")
+    assert {title: source.get("known") for title, source in questions.items()} == {
+        "法人代表姓名": None,
+        "法人代表电话": None,
+    }
+
+
+def test_labels_that_only_sound_like_the_offices_are_asked():
+    assert list(ask("|审批机关||环评审批|\n|收件人||收件地址|")) == ["审批机关", "环评审批", "收件人", "收件地址"]
+
+
+def test_an_applicant_who_may_be_a_company_is_not_known():
+    assert not any("known" in source for source in ask("|申请人|\n|信用代码（身份证号）|").values())
