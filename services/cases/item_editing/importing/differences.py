@@ -78,7 +78,7 @@ def _list_gone(
     stored versions count, because the list of a successor need not have the services that it has inherited."""
     offices = {(source["department"], source["region"]) for source in read.sources}
     # a service that a filter hides is not gone, nor one that is compared with another list
-    is_whole = not read.report.is_partial and not own.has_forgotten_name(read.lines.keys() & plan.current.keys())
+    is_whole = not read.report.is_partial and not own.may_be_another(read.lines.keys() & plan.current.keys())
     regions = {region for _, region in offices} if is_whole else set()
     unlisted = [
         item.code

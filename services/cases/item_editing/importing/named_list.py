@@ -37,9 +37,21 @@ class NamedList:
         both have count, too, because an import that forgot its name has added its own to the list without one."""
         return not self.name and sum(map(self.is_in_another, published_codes)) > len(published_codes) / 2
 
+    def may_be_another(self, published_codes: Collection[str]) -> bool:
+        """Whether a file with these `published_codes` may be another list than the one that its import names: it has
+        no service of this list, or more of others. Without named lists there is no other."""
+        if not self.known_names or self.is_new:
+            return False
+        own = sum(map(self.has, published_codes))
+        return not own or own < len(published_codes) / 2 or self.has_forgotten_name(published_codes)
+
     def select_immovable(self, codes: Collection[str], published_codes: Collection[str]) -> set[str]:
         """Return those of `codes` that a file must not hand over, which has the `published_codes`."""
         return set(codes) if self.has_forgotten_name(published_codes) else self.select_foreign(codes)
+
+    @property
+    def is_new(self) -> bool:
+        return self.name not in (UNNAMED, *self.known_names)
 
     @property
     def known_names(self) -> list[str]:

@@ -30,9 +30,15 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         implied, _ = read_directory(database, checked.catalogue)
         _warn_of_departments(report, read.sources, implied)
     _warn_of_new_list(report, checked.own, read.lines)
-    if checked.own.has_forgotten_name(read.lines.keys() & checked.plan.current.keys()):
+    published_codes = read.lines.keys() & checked.plan.current.keys()
+    if checked.own.has_forgotten_name(published_codes):
         report.warn_of_directory(
             "most of these services are in a named list, so no other service counts as missing or moved; name this list"
+        )
+    elif checked.own.may_be_another(published_codes):
+        report.warn_of_directory(
+            "this file has few or none of the list's services, so no other service counts as missing;"
+            " check the list's name before you import it again"
         )
     if report.is_partial:
         report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")
@@ -50,7 +56,7 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
 def _warn_of_new_list(report: Report, own: NamedList, codes: Iterable[str]) -> None:
     """A mistyped or forgotten name would make a second list, whose services the first no longer withdraws."""
     known = own.known_names
-    if known and own.name and own.name not in known:
+    if known and own.is_new:
         report.warn_of_directory(
             "the list {name} is new; so far there are: {names}", name=own.name, names=", ".join(known)
         )

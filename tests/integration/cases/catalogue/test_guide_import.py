@@ -176,11 +176,31 @@ def test_a_forgotten_name_hands_over_nothing_of_the_list_without_a_name(run):
 
 
 def test_a_new_list_does_not_call_the_services_of_another_gone(run):
-    first, second = (row | {"实施主体": "区人才办"} for row in guides(2))
-    run([first], "--list", "province")
+    first, second, kept = (row | {"实施主体": "区人才办"} for row in guides(3))
+    run([first, kept], "--list", "province")
     options = ("--withdraw-missing", "--dry-run")
     assert first["实施编码"] not in run([second], "--list", "city", *options)[0]
-    assert first["实施编码"] in run([second], "--list", "province", *options)[0]
+    assert first["实施编码"] in run([second, kept], "--list", "province", *options)[0]
+
+
+@pytest.mark.parametrize("wrong_name", ["province", ""])
+def test_a_file_under_the_name_of_another_list_withdraws_nothing(run, wrong_name):
+    monthly, own, added = (row | {"实施主体": f"区灯塔办{wrong_name}"} for row in guides(3))
+    run([monthly], "--list", wrong_name)
+    run([own], "--list", "city")
+    for file in ([added], [own]):
+        notes = run(file, "--list", wrong_name, "--withdraw-missing")[1]
+        assert "0 services were withdrawn" in notes
+        assert "no other service counts as missing" in notes
+
+
+def test_without_named_lists_a_file_of_only_new_services_replaces_the_others(cases_database, run):
+    with cases_database.transaction() as session:
+        session.execute(text("DELETE FROM listed_items"))
+    old, new = (row | {"实施主体": "区浮桥办"} for row in guides(2))
+    run([old])
+    run([new], "--withdraw-missing")
+    assert versions(cases_database)[old["实施编码"]].is_withdrawn
 
 
 def test_another_list_does_not_hide_that_the_services_of_a_list_have_moved(run):
