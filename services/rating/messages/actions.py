@@ -27,7 +27,7 @@ from onehall.contracts.events import (
     MessagePublished,
     MessageReferred,
 )
-from onehall.contracts.region_code import are_different_townships
+from onehall.contracts.region_code import RegionCode, are_different_townships
 from onehall.contracts.regions import is_within
 from onehall.contracts.successors import office_region
 from services.rating.domain import is_name
@@ -202,7 +202,7 @@ def _hand_on(ctx: ActionContext) -> None:
         # within its county a township's message stays its own, or the neighbours could read it
         township = find_township(ticket.region, ticket.township)
         stays = township and office_region(region) == office_region(ticket.region)
-        if stays and _sits_only_with_neighbours(ctx.tx, department, region, township):
+        if stays and _sits_only_with_neighbours(ctx, department, region, township):
             assignment |= {"region": office_region(region), "township": COUNTY}
         elif region != ticket.region and not stays:
             assignment |= {"region": region, "township": COUNTY}
@@ -210,9 +210,13 @@ def _hand_on(ctx: ActionContext) -> None:
         emit(ctx.tx, _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment), MessageHandedOn)
 
 
-def _sits_only_with_neighbours(tx: Transaction, department: str, region: str, township: str | None) -> bool:
+def _sits_only_with_neighbours(ctx: ActionContext, department: str, region: str, township: str | None) -> bool:
     """Nobody of such a department could open a message that stays with `township`."""
-    halls = [hall for hall in tx.places.halls.values() if hall.hosts(department) and is_within(region, hall.region)]
+    halls = [hall for hall in ctx.tx.places.halls.values() if hall.hosts(department) and is_within(region, hall.region)]
+    service_region = RegionCode(ctx.details["to"].get("region") or region)
+    if are_different_townships(service_region.township, township):
+        # a county's hall that lists no departments has those of the county, and not those of its townships
+        halls = [hall for hall in halls if hall.township or hall.departments]
     return bool(halls) and all(are_different_townships(hall.township, township) for hall in halls)
 
 
