@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple, cast
 
 from gateway.files import temp_dirs
-from gateway.files.xlsx.cell_types import AMOUNT, DAY, SHARE, TIME
+from gateway.files.xlsx.cell_types import AMOUNT, DAY, PRECISE_SHARE, SHARE, TIME
 
 
 class Share(float):
@@ -141,4 +141,8 @@ def _sent(cell: Cell) -> Any:
         return [DAY, cell.toordinal() - _BEFORE_THE_FIRST_DAY]
     if isinstance(cell, Amount):
         return [AMOUNT, cell]
-    return [SHARE, cell] if isinstance(cell, Share) else cell
+    if isinstance(cell, Share):
+        # one late case among thousands must not read as none
+        is_near_end = 0 < cell < 0.001 or 0.999 < cell < 1
+        return [PRECISE_SHARE if is_near_end else SHARE, cell]
+    return cell

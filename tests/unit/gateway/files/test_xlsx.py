@@ -49,6 +49,12 @@ def all_cells() -> list[Row]:
     return list(zip(TEXTS, values, strict=True))
 
 
+def test_a_share_is_not_displayed_as_all_or_none_unless_it_is() -> None:
+    formats = {0: "0.0%", 0.0004: "0.00%", 0.001: "0.0%", 0.999: "0.0%", 0.9995: "0.00%", 0.9999: "0.00%", 1: "0.0%"}
+    sheet = opened(made(["share"], *([Share(share)] for share in formats)))
+    assert {cell.value: cell.number_format for (cell,) in sheet.iter_rows(min_row=2)} == formats
+
+
 def test_cells_keep_their_values_and_types() -> None:
     require_cells(opened(made(["=text", "value"], *all_cells())))
 
