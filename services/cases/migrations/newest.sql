@@ -2147,6 +2147,8 @@ CREATE INDEX evidence_unseen ON evidence USING btree (applicant) WHERE (status =
 
 CREATE INDEX evidence_waiting ON evidence USING btree (source_kind, source, due_at, id) WHERE (status = ANY (ARRAY['asked'::text, 'overdue'::text]));
 
+CREATE INDEX finding_figures_by_month ON finding_figures USING btree (month);
+
 CREATE INDEX findings_listed ON findings USING btree (department, month, kind, item, what, number) WHERE (kind <> 'filed'::text);
 
 CREATE INDEX former_filters_in_force ON former_filters USING btree (id) WHERE (until IS NULL);

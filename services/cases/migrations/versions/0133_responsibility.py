@@ -21,6 +21,36 @@ _EDITIONS = """
     ) AS parts
     GROUP BY subject HAVING count(*) = max(CAST(data ->> 'parts' AS integer)) ORDER BY 1, subject
 """
+_TURNS = "'case.submitted', 'case.accepted', 'case.provisionally-accepted', 'case.supplied', 'case.reopened'"
+# Releases up to 0.3 called cases overdue that waited for their applicant, or whose limit was corrected afterwards. The
+# next transfer says where a case was when it became late.
+_LATE_CASES = f"""
+    WITH late AS (
+        SELECT number, min(sequence) AS sequence,
+            date_trunc('month', min(at) AT TIME ZONE 'Asia/Shanghai')::date AS month
+        FROM case_history AS overdue WHERE event = 'case.overdue' AND sequence > 0 AND (
+            SELECT event FROM case_history WHERE number = overdue.number AND sequence < overdue.sequence
+            AND event IN ({_TURNS}) ORDER BY sequence DESC LIMIT 1
+        ) IS DISTINCT FROM 'case.provisionally-accepted' AND (
+            SELECT event FROM case_history WHERE number = overdue.number AND sequence > overdue.sequence
+            AND (event IN ({_TURNS}) OR (event = 'case.limit-moved' AND details ->> 'due_on' IS NOT NULL))
+            ORDER BY sequence LIMIT 1
+        ) IS DISTINCT FROM 'case.limit-moved'
+        GROUP BY number
+    )
+    INSERT INTO event_counts (department, month, region, item, channel, event, count)
+    SELECT coalesce(transfer.details ->> 'giver', department), month,
+        coalesce(transfer.details ->> 'giver_region', region), item, channel, 'late', count(*)
+    FROM late JOIN cases USING (number) CROSS JOIN counting_position LEFT JOIN LATERAL (
+        SELECT details FROM case_history WHERE number = late.number AND sequence > late.sequence
+        AND event = 'case.transferred' ORDER BY sequence LIMIT 1
+    ) AS transfer ON true
+    WHERE month <= carried_month AND NOT EXISTS (
+        SELECT FROM outbox WHERE subject = late.number AND sequence = late.sequence
+        AND (outbox.position IS NULL OR outbox.position > carried_position)
+    )
+    GROUP BY 1, 2, 3, 4, 5
+"""  # noqa: S608
 
 
 def upgrade() -> None:
@@ -87,6 +117,7 @@ def _add_counts() -> None:
         );
         CREATE INDEX decision_counts_by_month ON decision_counts (month);
         CREATE INDEX document_figures_by_month ON document_figures (month);
+        CREATE INDEX finding_figures_by_month ON finding_figures (month);
         CREATE TABLE counting_position (
             id boolean PRIMARY KEY DEFAULT true CHECK (id),
             position bigint NOT NULL DEFAULT 0,
@@ -113,24 +144,15 @@ def _carry_over_dropped_months() -> None:
         INSERT INTO event_counts SELECT event_figures.* FROM event_figures, counting_position
         WHERE month <= carried_month;
         INSERT INTO decision_counts SELECT decision_figures.* FROM decision_figures, counting_position
-        WHERE month <= carried_month;
-        INSERT INTO event_counts (department, month, region, item, channel, event, count)
-        SELECT department, month, region, item, channel, 'late', count(*) FROM (
-            SELECT number, min(sequence) AS sequence,
-                date_trunc('month', min(at) AT TIME ZONE 'Asia/Shanghai')::date AS month
-            FROM case_history WHERE event = 'case.overdue' AND sequence > 0 GROUP BY number
-        ) AS late JOIN cases USING (number), counting_position
-        WHERE month <= carried_month AND NOT EXISTS (
-            SELECT FROM outbox WHERE subject = late.number AND sequence = late.sequence
-            AND (outbox.position IS NULL OR outbox.position > carried_position)
-        )
-        GROUP BY 1, 2, 3, 4, 5
+        WHERE month <= carried_month
         """
     )
+    op.execute(_LATE_CASES)
 
 
 def downgrade() -> None:
     op.execute("ALTER TABLE case_history DROP COLUMN responsible")
+    op.execute("DROP INDEX document_figures_by_month, finding_figures_by_month")
     op.execute("DROP TRIGGER note_handovers ON successors")
     op.execute("DROP FUNCTION note_handovers, date_handovers")
     op.execute("DROP TABLE handover_periods, event_counts, decision_counts, counting_position")

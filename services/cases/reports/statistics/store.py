@@ -78,8 +78,7 @@ _WAS_LATE: Final = f"""{_WAS_OFFICES_TURN} AND (
     ) ORDER BY later.sequence LIMIT 1
 ) IS DISTINCT FROM 'case.limit-moved'"""  # noqa: S608
 # A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. A reopening subtracts the end before it, whose
-# event may be gone. `is_carried` says that release 0.6 has counted an event in a month that was carried over. In
-# those months, any `case.overdue` has made a late case.
+# event may be gone. `is_carried` says that release 0.6 has counted an event in a month that was carried over.
 _HAPPENED = text(
     f"""
     WITH batch AS (
@@ -95,10 +94,8 @@ _HAPPENED = text(
         WHERE event = 'case.overdue' AND {_WAS_LATE.format(number="batch.subject", sequence="batch.sequence")}
         AND NOT EXISTS (
             SELECT FROM case_history AS earlier WHERE earlier.number = batch.subject AND earlier.event = batch.event
-            AND earlier.sequence BETWEEN 1 AND batch.sequence - 1 AND (
-                {_WAS_LATE.format(number="earlier.number", sequence="earlier.sequence")}
-                OR date_trunc('month', earlier.at AT TIME ZONE :zone) <= (SELECT carried_month FROM counting_position)
-            )
+            AND earlier.sequence BETWEEN 1 AND batch.sequence - 1
+            AND {_WAS_LATE.format(number="earlier.number", sequence="earlier.sequence")}
         )
         UNION ALL
         SELECT batch.subject, ended.sequence, coalesce(told.created_at, ended.at), coalesce(told.position, 0),

@@ -85,6 +85,17 @@ class City(CountedDepartment):
             case = case_store.load_case(self.session, number)
             add_history_entry(self.tx(SYSTEM), case, CaseOverdue, SYSTEM, due_on="2026-03-13", limit=limit)
 
+    def add_entry(self, number, event, **details):
+        self.run(
+            "WITH next AS (UPDATE cases SET sequence = sequence + 1 WHERE number = :n RETURNING number, sequence)"
+            " INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, details)"
+            " SELECT number, sequence, :at, :event, 'web', 'system', 'system', CAST(:details AS jsonb) FROM next",
+            n=number,
+            at=NOW,
+            event=event,
+            details=json.dumps(details),
+        )
+
     def statistics(self, department, **filters):
         return queries.get_statistics(self.tx(OPERATOR), department, **filters)
 
@@ -274,28 +285,17 @@ def test_a_case_that_was_wrongly_called_overdue_is_not_late(city):
     """Releases up to 0.3 did so while the applicant was awaited, and began the limit too early."""
     number = city.file()
 
-    def add(event, **details):
-        city.run(
-            "WITH next AS (UPDATE cases SET sequence = sequence + 1 WHERE number = :n RETURNING number, sequence)"
-            " INSERT INTO case_history (number, sequence, at, event, channel, actor, actor_subject, details)"
-            " SELECT number, sequence, :at, :event, 'web', 'system', 'system', CAST(:details AS jsonb) FROM next",
-            n=number,
-            at=NOW,
-            event=event,
-            details=json.dumps(details),
-        )
-
     def count_late():
         city.publish()
         city.count()
         return city.statistics(city.name)["total"]["late_cases"]
 
-    add("case.provisionally-accepted")
+    city.add_entry(number, "case.provisionally-accepted")
     city.pass_limits(number)
     assert count_late() == 0
-    add("case.supplied")
+    city.add_entry(number, "case.supplied")
     city.pass_limits(number)
-    add("case.limit-moved", due_on="2026-03-20")
+    city.add_entry(number, "case.limit-moved", due_on="2026-03-20")
     assert count_late() == 0
     city.pass_limits(number)
     assert count_late() == 1
@@ -429,3 +429,35 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.count()
         assert months(city.name)[0] == (2, 0, 1)
         assert city.statistics(city.name)["total"]["decided"] == 0, "its days were never counted"
+
+
+@pytest.mark.slow
+def test_the_upgrade_carries_over_only_cases_that_were_late_and_charges_whoever_had_them(old_database):
+    april = NOW + timedelta(days=30)
+    with old_database.transaction() as session:
+        session.execute(
+            text("ALTER TABLE case_history ADD responsible text; CREATE TABLE counting_position (position int)")
+        )
+        city = City(session)
+        awaited, moved, transferred = (city.file(region=DISTRICT) for _ in range(3))
+        city.add_entry(awaited, "case.provisionally-accepted")
+        for number in (awaited, moved, transferred):
+            city.pass_limits(number)
+        city.add_entry(moved, "case.limit-moved", due_on="2026-03-20")
+        city.add_entry(transferred, "case.transferred", giver=city.name, giver_region=DISTRICT)
+        city.add_entry(transferred, "case.transferred", giver="between", giver_region=OTHER_DISTRICT)
+        transfer = "UPDATE cases SET department = :heir, region = :region WHERE number = :number"
+        city.run(transfer, heir=city.heir, region=OTHER_DISTRICT, number=transferred)
+        city.publish()
+        city.run("UPDATE history SET dropped = 1")
+        city.run("UPDATE figures_counted SET position = :position", position=city.position)
+        city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
+    migrate("cases")
+    with old_database.transaction() as session:
+        city.session = session
+        city.pass_limits(moved)
+        city.publish(april)
+        city.count()
+        for department, region, late in ((city.name, DISTRICT, [1, 1]), (city.heir, None, [0, 0])):
+            months = city.statistics(department, region=region, since="2026-03", until="2026-04")["months"]
+            assert [month["late_cases"] for month in months] == late
