@@ -73,6 +73,7 @@ def measure(state: Path, port: int, count: int = MANY) -> Measured:
         many = stack.enter_context(fresh(state / "bench-many", port + 100))
         for platform in (few, many):
             platform.up()
+            seed_cases.publish_items(platform.environment["ONEHALL_CASES_DATABASE_URL"])
         _fill(many, count)
         filings = _filings(few, many)
         _fill(few, FEW)

@@ -11,6 +11,9 @@ from contextlib import closing
 
 import psycopg2
 
+from chassis.db.database import Database
+from chassis.util import clock
+from services.cases.catalogue.source import publishing
 from services.cases.catalogue.yaml_loader import shipped
 
 YEARS = 5
@@ -75,10 +78,12 @@ FROM cases CROSS JOIN LATERAL unnest(CASE status
 END) WITH ORDINALITY AS entries (happened, place)
 WHERE NOT EXISTS (SELECT FROM case_history AS known WHERE known.number = cases.number)
 """
+# without the calendar's revision, `cases` would recalculate all these deadlines during the measurement
 _TIMERS = """
 INSERT INTO schedule (name, key, due_at, next_at, data)
-SELECT 'case-clock', number, now() + interval '90 days', now() + interval '90 days', '{}' FROM cases
-WHERE status IN ('submitted', 'accepted')
+SELECT 'case-clock', number, now() + interval '90 days', now() + interval '90 days',
+    json_build_object('calendar', (SELECT revision FROM calendar_in_force))
+FROM cases WHERE status IN ('submitted', 'accepted')
 ON CONFLICT DO NOTHING
 """
 _EVENT_STATISTICS = """
@@ -171,6 +176,33 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
             "VACUUM ANALYZE cases, case_history, schedule, event_counts, decision_counts, document_figures, findings,"
             " finding_figures"
         )
+
+
+def publish_items(url: str) -> None:
+    """Publish the service items of the other departments' cases, which a report on the whole city names."""
+    guides = [
+        {
+            "code": f"item-{place}-{number}",
+            "name": f"登记{place}-{number}",
+            "department": f"department-{place}",
+            "department_name": {"zh-Hans": f"第{place}局"},
+            "region": "511602",
+            "audience": "individual",
+            "generated": True,
+            "promised_days": 10,
+            "statutory_days": 20,
+            "documents": {"photo": "照片"},
+        }
+        for place in range(1, 10)
+        for number in range(40)
+    ]
+    database = Database(url, pool_size=1)
+    try:
+        plan = publishing.plan_import(database, guides)
+        with database.transaction() as session:
+            publishing.apply(session, plan, clock.now())
+    finally:
+        database.dispose()
 
 
 def _run_in_parallel(work: list[tuple[str, str, dict[str, object] | None]]) -> None:

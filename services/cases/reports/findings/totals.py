@@ -49,7 +49,8 @@ _FINDINGS: Final = """
     ), counted AS MATERIALIZED (
         SELECT item, kind, what, version >= newest AS is_after, sum(count)::integer AS count
         FROM finding_figures JOIN newest USING (item)
-        WHERE published_at >= :since AND has_ended AND month BETWEEN :year_before AND :month{scope} GROUP BY 1, 2, 3, 4
+        WHERE NOT :by_department AND published_at >= :since AND has_ended
+            AND month BETWEEN :year_before AND :month{scope} GROUP BY 1, 2, 3, 4
     ), filings AS MATERIALIZED (
         SELECT item, (sum(count) FILTER (WHERE kind IN ('filed', 'counter')))::integer AS filed,
             array_agg(DISTINCT department) AS departments
@@ -105,8 +106,8 @@ def load_findings(
     """Load what went wrong with at least `MIN_CASES` cases in a month, most cases first. `month_before` and
     `year_before` are None if there were no cases at all then.
 
-    `by_department` keeps the cases of each department apart, and names it in `responsible`. `only_region` is None if
-    the cases are of several regions.
+    `by_department` keeps the cases of each department apart, and names it in `responsible`. Versions are then not
+    compared, which takes the totals of a whole year. `only_region` is None if the cases are of several regions.
     """
     year_before = after(month, -MONTHS_COMPARED)
     days = {"month": month, "month_before": after(month, -1), "year_before": year_before}
@@ -119,6 +120,7 @@ def load_findings(
         "largest": LARGEST_OF_KIND,
         "open": list(OPEN),
         "max_outcomes": max_outcomes,
+        "by_department": by_department,
         **scope._asdict(),
     }
     before = {name: _NUMBER.format(month=name, scope=scope.condition) for name in ("month_before", "year_before")}

@@ -2,27 +2,50 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import date
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from sqlalchemy import Row, text
+from sqlalchemy import text
 
 from chassis.db.database import Session
 
 
-class Sums(NamedTuple):
-    """Each row has a `month`, a `count`, and either a `department` or a `region`."""
+@dataclass(slots=True)
+class Sum:
+    """Has either a `department` or a `region`. The report reads each field often, which is slow with a `Row`."""
 
-    events: list[Row[Any]]
-    """With `event` and `channel`."""
-    decisions: list[Row[Any]]
-    """With `days` and `kept`."""
-    documents: list[Row[Any]]
-    """With `outcome`."""
+    month: date
+    department: str | None
+    region: str | None
+    count: int
+
+
+@dataclass(slots=True)
+class EventSum(Sum):
+    event: str
+    channel: str
+
+
+@dataclass(slots=True)
+class DecisionSum(Sum):
+    days: int
+    kept: int
+
+
+@dataclass(slots=True)
+class DocumentSum(Sum):
+    outcome: str
+
+
+class Sums(NamedTuple):
+    events: list[EventSum]
+    decisions: list[DecisionSum]
+    documents: list[DocumentSum]
 
 
 _SUM: Final = """
-    SELECT month, department, region, {columns}, sum(count) AS count FROM {table}
+    SELECT month, department, region, sum(count), {columns} FROM {table}
     WHERE month BETWEEN :since AND :until AND starts_with(region, :area)
     GROUP BY month, {columns}, GROUPING SETS (department, region) HAVING sum(count) <> 0
 """
@@ -34,4 +57,8 @@ _DOCUMENTS: Final = text(_SUM.format(table="document_figures", columns="outcome"
 def load_sums(session: Session, since: date, until: date, area: str) -> Sums:
     """`area` is the beginning of region codes, and empty for all regions."""
     values = {"since": since, "until": until, "area": area}
-    return Sums(*(list(session.execute(statement, values)) for statement in (_EVENTS, _DECISIONS, _DOCUMENTS)))
+    return Sums(
+        [EventSum(*row) for row in session.execute(_EVENTS, values)],
+        [DecisionSum(*row) for row in session.execute(_DECISIONS, values)],
+        [DocumentSum(*row) for row in session.execute(_DOCUMENTS, values)],
+    )

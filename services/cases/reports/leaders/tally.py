@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any, Final
+from typing import Final
 
 from chassis.domain.responses.case_report import CaseFigures, Comparison
 from onehall.contracts.events import CaseSubmitted
 from services.cases.reports.document_figures.store import Outcome
+from services.cases.reports.leaders.store import DecisionSum, DocumentSum, EventSum
 from services.cases.reports.statistics.calculations import count_on_time, counts_of, round_share, times_of
 from services.cases.reports.statistics.store import OpenCount
 
@@ -20,9 +21,9 @@ _OVERDUE: Final = ("overdue", "escalated")
 class Tally:
     """The rows of `store.Sums`, and the open cases, of one department or region."""
 
-    events: list[Any] = field(default_factory=list)
-    decisions: list[Any] = field(default_factory=list)
-    documents: list[Any] = field(default_factory=list)
+    events: list[EventSum] = field(default_factory=list)
+    decisions: list[DecisionSum] = field(default_factory=list)
+    documents: list[DocumentSum] = field(default_factory=list)
     open: list[OpenCount] = field(default_factory=list)
 
     def compare(self, month: date, previous: date) -> Comparison:
