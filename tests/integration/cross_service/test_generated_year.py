@@ -47,7 +47,7 @@ def played(request, servers, isolation):
 
 @pytest.fixture(scope="module")
 def facts(played):
-    return recount.list_facts(played.year)
+    return recount.list_facts(played.year, played.rating_settings.figures_smallest_count)
 
 
 class Comparison:

@@ -64,8 +64,8 @@ class Facts(tuple[Fact, ...]):
         return Counter(fact.kind for fact in self)
 
 
-def list_facts(year: Year) -> Facts:
-    return Facts(fact for case in year.cases for fact in _Course(year, case).list_facts())
+def list_facts(year: Year, smallest_count: int) -> Facts:
+    return Facts(fact for case in year.cases for fact in _Course(year, case, smallest_count).list_facts())
 
 
 def find_row(fact: Fact, area: str | None) -> str:
@@ -164,8 +164,9 @@ def _midnight_after(day: date) -> datetime:
 class _Course:
     """Follows one case from step to step, with the limits that run."""
 
-    def __init__(self, year: Year, case: Case) -> None:
+    def __init__(self, year: Year, case: Case, smallest_count: int) -> None:
         self.year = year
+        self.smallest_count = smallest_count
         self.case = case
         self.facts: list[Fact] = []
         self.ending: list[Fact] = []
@@ -265,18 +266,47 @@ class _Course:
     def _list_rating_facts(self, rating: Rating) -> list[Fact]:
         served_at = [step.at for step in self.case.steps if step.action in ENCOUNTERS][rating.encounter]
         counted_at = rating.at
+        department = self.year.find_responsible(self.case.service, served_at)
         if rating.is_anonymous:
-            # it stays hidden for as long as it can be changed
-            counted_at = next((night for night in self.year.nights if night >= rating.at + _DAY), None)
-            if counted_at is None:
+            release = self._find_release(rating, department)
+            if release is None:
                 return []
+            counted_at, department = release
         given = {"month": f"{counted_at:%Y-%m}", "channel": rating.channel}
-        facts = [replace(self._fact("rated", served_at, rating.score), **given)]
+        facts = [replace(self._fact("rated", served_at, rating.score), department=department, **given)]
         if rating.score < 3:
             taken = {step.action: step.at for step in rating.steps}
             finished_at = taken.get("settle") or taken.get("uphold") or TODAY
             facts += [replace(self._fact(kind, finished_at), **given) for kind in _list_rectification(taken)]
         return facts
+
+    def _find_release(self, rating: Rating, department: str) -> tuple[datetime, str] | None:
+        """Return the night from which an anonymous rating counts, and for whom. It waits while it can be changed, and
+        until enough people could have given it. If only a successor has served so many, it counts for no department."""
+        mergers = [handover for handover in self.year.handovers if handover.giver == department and not handover.item]
+        for night in self.year.nights:
+            if night < rating.at + _DAY:
+                continue
+            if self.smallest_count == 1 or self._is_author_hidden(rating, department, night):
+                return night, department
+            if any(self._is_author_hidden(rating, merger.successor, night) for merger in mergers if merger.at <= night):
+                return night, ""
+        return None
+
+    def _is_author_hidden(self, rating: Rating, department: str, night: datetime) -> bool:
+        """Each case has an applicant of its own."""
+
+        def could_be_author(case: Case) -> bool:
+            named = {given.encounter for given in case.ratings if not given.is_anonymous and given.at <= night}
+            served = (step.at for step in case.steps if step.action in ENCOUNTERS)
+            return any(
+                self.year.find_responsible(case.service, at) == department
+                for index, at in enumerate(served)
+                if index not in named and rating.at - 7 * _DAY < at <= night - _DAY
+            )
+
+        in_region = (case for case in self.year.cases if case.service.region == self.case.service.region)
+        return sum(map(could_be_author, in_region)) >= self.smallest_count
 
 
 def _list_rectification(taken: dict[str, datetime]) -> list[str]:
