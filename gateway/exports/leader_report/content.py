@@ -70,6 +70,7 @@ class Content:
     concerns: list[Concern]
     columns: list[str]
     total: TableRow
+    ratings_note: str
     charts: list[Chart]
     tables: list[Table]
     definitions: list[Definition]
@@ -92,6 +93,7 @@ def write_content(report: Report, zone: ZoneInfo) -> Content:
         concerns=choose_concerns(report),
         columns=[translate(figure.label) for figure in SHOWN],
         total=_write_row(report.total, report),
+        ratings_note=translate("report.ratings-note") if report.total.current.smallest_count > 1 else "",
         charts=[chart for chart in charts if chart.bars],
         tables=[
             Table(
@@ -115,7 +117,7 @@ def _summarise(report: Report) -> list[str]:
     """Return a line about the month, and one about today."""
     total = report.total
     counts = {figure.name: total.current.format(figure) for figure in (FILED, DECIDED, LATE)}
-    lines = [report.translate("report.summary", **counts)]
+    lines = [report.translate("report.summary", decided_late=f"{total.current.decided_late:,}", **counts)]
     if report.is_recent and total.open:
         lines.append(report.translate("report.summary-open", open=f"{total.open:,}", overdue=f"{total.open_overdue:,}"))
     return lines

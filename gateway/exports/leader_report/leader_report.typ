@@ -50,7 +50,7 @@
   ))
 }
 
-== #words.key-figures
+== #words.key-figures #h(1fr) #text(weight: "regular", small(said.ratings_note))
 #block(breakable: false, grid(
   columns: (1fr,) * 5,
   gutter: 2mm,

@@ -63,6 +63,13 @@ def test_ratings_are_those_of_the_month_and_region_that_cases_has_chosen():
     assert rpc.of("rating.get_rating_report") == [("2026-11", None)]
 
 
+def test_the_top_says_how_many_decisions_were_late_and_whether_ratings_are_rounded():
+    page = open_page()
+    assert "办结 1,000 件，其中超期办结 21 件" in page
+    assert "评价数据为约数" in page
+    assert "评价数据为约数" not in open_page(rated=RATED | {"smallest_count": 1})
+
+
 def test_broken_promises_have_a_place_among_the_five_beside_larger_counts():
     assert list_concerns(open_page()) == [
         "市场监督管理局（广安区） 70 件",
