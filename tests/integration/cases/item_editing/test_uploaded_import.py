@@ -132,12 +132,12 @@ def test_the_page_names_a_list_once_the_upgrade_is_finished(uploads, monkeypatch
         files = {"files": ("list.csv", content)}
         return pages.post("/operator/imports", data=uploads.always | {"list": name}, files=files, headers=HEADERS)
 
-    url = upload("省级目录").headers["location"]
+    url = upload("省级目录", "事项名称,区划\n养犬登记,511602\n犬证补办,511602\n".encode()).headers["location"]
     assert "省级目录 · list.csv" in pages.get(url, headers=HEADERS).text
     first = url.rpartition("/")[2]
     assert uploads.confirm(first, uploads.read(first)["report"]["digest"]) == "saved"
     for name, counts in (("省级目录", {"new": 1, "unlisted": 1}), ("", {"new": 1})):
-        url = upload(name, "事项名称,区划\n犬只年检,511602\n".encode()).headers["location"]
+        url = upload(name, "事项名称,区划\n养犬登记,511602\n犬只年检,511602\n".encode()).headers["location"]
         assert uploads.read(url.rpartition("/")[2])["report"]["counts"] == counts
     assert "最多填写 64 个字符" in upload("长" * 65).text
     monkeypatch.setattr(feature_gates, "is_finished", lambda session, version: version != "0.7")
