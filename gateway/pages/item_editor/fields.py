@@ -53,6 +53,8 @@ class Action:
     run: Callable[[str], str | None]
     asks: str = ""
     example: str = ""
+    is_on: bool | None = None
+    """Makes it a toggle in its card's head, which works while the card is folded."""
 
 
 @dataclass

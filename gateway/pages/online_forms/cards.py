@@ -102,11 +102,23 @@ def _question_cards(e: FormEditing, part: Part, earlier: Questions) -> Iterator[
         card.title = f"{numbers[code]}. {card.title}"
         card.tags = tags
         for entry in card.walk():
+            _add_optional_toggle(e, entry)
             # "counts only once" is a rule of a service, and not of its form
-            entry.fields = [field for field in entry.fields if field.path[-1] != "counts_once"]
+            entry.fields = [field for field in entry.fields if field.path[-1] not in ("counts_once", "optional")]
             for field in entry.fields:
                 field.is_rare = {"known": False, "identifies": True}.get(str(field.path[-1]), field.is_rare)
         yield card
+
+
+def _add_optional_toggle(e: FormEditing, card: Card) -> None:
+    """Blanks seldom say what is optional, so this is the commonest correction."""
+    path = (*card.path, "optional")
+    is_optional = bool(e.get(path))
+    toggle = Action(
+        "optional", e.t("editor.optional"), lambda _: e.put(path, None if is_optional else True), is_on=is_optional
+    )
+    card.actions = [*card.actions, toggle]
+    card.tags = [tag for tag in card.tags if tag != toggle.label]
 
 
 def _signers_card(e: FormEditing) -> Card:

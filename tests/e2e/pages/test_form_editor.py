@@ -106,4 +106,4 @@ def test_the_list_reads_new_files_and_a_blank_works_by_keyboard(editor, base, br
         title.fill("主要蜜源")
         expect(page.locator("#blank").get_by_role("button", name="3. 主要蜜源")).to_be_visible()
         expect(title).to_be_focused()
-        require_for_everybody(page)
+        require_for_everybody(page, "en")

@@ -127,6 +127,13 @@ def test_another_kind_frees_the_boxes_for_its_own_answers(draft):
     assert draft.slots[-1].choice is False
 
 
+def test_one_press_makes_a_folded_question_optional(draft):
+    page = draft.open().send(do="question-breed:optional")
+    assert draft.proposal.questions[0].source["optional"] is True
+    page.send(do="question-breed:optional")
+    assert draft.proposal == PROPOSAL
+
+
 def test_a_dropped_part_comes_back_whole(draft):
     page = draft.open().send(do="part-boxes:dropped")
     assert draft.proposal.layout.omitted == tuple(range(2, 11))
