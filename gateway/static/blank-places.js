@@ -64,7 +64,8 @@
     if (!wasPressed || (panel && `at-${panel.id}` !== current?.id)) return;
     wasPressed = false;
     reveal(current);
-    (panel?.querySelector("[value$=add], select") ?? current)?.focus({ preventScroll: true });
+    // in its list, the next arrow key would change what the place prints
+    (panel?.querySelector("[value$=add]") ?? panel ?? current)?.focus({ preventScroll: true });
   });
   markPlaces();
   reveal(current);

@@ -14,6 +14,7 @@ from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 _DATE: Final = rf"(?<![{GAP}\s])[{GAP}\s]*年[{GAP}\s]+月(?:[{GAP}\s]+日)?"
 _GAPS: Final = re.compile(rf"{BOX}|{_DATE}|{GAP}+|(?<=[：:])\s{{2,}}")
 _MAX_LABEL: Final = 30
+_MIN_CELL_POINTS: Final = 18
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,12 +93,15 @@ class Places:
     def _list_in_empty(self, paragraph: Paragraph) -> list[Place]:
         if paragraph.id not in self._cells:
             return []
-        _, cell = self._cells[paragraph.id]
+        table, cell = self._cells[paragraph.id]
         if cell.blocks[0] is not paragraph:
             return []
         if any(other.text.strip() or self._taken[other.id] for other in iter_paragraphs(cell.blocks)):
             return []
-        return [Place(Span(paragraph=paragraph.id, end=len(paragraph.text)), is_gap=True)]
+        # narrow cells and those without lines only keep a distance
+        width = sum(table.widths[cell.column : cell.column + cell.column_span])
+        is_gap = len(cell.borders) > 1 and width >= _MIN_CELL_POINTS
+        return [Place(Span(paragraph=paragraph.id, end=len(paragraph.text)), is_gap=is_gap)]
 
     def get_text(self, span: Span) -> str:
         return self.paragraphs[span.paragraph].text[span.start : span.end]
