@@ -1,6 +1,6 @@
 // Has the unread blanks read, a few with each request, and shows the list as it changes. If a request fails or reads
 // none, the form's button comes back.
-(async () => {
+void (async () => {
   const TIMEOUT = 60000;
   const showProgress = (form, isReading) => {
     form.querySelector("[role=status]").hidden = !isReading;

@@ -130,6 +130,7 @@ KEY_PREFIXES = (
     "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
     "doubt.", "receipt.handed-", "collection.", "item-collection.", "result.on-paper-",
     "editor.if-", "editor.or-",
+    *(f"online-forms.{family}-" for family in ("done", "make", "signer", "state", "use")),
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
     *(f"sheet-{family}." for family in ("doubt", "fault", "marked", "option", "reason", "unit")),
