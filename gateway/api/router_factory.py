@@ -7,10 +7,11 @@ from fastapi.routing import APIRoute
 
 from gateway.api.query_validation import require_known
 from gateway.api.schemas import PROBLEMS
+from gateway.http.lazy_routes import Router
 
 
 def make_router(tag: str, prefix: str = "") -> APIRouter:
-    return APIRouter(
+    return Router(
         prefix=prefix,
         tags=[tag],
         responses=PROBLEMS,

@@ -1,0 +1,39 @@
+"""Routes that are built at their first request.
+
+FastAPI analyses a route's function and its parameters when the route is declared. For all routes together, that would
+take a third of the gateway's start. A wrong signature therefore does not stop the start, so a test builds all routes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from functools import cache, partial
+from typing import Any
+
+from fastapi import APIRouter
+from fastapi.routing import APIRoute
+from starlette.routing import compile_path
+
+
+class LazyRoute(APIRoute):
+    """A proxy that has only what is needed to match a request. All other attributes come from the real route."""
+
+    def __init__(self, path: str, endpoint: Callable[..., Any], methods: Iterable[str] | None, **options: Any) -> None:
+        self.path = path
+        self.path_regex, self.path_format, self.param_convertors = compile_path(path)
+        self.endpoint = endpoint
+        self.methods = {method.upper() for method in methods or ["GET"]}
+        self.build = cache(partial(APIRoute, path, endpoint, methods=self.methods, **options))
+
+    def __getattr__(self, name: str) -> Any:
+        # `copy` looks for special methods on an object that has no attributes yet
+        if name.startswith("__"):
+            raise AttributeError(name)
+        return getattr(self.build(), name)
+
+
+class Router(APIRouter):
+    """FastAPI's router, with lazy routes."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(route_class=LazyRoute, **options)
