@@ -11,7 +11,7 @@ from typing import NamedTuple, NoReturn, cast
 import click
 
 from chassis.runtime.run import ignore_import_warnings
-from chassis.util.startup_tuning import fast_imports
+from chassis.util.startup_tuning import tune_for_command
 from onehall.contracts.installed import require_one_package
 from onehall.contracts.release import describe
 
@@ -94,8 +94,7 @@ class Commands(click.Group):
             raise click.ClickException(
                 f"`{cmd_name}` is for a platform on this machine, and needs more packages: pip install 'onehall[local]'"
             )
-        with fast_imports(freezes=False):
-            command: click.Command = getattr(import_module(module), cmd_name)
+        command: click.Command = getattr(import_module(module), cmd_name)
         _keep_summaries_whole(command)
         return command
 
@@ -132,6 +131,12 @@ def onehall() -> None:
 
 
 def main() -> None:
+    tune_for_command()
+    dispatch()
+
+
+def dispatch() -> None:
+    """Run the command that the arguments name. Tests call this in their own process, which must not be tuned."""
     require_one_package()
     ignore_import_warnings()
     try:

@@ -3,6 +3,7 @@ library use memory."""
 
 from __future__ import annotations
 
+import atexit
 import ctypes
 import gc
 from collections.abc import Iterator
@@ -16,12 +17,12 @@ a tenth of the gateway's time."""
 
 
 @contextmanager
-def fast_imports(*, freezes: bool = True, keeps_blocks: bool = False) -> Iterator[None]:
+def fast_imports(*, keeps_blocks: bool = False) -> Iterator[None]:
     """Import modules inside this `with` block, which is faster. The garbage collector is switched off there, because
     nothing that an import makes becomes garbage. Otherwise Python would search all these objects for garbage again and
     again, which takes a quarter of the start time.
 
-    With `freezes`, later collections leave these objects out, too, because they stay until the process ends.
+    Later collections leave these objects out, too, because they stay until the process ends.
 
     With `keeps_blocks`, the process keeps large blocks of memory, and uses them again. This is for a process that needs
     such blocks all the time.
@@ -32,10 +33,21 @@ def fast_imports(*, freezes: bool = True, keeps_blocks: bool = False) -> Iterato
     try:
         yield
     finally:
-        if freezes:
-            gc.freeze()
-            gc.set_threshold(_YOUNG_OBJECTS, 20, 50)
+        gc.freeze()
+        _collect_rarely()
         gc.enable()
+
+
+def tune_for_command() -> None:
+    """Tune a process that imports what it needs along the way, and ends soon. Python would search all its objects for
+    garbage many times while it imports, and again at the exit, when the system frees the memory anyway."""
+    _release_large_blocks()
+    _collect_rarely()
+    atexit.register(gc.freeze)
+
+
+def _collect_rarely() -> None:
+    gc.set_threshold(_YOUNG_OBJECTS, 20, 50)
 
 
 def _release_large_blocks() -> None:

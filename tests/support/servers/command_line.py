@@ -12,7 +12,7 @@ from contextlib import redirect_stderr, redirect_stdout
 import click
 import pytest
 
-from cli.__main__ import main
+from cli.__main__ import dispatch
 from cli.common.settings_and_databases import operator_settings
 
 
@@ -28,7 +28,7 @@ def call_command(environment: Mapping[str, str], *arguments: str, is_terminal: b
         patch.setattr(sys, "argv", ["onehall", *arguments])
         operator_settings.cache_clear()
         try:
-            main()
+            dispatch()
         except SystemExit as end:
             # as Python does if the program ends with a text
             code = 1 if isinstance(end.code, str) else int(end.code or 0)

@@ -46,6 +46,15 @@ def test_the_help_loads_no_command():
     assert not {"sqlalchemy", "pydantic", "psycopg2", "supervisor"} & set(loaded)
 
 
+def test_a_command_never_searches_all_its_objects_for_garbage():
+    script = (
+        "import atexit, gc\nfrom cli.__main__ import main\n"
+        "atexit.register(lambda: print(gc.get_stats()[2]['collections'], gc.get_freeze_count() > 10_000))\nmain()"
+    )
+    done = subprocess.run([sys.executable, "-c", script, "user", "--help"], capture_output=True, text=True, check=True)
+    assert done.stdout.splitlines()[-1] == "0 True"
+
+
 def test_the_help_groups_commands_by_task():
     assert "\nFind and fix problems:\n  doctor " in call_command({}, "--help")[1]
 
