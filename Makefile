@@ -72,7 +72,7 @@ check: setup-check ## format, lint, types, import contracts, undeclared imports,
 	@$(BIN)/python -m deploy.check.templates
 	@$(BIN)/python -m deploy.check
 
-bench: setup ## measure, and print a table of ratios (ARGS=figures: those of the README; start: only the start and the idle platform; rules, platform, scale, guides, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the released ones)
+bench: setup ## measure, and print a table of ratios (ARGS=figures: those of the README; start: the start and the idle platform over those of 0.6; rules, platform, scale, guides, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the released ones)
 	@$(BIN)/python -m bench $(ARGS)
 
 lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer versions)

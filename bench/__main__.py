@@ -49,6 +49,7 @@ from bench import (
 )
 from bench.released.compare import ROUNDS, report_released
 from bench.released.measurements import MEASURES
+from bench.released.start import report_start
 from bench.released.versions import RELEASED
 from bench.support import cpu_contention
 from bench.support.results_table import Result, Table
@@ -66,7 +67,7 @@ It represents a busy day."""
 def main() -> None:
     parser = argparse.ArgumentParser(prog="make bench", description=__doc__)
     parser.add_argument("parts", nargs="*", help=f"only these parts: {', '.join(PARTS)}")
-    parser.add_argument("--rounds", type=int, default=ROUNDS, help="how many rounds `released` has (%(default)s)")
+    parser.add_argument("--rounds", type=int, default=ROUNDS, help="the rounds of `released` and `start` (%(default)s)")
     parser.add_argument(
         "--cases", type=int, default=large_database.MANY, help="how many cases `scale` has (%(default)s)"
     )
@@ -86,6 +87,7 @@ def main() -> None:
     if arguments.guides and not arguments.guides.is_file():
         parser.error(f"no such file: {arguments.guides}")
     reports = PARTS | {
+        "start": partial(report_start, port=PORT, rounds=arguments.rounds),
         "guides": partial(report_guides, guides=arguments.guides),
         "scale": partial(report_scale, cases=arguments.cases),
         "released": partial(
@@ -109,18 +111,6 @@ def report_rules(table: Table, state: Path) -> None:
     table.fill("access tokens", 300, token_results)
     table.fill("catalogue", 300, catalogue_results)
     table.fill("prints", 300, form_prints.measure)
-
-
-def report_start(table: Table, state: Path) -> None:
-    def results() -> Iterator[Result]:
-        with fresh(state / "bench", PORT) as platform:
-            yield from start_results(platform)
-            measured = startup_and_idle.measure_idle(platform)
-        yield Result("the idle platform's CPU, of one core", f"{measured.cpu:.1%}", "5 %")
-        yield Result("of that: notify and what sends its messages", f"{measured.notify_cpu:.1%}", "0.3 %")
-        yield Result("the idle platform's memory", f"{measured.memory:,.0f} MB", "1,000 MB")
-
-    table.fill("start", 900, results)
 
 
 def report_platform(table: Table, state: Path) -> None:
@@ -236,7 +226,7 @@ def start_all(platform: Platform) -> tuple[Result, ...]:
 
 def start_results(platform: Platform) -> Iterator[Result]:
     first, later = startup_and_idle.measure_starts(platform)
-    yield Result("make up on a machine that is set up", f"{later:.1f} s", "12 s")
+    yield Result("make up on a machine that is set up", f"{later:.1f} s")
     yield Result("the same for the first time, which makes the databases", f"{first:.1f} s")
 
 
@@ -391,7 +381,7 @@ def rating_results(state: Path) -> Iterator[Result]:
 
 PARTS: dict[str, Callable[[Table, Path], None]] = {
     "rules": report_rules,
-    "start": report_start,
+    "start": partial(report_start, port=PORT),
     "platform": report_platform,
     "scale": report_scale,
     "guides": report_guides,
@@ -403,9 +393,9 @@ PARTS: dict[str, Callable[[Table, Path], None]] = {
     "released": partial(report_released, port=PORT),
 }
 
-ON_REQUEST = {"figures", "cost", "size", "released"}
+ON_REQUEST = {"figures", "cost", "size", "start", "released"}
 """The parts that are measured only if they are named. `figures` is a short selection, `cost` shows where time goes,
-`size` is for `onehall size`, and `released` takes hours."""
+`size` is for `onehall size`, `start` downloads all packages again, and `released` takes hours."""
 
 
 if __name__ == "__main__":

@@ -9,6 +9,7 @@ import psutil  # type: ignore[import-untyped]
 
 from bench.support.resource_usage import memory, processes
 from cli.local.platform import Platform
+from cli.local.state import State
 
 SETTLING = 120
 """How many seconds to wait after the start of a new platform before measuring it.
@@ -42,12 +43,12 @@ def measure_starts(platform: Platform) -> tuple[float, float]:
     return first_start, _start(platform)
 
 
-def measure_idle(platform: Platform) -> Measured:
+def measure_idle(state: State) -> Measured:
     """Measure what a platform that has just started needs while nobody uses it."""
     time.sleep(SETTLING)
-    running = processes(platform.state)
+    running = processes(state)
     cpu, notify_cpu = cpu_shares([running, [each for each in running if _is_of_notify(each)]], SECONDS)
-    return Measured(cpu, notify_cpu, memory(platform.state))
+    return Measured(cpu, notify_cpu, memory(state))
 
 
 def cpu_shares(groups: list[list[psutil.Process]], seconds: float) -> list[float]:

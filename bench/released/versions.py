@@ -7,7 +7,7 @@ import shutil
 import signal
 import subprocess
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -48,13 +48,15 @@ class CommandFailed(Exception):
 class Version:
     """One version of the platform.
 
-    `folder` is its checkout. Everything that the version writes while it runs is in `state`.
+    `folder` is its checkout. Everything that the version writes while it runs is in `state`. Its commands get
+    `settings` as environment variables.
     """
 
     name: str
     folder: Path
     state: State
     port: int
+    settings: Mapping[str, str]
 
     @property
     def base(self) -> str:
@@ -85,6 +87,9 @@ class Version:
 
     def down(self) -> None:
         self._make("down", STOP_TIMEOUT)
+
+    def print_help(self) -> None:
+        self._run([str(self.folder / ".venv/bin/onehall"), "--help"], self.folder, COMMAND_TIMEOUT)
 
     def add_citizens(self, usernames: Iterable[str]) -> None:
         usernames = list(usernames)
@@ -125,25 +130,26 @@ class Version:
         """The environment variables for the version's commands.
 
         They do not include our own settings, which would lead all versions to the same servers. Only the choice of a
-        PostgreSQL is kept. Official seals are turned off, because the older versions have no process for that.
+        PostgreSQL is kept.
         """
         inherited = {
             name: value
             for name, value in os.environ.items()
             if name == PROGRAMS or (not is_ours(name) and name not in _MAKE_VARIABLES)
         }
-        own = {"ONEHALL_STATE": str(self.state.folder), "ONEHALL_PORT": str(self.port), "ONEHALL_SEAL_URL": ""}
+        own = {"ONEHALL_STATE": str(self.state.folder), "ONEHALL_PORT": str(self.port), **self.settings}
         return inherited | own
 
 
 def all_versions(state: Path, port: int) -> list[Version]:
     """Return all versions that are compared. The first one is today's, in the working tree.
 
-    `port` is the port of its gateway.
+    `port` is the port of its gateway. Official seals are turned off, because the older versions have no process for
+    that.
     """
     folder = (state / "released").resolve()
     checkouts = {TODAY: ROOT} | {name: folder / name for name in RELEASED}
     return [
-        Version(name, checkout, State(folder / f"{name}-state"), port + 100 * number)
+        Version(name, checkout, State(folder / f"{name}-state"), port + 100 * number, {"ONEHALL_SEAL_URL": ""})
         for number, (name, checkout) in enumerate(checkouts.items())
     ]

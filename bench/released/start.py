@@ -1,0 +1,121 @@
+"""`make bench ARGS=start` compares how quickly the last commit and release 0.6 start, and what they need when idle.
+
+In each round, both are cloned and set up again with empty caches. The system's packages are not installed again.
+"""
+
+from __future__ import annotations
+
+import shutil
+import time
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from pathlib import Path
+
+from bench.released.compare import ROUNDS, format_value
+from bench.released.measurements import MEMORY, START, Measured, measure_start
+from bench.released.ratios import Quantity, Rounds
+from bench.released.versions import SET_UP_TIMEOUT, START_TIMEOUT, Version
+from bench.startup_and_idle import measure_idle
+from bench.support.resource_usage import processes
+from bench.support.results_table import Result, Table
+from cli.local import health_check
+from cli.local.console import Failure, wait_until
+from cli.local.state import State
+
+LATEST = "HEAD"
+BASELINE = "c4746a0"
+
+FIRST_PAGE = Quantity("from a fresh clone to the first page", "s")
+GATEWAY = Quantity("return of a killed gateway", "s")
+HELP = Quantity("onehall --help", "ms")
+IDLE_CPU = Quantity("CPU of the idle platform", "% of a core")
+NOTIFY_CPU = Quantity("of that: notify and its sender", "% of a core")
+AIMS = {FIRST_PAGE: "0.65", START: "0.80", GATEWAY: "0.60", MEMORY: "1.00", HELP: "0.15"}
+
+_CACHES = ("UV_CACHE_DIR", "PIP_CACHE_DIR", "npm_config_cache")
+
+
+def report_start(table: Table, state: Path, port: int, rounds: int = ROUNDS) -> None:
+    versions = [_make_version(name, (state / "start").resolve(), port) for name in (LATEST, BASELINE)]
+    measured: dict[Quantity, Rounds] = {}
+
+    def run_round(version: Version, number: int) -> Iterator[Result]:
+        for quantity, value in _measure(version):
+            measured.setdefault(quantity, Rounds(quantity)).note(version.name, (number, 0), value)
+            yield Result(f"{version.name}: {quantity.name} ({quantity.unit})", format_value(value))
+
+    for number in range(rounds):
+        for version in versions:
+            part = f"round {number + 1}, {version.name}"
+            if not table.fill(part, SET_UP_TIMEOUT, partial(run_round, version, number)):
+                return
+        # the machine may be faster at the beginning of a round
+        versions.reverse()
+    print(f"\n{LATEST} over {BASELINE}, less is better", flush=True)
+    table.fill("ratios", 10, partial(list_ratios, measured))
+
+
+def list_ratios(measured: Mapping[Quantity, Rounds]) -> Iterator[Result]:
+    for quantity, rounds in measured.items():
+        yield Result(quantity.name, f"{1 / rounds.ratio(LATEST, [BASELINE]):.2f}", AIMS.get(quantity, "-"))
+
+
+def _make_version(name: str, folder: Path, port: int) -> Version:
+    checkout = folder / name
+    caches = {variable: str(checkout / "var" / variable.lower()) for variable in _CACHES}
+    return Version(name, checkout, State(folder / f"{name}-state"), port, settings=caches)
+
+
+def _measure(version: Version) -> Measured:
+    _remove(version)
+    try:
+        yield FIRST_PAGE, _time(_clone_and_start, version)
+        idle = measure_idle(version.state)
+        yield MEMORY, idle.memory
+        yield IDLE_CPU, 100 * idle.cpu
+        yield NOTIFY_CPU, 100 * idle.notify_cpu
+        # the first call may have to compile modules
+        version.print_help()
+        yield HELP, 1000 * _time(Version.print_help, version)
+        yield GATEWAY, _time(_kill_and_await_gateway, version)
+        yield from measure_start(version)
+    finally:
+        _stop(version)
+    # after a failure, the logs stay
+    _remove(version)
+
+
+def _time(action: Callable[[Version], None], version: Version) -> float:
+    begun = time.monotonic()
+    action(version)
+    return time.monotonic() - begun
+
+
+def _clone_and_start(version: Version) -> None:
+    version.set_up()
+    version.up()
+    _await_home_page(version)
+
+
+def _kill_and_await_gateway(version: Version) -> None:
+    supervisor = processes(version.state)[0]
+    (gateway,) = (process for process in supervisor.children() if process.cmdline()[-2:] == ["-m", "gateway"])
+    gateway.kill()
+    gateway.wait(START_TIMEOUT)
+    _await_home_page(version)
+
+
+def _await_home_page(version: Version) -> None:
+    wait_until(lambda: health_check.is_ok(version.port, "/"), START_TIMEOUT, Failure("the home page does not respond"))
+
+
+def _stop(version: Version) -> None:
+    if processes(version.state):
+        version.down()
+
+
+def _remove(version: Version) -> None:
+    _stop(version)
+    for folder in (version.folder, version.state.folder):
+        if folder.exists():
+            shutil.rmtree(folder)
