@@ -15,8 +15,8 @@ from zoneinfo import ZoneInfo
 from babel import Locale
 from babel.core import get_global
 from babel.dates import format_date, format_skeleton, format_time, get_timezone_location
+from babel.messages.pofile import read_po
 
-from chassis.util.po_files import read_messages
 from gateway import city
 from gateway.city import CurrentCity
 
@@ -113,7 +113,8 @@ class Catalogue:
         every run."""
         messages: dict[str, str] = {}
         for path in sorted((_FOLDER / self.language).glob("*.po")):
-            added = read_messages(path)
+            with path.open("rb") as file:
+                added = {str(message.id): str(message.string) for message in read_po(file) if message.id}
             if duplicates := messages.keys() & added.keys():
                 keys = ", ".join(sorted(duplicates))
                 raise ValueError(f"{path.name} of {self.language} has texts that another file has, too: {keys}")
