@@ -14,12 +14,12 @@ from chassis.domain import department_codes
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.links.model import NO_LINKS, Links
-from services.cases.catalogue.paper_forms.merging import MergedForms, merge_forms
 from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
 from services.cases.catalogue.source.handling_compiler import compile_handling
 from services.cases.catalogue.source.joint_form_compiler import with_proposal
 from services.cases.catalogue.source.licence_question import add_licence_question
 from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
+from services.cases.catalogue.source.paper_form_compiler import MergedForms, merge_forms
 from services.cases.catalogue.source.question_compiler import (
     STATED_FACTS,
     company_questions,

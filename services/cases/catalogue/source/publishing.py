@@ -18,12 +18,12 @@ from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links, normalize
 from services.cases.catalogue.paper_forms import layout_store
-from services.cases.catalogue.paper_forms.merging import merge_forms
 from services.cases.catalogue.publishing import FILE, IMPORT, Published, digest, new_versions_of_files
 from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source import bundle_updates
 from services.cases.catalogue.source.compiler import Source, begins_open, compile_item, missing_to_open, split_by_region
 from services.cases.catalogue.source.file_reader import ItemFile
+from services.cases.catalogue.source.paper_form_compiler import merge_forms
 from services.cases.catalogue.source.result_links import with_family
 from services.cases.catalogue.store import NewVersion, PublishedVersion
 from services.cases.catalogue.validation import formula_checks, item_rules, rules

@@ -820,10 +820,10 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "一個事項最多有 {questions} 個問題、{documents} 份材料，請去掉表格中用不到的部分",
         "A service has at most {questions} questions and {documents} documents. Drop the parts that nobody needs",
     ),
-    "form-in-bundle": (
-        "这个事项属于“一件事”，不能加入或修改表格的问题",
-        "這個事項屬於「一件事」，不能加入或修改表格的問題",
-        "This service is part of a bundle, so the form's questions cannot be added or changed",
+    "form-other-way": (
+        "这份材料可以共享获取或告知承诺，不能同时在线填写",
+        "這份材料可以共享獲取或告知承諾，不能同時在線填寫",
+        "This document can be fetched or declared, so it cannot be filled in online as well",
     ),
     "form-automatic": (
         "这些问题会影响哪些申请能自动批准，请先在事项里关闭自动批准",

@@ -14,8 +14,8 @@ from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Problem, Source
 from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.paper_forms.layout_store import hash_layout
-from services.cases.catalogue.paper_forms.merging import count_questions
 from services.cases.catalogue.paper_forms.model import CheckedForm, Sections
+from services.cases.catalogue.source.paper_form_compiler import count_questions
 from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.source.shorthands import Questions, expand
 from services.cases.catalogue.validation.error_messages import Message, localize

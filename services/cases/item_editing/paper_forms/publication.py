@@ -12,13 +12,13 @@ from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links
-from services.cases.catalogue.paper_forms.merging import find_refusal, merge_forms
 from services.cases.catalogue.paper_forms.model import CheckedForm
 from services.cases.catalogue.paper_forms.store import Place
 from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import compile_item, split_by_region
 from services.cases.catalogue.source.file_validation import STAND_IN_LIMITS
+from services.cases.catalogue.source.paper_form_compiler import find_refusal, merge_forms
 from services.cases.catalogue.validation import item_rules
 from services.cases.catalogue.validation.automatic_rules import list_obstacles
 from services.cases.core.transaction import Transaction
@@ -40,9 +40,6 @@ def list_unfit(tx: Transaction, uses: Sequence[Use]) -> dict[Place, LanguageText
             unfit[use.place] = describe_refusal("form-long-form")
         elif refusal := find_refusal(split_by_region(sources[code])[code], use.document):
             unfit[use.place] = describe_refusal(refusal)
-        elif tx.catalogue.bundle_of(use.item):
-            # it would change the bundle's form, which its own department has not reviewed
-            unfit[use.place] = describe_refusal("form-in-bundle")
     return unfit
 
 

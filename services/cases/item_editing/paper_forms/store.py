@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Final, Literal
 
 from sqlalchemy import text
@@ -69,7 +69,7 @@ def list_drafts(
     session: Session, department: str, file: str | None = None, status: str | None = None
 ) -> dict[str, FormDraft]:
     rows = session.execute(_LIST, {"department": department, "file": file, "status": status})
-    return {row.file: FormDraft(**row._asdict() | {"review": FormReview(**row.review)}) for row in rows}
+    return {row.file: replace(FormDraft(*row), review=FormReview(**row.review)) for row in rows}
 
 
 def save(session: Session, draft: FormDraft) -> None:

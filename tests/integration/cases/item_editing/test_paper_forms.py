@@ -226,12 +226,13 @@ def test_a_bundle_outlasts_changes_of_a_part_with_a_form(city, source, file):
     city.publish_form(file)
     bundle = city.call("begin_item_draft", "养殖一件事", "511602", "bundle", actor=EDITOR)
     edit_item(city, bundle, parts=[{"item": source["code"]}, {"item": other["code"]}])
-    assert "bundle" in refusals(city.form(city.attach(other)))[other["code"]]
+    before = city.describe(bundle)
+    assert "池塘位置" not in str(before["form"])
+    city.publish_form(city.attach(other), make_proposal(pasted_documents=["照片"]))
     edit_item(city, source["code"], promised_days=1)
-    assert "池塘位置" in str(city.describe(bundle)["form"])
     city.review(file, "unpublish", SUPERVISOR)
-    assert asked(city, source) == []
-    assert "池塘位置" not in str(city.describe(bundle)["form"])
+    assert [asked(city, source), asked(city, other)] == [[], ["池塘位置"]]
+    assert city.describe(bundle)["version"] == before["version"]
 
 
 def test_the_list_has_the_most_filed_first_and_no_query_per_row(city, source, file, monkeypatch):

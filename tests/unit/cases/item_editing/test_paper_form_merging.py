@@ -4,9 +4,9 @@ import pytest
 
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.links.model import Links
-from services.cases.catalogue.paper_forms.merging import merge_forms
 from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.catalogue.source.paper_form_compiler import merge_forms
 from services.cases.catalogue.validation import item_rules
 from services.cases.item_editing.paper_forms import proposals, publication
 from tests.support.cases.paper_forms import FORM, make_guide, make_proposal
@@ -70,6 +70,7 @@ def test_two_forms_share_known_facts_but_no_other_answer():
         ({"optional": True}, "form-optional"),
         ({"for_each": "ponds"}, "form-for-each"),
         ({"filled_online": True}, "form-own-questions"),
+        ({"may_be_declared": True}, "form-other-way"),
         ({"is_form": False}, "form-material-gone"),
     ],
 )

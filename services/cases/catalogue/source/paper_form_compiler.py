@@ -59,6 +59,8 @@ def find_refusal(source: Source, document: str) -> str | None:
         return "form-own-questions"
     if written.get("source", "applicant") != "applicant" or not written.get("is_form", is_form(material_name(written))):
         return "form-material-gone"
+    if written.get("keys") or written.get("may_be_declared"):
+        return "form-other-way"
     if "for_each" in written:
         return "form-for-each"
     if written.keys() & {"only_if", "only_within", "only_any", "required_then"}:
