@@ -54,7 +54,9 @@ def list_forms(tx: Transaction, q: str = "", state: str = "", page: int = 1) -> 
 
 def list_waiting(tx: Transaction) -> dict[str, LanguageText]:
     """Return the names of the forms that the actor can approve, by their files."""
-    if tx.actor.is_case_system or not store.list_drafts(tx.session, str(tx.actor.department), status="submitted"):
+    if tx.actor.is_case_system or not tx.catalogue.blank_forms:
+        return {}
+    if not store.list_drafts(tx.session, str(tx.actor.department), status="submitted"):
         return {}
     return {blank.draft.file: blank.uses[0].name for blank in blanks.list_files(tx) if "approve" in blank.actions}
 
