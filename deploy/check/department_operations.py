@@ -39,6 +39,7 @@ OTHERS: Final = frozenset(
             "list_case_documents",
             "add_to_case",
             "read_document",
+            "print_case_form",
             "get_result",
             "download_result",
             "download_sealed_result",

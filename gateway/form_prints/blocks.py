@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final, Literal, NamedTuple, TypedDict
+from typing import Final, Literal, NamedTuple, TypedDict, final
 
 from chassis.domain.paper_forms.blank import GAP
 
@@ -24,6 +24,7 @@ class Run(NamedTuple):
     breaks_anywhere: bool = False
 
 
+@final
 class DrawnParagraph(TypedDict):
     runs: list[Run]
     size: float
@@ -42,6 +43,7 @@ class DrawnCell(TypedDict):
     blocks: list[Block]
 
 
+@final
 class DrawnTable(TypedDict):
     widths: list[float]
     heights: list[float]

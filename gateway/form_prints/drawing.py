@@ -46,7 +46,8 @@ class Drawing:
         """Blanks push text to the next page with empty lines. Our pages end elsewhere, so one such line is enough."""
         blocks: list[Block] = []
         for block in self._draw(blank.blocks, choose_width(blank)):
-            if not _is_empty(block) or block.get("starts_page") or (blocks and not _is_empty(blocks[-1])):
+            starts_page = "starts_page" in block and block["starts_page"]
+            if not _is_empty(block) or starts_page or (blocks and not _is_empty(blocks[-1])):
                 blocks.append(block)
         while blocks and _is_empty(blocks[-1]):
             blocks.pop()
@@ -113,4 +114,4 @@ class Drawing:
 
 
 def _is_empty(block: Block) -> bool:
-    return block.get("runs") == []
+    return "runs" in block and not block["runs"]

@@ -68,17 +68,20 @@ def template_data(printout: Printout, translate: Catalogue) -> dict[str, Any]:
     }
 
 
-def _list_applicant_places(layout: Layout) -> list[Signature]:
+def _list_applicant_places(printout: Printout, layout: Layout) -> list[Signature]:
+    given = {(answer.key.question, choice) for answer in printout.answers for choice in (None, *answer.chosen)}
+    answered = {slot.span.paragraph for slot in layout.slots if (slot.question, slot.choice) in given}
     return [
         signature
         for signature in layout.signatures
         if signature.signer == "applicant" and signature.span.paragraph not in layout.omitted
+        if not signature.conditional_part or answered.intersection(signature.conditional_part)
     ]
 
 
 def _list_marks(printout: Printout, layout: Layout, translate: Catalogue) -> Iterator[Mark]:
     if printout.confirmation and printout.confirmation.is_by_applicant:
-        for signature in _list_applicant_places(layout):
+        for signature in _list_applicant_places(printout, layout):
             yield Mark(signature.span, Run("confirmation", "\n".join(printout.confirmation.lines)))
             if signature.date:
                 yield Mark(signature.date, Run("answer", translate.day(printout.day.isoformat())))
@@ -100,7 +103,7 @@ def _list_rows(answers: Iterable[PrintedAnswer], translate: Catalogue) -> Iterat
 
 
 def _list_closing(printout: Printout, layout: Layout, translate: Catalogue) -> Iterator[Iterable[Run]]:
-    has_place = bool(_list_applicant_places(layout))
+    has_place = bool(_list_applicant_places(printout, layout))
     confirmation = printout.confirmation
     if printout.statement and not _has_text(layout, printout.statement):
         yield [Run("text", printout.statement)]

@@ -1917,6 +1917,11 @@ class Api(Caller):
         """Download a file. The response is 409 until the file has been checked."""
         return self.download(f"/documents/{_part(file)}", query={"purpose": purpose})
 
+    def print_case_form(self, number: str, document: str, *, purpose: str | None = None) -> bytes:
+        """Download a document that is `filled_online`, with the current answers of a case. If they were confirmed,
+        it says by whom and when."""
+        return self.download(f"/cases/{_part(number)}/forms/{_part(document)}/print", query={"purpose": purpose})
+
     def list_evidence(self, number: str, *, purpose: str | None = None) -> Iterator[CheckedEvidence]:
         """List the evidence that was requested for a case, and the evidence that can be requested with the
         applicant's consent. The applicant can see in their access log if anybody else has read it."""

@@ -42,6 +42,8 @@ class Signature(Model):
     date: Span | None = None
     signer: Signer | None = None
     """Only an editor sets it. A layout is not published while one is missing."""
+    conditional_part: tuple[int, ...] = ()
+    """The paragraphs of its part, if that has a condition. Without an answer in them, nobody has confirmed the part."""
 
 
 class Layout(Model):

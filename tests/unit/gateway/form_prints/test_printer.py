@@ -167,6 +167,17 @@ def test_a_confirmation_at_the_end_of_a_line_stays_beside_its_label(room: str) -
     assert abs(letters["在"].bottom - letters["主"].bottom) < 5
 
 
+@pytest.mark.parametrize(("trade", "is_placed"), [("餐饮", True), ("修理", False)])
+def test_no_confirmation_stands_under_a_part_that_does_not_apply(trade: str, is_placed: bool) -> None:
+    layout = LAYOUT.model_dump()
+    layout["signatures"][0]["conditional_part"] = (4, 11)
+    item = build_form({})["item"] | {"example": {"trades": [trade]}}
+    text = print_text(describe_sample(PaperFormSample(description=item, document="application", layout=layout)))
+
+    assert ("申请人签字：在线确认" in text) is is_placed
+    assert text.count("在线确认") == 1
+
+
 def test_a_sample_shows_where_the_confirmation_will_stand() -> None:
     sample = PaperFormSample(description=build_form({})["item"], document="application", layout=LAYOUT.model_dump())
     assert "申请人签字：在线确认：样张" in print_text(describe_sample(sample))
