@@ -286,8 +286,8 @@ routes:
   # nobody here stands at a kiosk: `tests/e2e/channels/test_kiosk_filing.py` has who does
   GET /kiosk/sent/{number}: {names: case, may: ""}
   POST /kiosk/cases/{number}/correct/questions: {names: case-to-correct, may: ""}
-  POST /kiosk/cases/{number}/forms/{document}/print: {names: case, may: ""}
-  POST /kiosk/drafts/{draft}/forms/{document}/print: {names: draft, may: ""}
+  POST /kiosk/print/cases/{number}/{document}: {names: case, may: ""}
+  POST /kiosk/print/drafts/{draft}/{document}: {names: draft, may: ""}
   POST /kiosk/print/results/{number}: {names: result, may: ""}
   POST /kiosk/print/receipts/{number}: {names: case, may: ""}
 
@@ -509,6 +509,8 @@ leads-back:
   - GET /cases/{number}/correct/move-document
   - GET /cases/{number}/move-document
   - GET /kiosk/cases/{number}/correct/questions
+  - GET /kiosk/print/cases/{number}/{document}
+  - GET /kiosk/print/drafts/{draft}/{document}
   - GET /kiosk/print/results/{number}
   - GET /kiosk/print/receipts/{number}
   - GET /cases/{number}/result/revocation

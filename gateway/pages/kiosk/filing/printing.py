@@ -78,25 +78,34 @@ async def print_receipt_of(page: ThisPage, number: str) -> Response:
 
 
 @forms.get("/drafts/{draft:code}/forms/{document:code}/print")
-@forms.post("/drafts/{draft:code}/forms/{document:code}/print")
-async def print_draft_form(page: ThisPage, draft: str, document: str) -> Response:
-    form = await page.call(cases.get_draft_print, draft, document)
-    return await _print_form(page, form, f"{page.channel.base}/drafts/{draft}")
+async def offer_draft_form(page: ThisPage, draft: str, document: str) -> Response:
+    return _offer_form(page, await page.call(cases.get_draft_print, draft, document), f"drafts/{draft}")
 
 
 @forms.get("/cases/{number:code}/forms/{document:code}/print")
-@forms.post("/cases/{number:code}/forms/{document:code}/print")
-async def print_case_form(page: ThisPage, number: str, document: str) -> Response:
-    form = await page.call(cases.get_case_print, number, document)
-    return await _print_form(page, form, f"{page.channel.base}/cases/{number}")
+async def offer_case_form(page: ThisPage, number: str, document: str) -> Response:
+    return _offer_form(page, await page.call(cases.get_case_print, number, document), f"cases/{number}")
 
 
-async def _print_form(page: Page, form: FormPrint, return_url: str) -> Response:
-    if page.request.method != "POST":
-        name = get_document(form).name
-        return page.render("kiosk/print_form.html", name=name, url=page.request.url.path, return_url=return_url)
+@router.post("/drafts/{draft:code}/{document:code}")
+async def print_draft_form(page: ThisPage, draft: str, document: str) -> Response:
     await page.form()
-    return _printing(page, await get_printer(page.request).draw_pages(form), return_url=return_url)
+    return await _print_form(page, await page.call(cases.get_draft_print, draft, document), f"drafts/{draft}")
+
+
+@router.post("/cases/{number:code}/{document:code}")
+async def print_case_form(page: ThisPage, number: str, document: str) -> Response:
+    await page.form()
+    return await _print_form(page, await page.call(cases.get_case_print, number, document), f"cases/{number}")
+
+
+def _offer_form(page: Page, form: FormPrint, owner: str) -> Response:
+    return page.render("kiosk/print_form.html", document=get_document(form), owner=owner)
+
+
+async def _print_form(page: Page, form: FormPrint, owner: str) -> Response:
+    sheets = await get_printer(page.request).draw_pages(form)
+    return _printing(page, sheets, return_url=f"{page.channel.base}/{owner}")
 
 
 def _receipt(page: Page, file: CaseFile) -> dict[str, Any]:
@@ -151,7 +160,9 @@ def _data_url(sheet: bytes) -> str:
 
 @router.get("/results/{number:code}")
 @router.get("/receipts/{number:code}")
-async def return_to_list(page: ThisPage, number: str) -> Response:
+@router.get("/drafts/{draft:code}/{document:code}")
+@router.get("/cases/{number:code}/{document:code}")
+async def return_to_list(page: ThisPage) -> Response:
     """Redirect to the list of things to print. This URL is only meant for POST requests. Browsers also open it with GET
     if somebody reloads the page that prints. Because of the redirect, nothing is printed twice."""
     return RedirectResponse(f"{page.channel.base}/print", 303)

@@ -76,8 +76,13 @@ def make_layout(proposal: Proposal) -> Layout:
     dropped = _list_paragraphs(proposal, "dropped")
     empty = dropped | _list_paragraphs(proposal, "office")
     slots = [slot for slot in proposal.layout.slots if slot.question in asked and slot.span.paragraph not in empty]
+    conditional = {number: part.paragraphs for part in proposal.parts if part.condition for number in part.paragraphs}
+    signatures = [
+        signature.model_copy(update={"conditional_part": conditional.get(signature.span.paragraph, ())})
+        for signature in _list_signatures(proposal)
+    ]
     return proposal.layout.model_copy(
-        update={"slots": tuple(slots), "signatures": (*_list_signatures(proposal),), "omitted": (*sorted(dropped),)}
+        update={"slots": tuple(slots), "signatures": tuple(signatures), "omitted": (*sorted(dropped),)}
     )
 
 

@@ -115,3 +115,10 @@ def test_an_unfinished_question_is_saved_with_its_problem(wrong):
 def test_a_malformed_proposal_is_refused(wrong):
     with pytest.raises(InvalidInput):
         proposals.require_savable(make_proposal() | wrong)
+
+
+def test_the_layout_says_which_signatures_depend_on_a_condition():
+    written = make_proposal({"is_new": {"title": "是否新建", "kind": "yes-no"}}, seal="applicant", opinion="applicant")
+    written["parts"][1]["condition"] = {"is_new": True}
+    layout = proposals.make_layout(proposals.require_savable(written))
+    assert [signature.conditional_part for signature in layout.signatures] == [(), (2, 3)]
