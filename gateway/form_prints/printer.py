@@ -29,6 +29,11 @@ T = TypeVar("T")
 
 PDF: Final = "application/pdf"
 LANGUAGE: Final = "zh-Hans"
+_IN_OWN_NAME: Final = {
+    "applicant": "form-print.by-applicant",
+    "agent": "form-print.by-agent",
+    "member": "form-print.by-member",
+}
 _thread: Final = ThreadPoolExecutor(1, thread_name_prefix="form-prints")
 """A form with 200 rows takes seconds, so it stays out of the thread in which certificates are printed."""
 
@@ -88,7 +93,7 @@ class FormPrinter:
         is_by_applicant = form["is_confirmed_by_applicant"]
         name = confirmation["name"] or t("form-print.no-name")
         if not is_by_applicant:
-            name = t(f"form-print.by-{confirmation['capacity']}", name=name)
+            name = t(_IN_OWN_NAME[confirmation["capacity"]], name=name)
         lines = [
             t("form-print.confirmed", name=name),
             t.moment(confirmation["at"], self.zone),
