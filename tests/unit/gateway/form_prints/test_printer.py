@@ -181,6 +181,7 @@ def test_no_confirmation_stands_under_a_part_that_does_not_apply(trade: str, is_
 def test_a_sample_shows_where_the_confirmation_will_stand() -> None:
     sample = PaperFormSample(description=build_form({})["item"], document="application", layout=LAYOUT.model_dump())
     assert "申请人签字：在线确认：样张" in print_text(describe_sample(sample))
+    assert describe_sample(sample)["answers"]["staff"][0]["post"] == "岗位"
 
     sample["description"]["documents"][0]["signed_on_paper"] = True
     assert "在线确认" not in print_text(describe_sample(sample))
