@@ -12,6 +12,7 @@ from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
 from gateway.problems import describe_error
+from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import require_saving
@@ -88,5 +89,8 @@ async def _list_files(page: Page, code: str) -> list[tuple[PaperFormRow, FormSer
         found = await page.call_as_oneself(cases.list_paper_forms, code)
     except NotPermitted:
         # an operator only attaches files
+        return []
+    except UnknownMethod:
+        # Version skew with 0.6: it makes no questions of blanks.
         return []
     return [(form, service) for form in found["items"] for service in form["services"] if service["item"] == code]

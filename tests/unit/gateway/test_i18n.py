@@ -131,6 +131,7 @@ KEY_PREFIXES = (
     "doubt.", "receipt.handed-", "collection.", "item-collection.", "result.on-paper-",
     "editor.if-", "editor.or-",
     *(f"online-forms.{family}-" for family in ("done", "make", "signer", "state", "use")),
+    "form-doubt.", "online-form.by-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
     *(f"sheet-{family}." for family in ("doubt", "fault", "marked", "option", "reason", "unit")),
