@@ -65,7 +65,7 @@ class FormPrinter:
         layout = Layout.model_validate(form["layout"]) if form["layout"] else None
         foreign = _list_foreign_questions(form, layout)
         answers = self.list_answers(form["item"], form["answers"], t)
-        footer = [t.pick(document.name), form["number"]]
+        footer = [t.pick(document.name), form["number"], t("online-form.check-code", code=form["check_code"])]
         if confirmation := form["confirmation"]:
             at = datetime.fromisoformat(confirmation["at"])
             statement = confirmation["statement"]

@@ -22,6 +22,7 @@ def describe_sample(sample: PaperFormSample) -> FormPrint:
         document=sample["document"],
         layout=sample["layout"],
         answers=_name_answers(Form.of(sample["description"]).questions, sample["description"]["example"]),
+        check_code=mark,
         is_masked=False,
         number=mark,
         confirmation=None,
@@ -37,7 +38,6 @@ def describe_sample(sample: PaperFormSample) -> FormPrint:
             capacity="applicant",
             assurance=0,
             statement=document.statement,
-            digest="",
             is_current=True,
         )
     return form

@@ -1239,8 +1239,6 @@ class FormConfirmation(TypedDict):
     capacity: Literal["applicant", "agent", "member"]
     assurance: int
     statement: LanguageText
-    digest: str
-    """the SHA-256 of the item's code, its version and the answers"""
     is_current: bool
     """false once the answers have changed"""
 
@@ -1250,6 +1248,8 @@ class OnlineForm(TypedDict):
     statement: LanguageText
     may_confirm: bool
     """whether the reader's confirmation replaces the upload. Otherwise its print must be signed"""
+    check_code: str
+    """stands at the foot of every print of the current answers"""
     confirmation: FormConfirmation | None
     """of the current answers"""
 

@@ -47,8 +47,9 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
         ge=1,
         le=3,
         description=(
-            "the level of assurance that people need to [confirm a form online](docs/editors/forms.md#forms-that-are-"
-            "filled-in-online). Below it, they print and sign it"
+            "the level of assurance that people need to "
+            "[confirm a form online](docs/editors/forms.md#forms-that-are-filled-in-online). "
+            "Below it, they print and sign it"
         ),
     )
     answer_days: int = Field(

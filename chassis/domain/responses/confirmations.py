@@ -21,8 +21,6 @@ class ConfirmationView(TypedDict):
     capacity: Capacity
     assurance: int
     statement: LanguageText
-    digest: str
-    """the SHA-256 of the item's code, its version and the answers"""
     is_current: bool
     """false once the answers have changed"""
 
@@ -34,5 +32,7 @@ class OnlineFormView(TypedDict):
     statement: LanguageText
     may_confirm: bool
     """whether the reader's confirmation replaces the upload. Otherwise its print must be signed"""
+    check_code: str
+    """stands at the foot of every print of the current answers"""
     confirmation: ConfirmationView | None
     """of the current answers"""

@@ -11,6 +11,7 @@ class FormPrint(TypedDict):
     document: str
     layout: dict[str, Any] | None
     answers: dict[str, Any]
+    check_code: str
     is_masked: bool
     number: str | None
     """of the case; a draft has none"""

@@ -25,6 +25,7 @@ class OnlineForm:
     may_confirm: bool
     is_required: bool
     is_due: bool
+    check_code: str
     confirmation: ConfirmationView | None
     fault: str
 
@@ -48,6 +49,7 @@ def describe_forms(
                 may_confirm=view["may_confirm"],
                 is_required=document.is_required,
                 is_due=document.code in (*found["missing"], *found["may_follow"]),
+                check_code=view["check_code"],
                 confirmation=view["confirmation"],
                 fault=translate("online-form.tick") if view["may_confirm"] and document.code in (errors or ()) else "",
             )

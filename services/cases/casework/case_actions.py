@@ -35,7 +35,7 @@ from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling import licence_correction
-from services.cases.documents.requirements import correction_effects, outstanding_requests
+from services.cases.documents.requirements import confirming, correction_effects, outstanding_requests
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import (
@@ -191,9 +191,9 @@ def _confirm_again(tx: Transaction, change: Change, ticked: Sequence[str]) -> No
     outdated = change.details.get(correction_history.OUTDATED_FORMS, ())
     if not (outdated or ticked):
         return
-    due = confirmations.confirm(tx, change.case, ticked)
+    due = confirming.confirm(tx, change.case, ticked)
     if unconfirmed := [code for code in due if code in outdated]:
-        raise InvalidInput(confirmations.list_unconfirmed_errors(unconfirmed))
+        raise InvalidInput(confirming.list_unconfirmed_errors(unconfirmed))
 
 
 def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> dict[str, Any]:

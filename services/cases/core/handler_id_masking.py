@@ -21,6 +21,10 @@ _SHOWN: Final = {ID_NUMBER: 4, **dict.fromkeys(HOME_ADDRESSES, 0)}
 def masked_fields(tx: Transaction, item: ServiceItem) -> MaskedFields:
     if not (tx.actor.is_company and tx.actor.speaks_for_applicant):
         return {}
+    return list_maskable(item)
+
+
+def list_maskable(item: ServiceItem) -> MaskedFields:
     facts = {name: question.schema.get(MARK) for name, question in item.form.questions.items()}
     return {name: _SHOWN[fact] for name, fact in facts.items() if fact in _SHOWN}
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from chassis.db.database import Session
 from chassis.util import clock
 from services.cases.documents.attachments.service import AttachmentEntrypoints
-from services.cases.documents.confirmations.service import ConfirmationEntrypoints
 from services.cases.documents.declarations.service import DeclarationEntrypoints
 from services.cases.documents.evidence.service import EvidenceEntrypoints
 from services.cases.documents.evidence_sources import store as sources
 from services.cases.documents.prefilling.service import PrefillingEntrypoints
 from services.cases.documents.registries.metrics import registry_question_oldest_seconds
+from services.cases.documents.requirements.service import ConfirmationEntrypoints
 from services.cases.documents.results import official_seal_metrics as result_metrics
 from services.cases.documents.results.service import ResultEntrypoints
 

@@ -13,9 +13,8 @@ from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences import store as absences
 from services.cases.documents.attachments import commands as attachments
-from services.cases.documents.confirmations import commands as confirmations
 from services.cases.documents.evidence.domain import ASKED
-from services.cases.documents.requirements import loaders, ways
+from services.cases.documents.requirements import confirming, loaders, ways
 from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.ways import Facts, always
 from services.cases.filing.drafts import commands as drafts
@@ -89,7 +88,7 @@ class NewApplication:
         )
         unconfirmed = []
         if ticked is not None:
-            unconfirmed = confirmations.confirm(tx, self.cases[self.filing.item.code], ticked)
+            unconfirmed = confirming.confirm(tx, self.cases[self.filing.item.code], ticked)
         # A clerk has the documents on paper.
         if self.filing.by.channel != COUNTER:
             owner = self.joint or self._first_number
@@ -113,4 +112,4 @@ def require_uploads(tx: Transaction, filing: Filing) -> None:
 def _require_none(missing: Sequence[str], unconfirmed: Sequence[str] = ()) -> None:
     errors = [field_error(f"/documents/{code}", "document", code) for code in missing if code not in unconfirmed]
     if errors or unconfirmed:
-        raise InvalidInput(errors + confirmations.list_unconfirmed_errors(unconfirmed))
+        raise InvalidInput(errors + confirming.list_unconfirmed_errors(unconfirmed))

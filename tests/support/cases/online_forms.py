@@ -11,7 +11,7 @@ STATEMENT = "本人承诺<以上>内容真实有效。"
 UNANSWERED = {"employer": None, "reason": None}
 
 
-def make_item(code, form=None, **keys):
+def make_source(code, form=None, **keys):
     document = {"name": "申领表", "filled_online": True, "statement": STATEMENT, "questions": list(UNANSWERED)}
     source = {
         "code": code,
@@ -23,7 +23,11 @@ def make_item(code, form=None, **keys):
         "asks": {"情况": {"employer": "原单位", "reason": "失业原因"}},
         "documents": {FORM: document | (form or {})},
     }
-    return ServiceItem(compile_source(source | keys, online=True)[0] | {"version": 1})
+    return source | keys
+
+
+def make_item(code, form=None, **keys):
+    return ServiceItem(compile_source(make_source(code, form, **keys), online=True)[0] | {"version": 1})
 
 
 class FormDriver(Hall):

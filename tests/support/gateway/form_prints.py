@@ -101,6 +101,7 @@ def build_form(
         is_masked=False,
         number=None,
         confirmation=None,
+        check_code="123456",
         is_confirmed_by_applicant=False,
     )
 

@@ -13,7 +13,6 @@ from services.cases.documents.attachments import (
 )
 from services.cases.documents.attachments import commands as attachment_commands
 from services.cases.documents.attachments import queries as attachment_queries
-from services.cases.documents.confirmations import prints
 
 
 class AttachmentEntrypoints(CasesBase):
@@ -21,7 +20,6 @@ class AttachmentEntrypoints(CasesBase):
     get_upload = rpc_of_filer(attachment_queries.get_upload)
     receive_part = rpc_of_filer(attachment_commands.receive_part)
     get_attachment = rpc_of_filer(attachment_queries.get_attachment)
-    get_case_print = rpc_of_filer(prints.get_case_print)
     delete_attachment = rpc_of_filer(attachment_commands.delete_attachment)
     get_attachment_for = rpc_in_transaction(move_file.get_attachment_for)
     move_attachment = rpc_in_transaction(move_file.move_attachment)

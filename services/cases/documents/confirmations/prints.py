@@ -17,7 +17,7 @@ from services.cases.core import access_log, handler_id_masking
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.confirmations import store
-from services.cases.documents.confirmations.record import Confirmation, find_confirmation, hash_answers
+from services.cases.documents.confirmations.record import Confirmation, find_confirmation, hash_answers, make_check_code
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -41,7 +41,9 @@ def describe_case_print(
     tx: Transaction, case: Case, document: str, answers: Mapping[str, Any], confirmation: Confirmation | None
 ) -> FormPrint:
     item = tx.item(case.item, case.item_version)
-    printed = describe_print(tx, item, document, answers, handler_id_masking.masked_fields(tx, item))
+    printed = describe_print(
+        tx, item, document, answers, handler_id_masking.masked_fields(tx, item), applicant=case.applicant
+    )
     printed["number"] = case.number
     if confirmation and confirmation.digest == hash_answers(case, answers):
         printed["confirmation"] = confirmation.view()
@@ -55,6 +57,8 @@ def describe_print(
     document: str,
     answers: Mapping[str, Any],
     masked: handler_id_masking.MaskedFields,
+    *,
+    applicant: str,
 ) -> FormPrint:
     """Raise `NotFound` unless these answers ask for the document, and it is filled in online."""
     form = _require_online_form(item, document, answers)
@@ -64,6 +68,7 @@ def describe_print(
         "document": document,
         "layout": load_layout(tx.session, form.layout) if form.layout else None,
         "answers": shown,
+        "check_code": make_check_code(item, applicant, answers),
         "is_masked": shown != answers,
         "number": None,
         "confirmation": None,

@@ -11,8 +11,11 @@ from typing import Any
 
 from chassis.domain.responses.confirmations import Capacity, ConfirmationView
 from chassis.util.timestamps import time_view
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import Actor, is_company
 from onehall.contracts.questions import Document
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import handler_id_masking
+from services.cases.rules import validation
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import COUNTER
@@ -45,7 +48,6 @@ class Confirmation:
             "capacity": self.capacity,
             "assurance": self.assurance,
             "statement": self.statement,
-            "digest": self.digest,
             "is_current": self.is_current,
         }
 
@@ -67,18 +69,24 @@ def add_statement(described: dict[str, Any]) -> dict[str, Any]:
 
 
 def hash_answers(case: Case, answers: Mapping[str, Any]) -> str:
-    content = [case.item, case.item_version, answers]
+    """No view has this hash, because a reader could work out a masked answer from it."""
+    return _hash([case.item, case.item_version, answers])
+
+
+def make_check_code(item: ServiceItem, applicant: str, answers: Mapping[str, Any]) -> str:
+    """Return the digits by which people tell a print of these answers from an older one. A draft and its case have the
+    same. They do not cover what a company's members cannot read."""
+    filed = validation.as_filed(item.form.asked(answers), item.validator)
+    if is_company(applicant):
+        filed = handler_id_masking.mask(handler_id_masking.list_maskable(item), filed)
+    return f"{int(_hash([item.code, filed]), 16) % 10**6:06}"
+
+
+def find_confirmation(confirmations: Sequence[Confirmation], document: str) -> Confirmation | None:
+    """Return the confirmation of the current answers."""
+    return next((given for given in confirmations if given.document == document and given.is_current), None)
+
+
+def _hash(content: object) -> str:
     canonical = json.dumps(content, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     return hashlib.sha256(canonical.encode()).hexdigest()
-
-
-def find_confirmation(
-    confirmations: Sequence[Confirmation], document: str, *, since: int = 1, before: int | None = None
-) -> Confirmation | None:
-    """Return the last confirmation of one version of the answers. `since` is the entry of the history that has made
-    this version, and `before` the one that has replaced it."""
-    for confirmation in reversed(confirmations):
-        is_of_version = confirmation.is_current if before is None else since <= confirmation.sequence < before
-        if confirmation.document == document and is_of_version:
-            return confirmation
-    return None

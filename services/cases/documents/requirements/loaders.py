@@ -17,7 +17,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.access import is_visible
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.documents.confirmations import store as confirmations
-from services.cases.documents.confirmations.record import find_capacity
+from services.cases.documents.confirmations.record import find_capacity, make_check_code
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.source_lookup import list_linked_types
@@ -144,7 +144,8 @@ def add_online_forms(tx: Transaction, case: Case, answers: Mapping[str, Any], fa
     ]
     is_own = tx.actor.subject == case.applicant and case.status in OPEN
     may_confirm = is_own and find_capacity(tx.actor, tx.confirmation_assurance) is not None
-    return replace(facts, confirmations=given, fillable=fillable, may_confirm=may_confirm)
+    check_code = make_check_code(item, case.applicant, answers)
+    return replace(facts, confirmations=given, check_code=check_code, fillable=fillable, may_confirm=may_confirm)
 
 
 def load_for_case(tx: Transaction, case: Case, *, is_for_applicant: bool = False) -> Checklist:

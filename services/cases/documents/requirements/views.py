@@ -58,6 +58,7 @@ def _describe_form(checklist: Checklist, line: Line) -> OnlineFormView:
         "document": line.code,
         "statement": line.document.statement,
         "may_confirm": line.code in checklist.confirmable,
+        "check_code": checklist.facts.check_code,
         "confirmation": confirmation.view() if confirmation and line.has(Category.CONFIRMED) else None,
     }
 

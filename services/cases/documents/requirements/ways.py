@@ -67,6 +67,7 @@ class Facts:
     confirmations: Sequence[Confirmation] = ()
     fillable: Collection[str] = ()
     """The forms whose content are the answers."""
+    check_code: str = ""
     may_confirm: bool = False
     """Whether the reader's confirmation would count."""
     is_filed: bool = True

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from chassis.domain.responses.documents import DocumentsView, OfferView
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
-from services.cases.documents.confirmations.record import find_capacity
+from services.cases.documents.confirmations.record import find_capacity, make_check_code
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements import loaders
@@ -79,6 +79,8 @@ def _describe(tx: Transaction, draft: Draft, evidence: Mapping[str, str]) -> loa
         may_confirm=find_capacity(tx.actor, tx.confirmation_assurance) is not None,
         is_filed=False,
     )
+    if item.online_forms:
+        facts = replace(facts, check_code=make_check_code(item, draft.applicant, answers))
     parts = [tx.catalogue.get(part.item) for part in item.parts if part.item in tx.catalogue]
     if any(part.handling == "visit" for part in parts):
         facts = replace(facts, visit=Visit.DUE)

@@ -15,6 +15,6 @@ def get_draft_print(tx: Transaction, draft_id: str, document: str) -> FormPrint:
     draft = load_draft(tx, draft_id)
     item = tx.item(draft.item, draft.item_version)
     masked = member_answers.list_masked_fields(tx, draft)
-    printed = describe_print(tx, item, document, item.form.asked(draft.form), masked)
+    printed = describe_print(tx, item, document, item.form.asked(draft.form), masked, applicant=draft.applicant)
     access_log.log_personal_data_access(tx, draft.applicant, access.DOCUMENT)
     return printed

@@ -218,3 +218,13 @@ def test_such_a_client_erases_no_answers_and_uploads_what_it_cannot_confirm(city
 def test_guide_and_booking_agree_on_what_to_prepare(city, item, bring, words):
     assert city.do(load_for_item, city.describe(item), city.sub, ()).lines[0].bring == bring
     assert words in city.client.get(f"/items/{item}").text
+
+
+def test_the_officer_tells_an_outdated_print_by_its_check_code(city):
+    draft = city.begin("signed", **city.example())
+    outdated = city.call("get_draft_print", draft, FORM)["check_code"]
+    city.call("save_draft", draft, None, {"reason": "裁员"}, None)
+    current = city.call("get_draft_print", draft, FORM)["check_code"]
+    city.upload({"draft": draft}, FORM)
+    (form,) = city.read_case(city.call("submit_draft", draft)["number"])["documents"]["forms"]
+    assert form["check_code"] == current != outdated

@@ -10,7 +10,7 @@ from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.validation import item_rules, joint_items
 from services.cases.core.grounds.domain import Check
-from services.cases.documents.confirmations.record import find_capacity
+from services.cases.documents.confirmations.record import find_capacity, make_check_code
 from services.cases.documents.requirements import checklist, ways
 from services.cases.filing.application_payload import Application
 from services.cases.filing.automatic.requirements import check_application, list_proofs
@@ -52,3 +52,10 @@ def test_in_a_bundle_the_form_stays_an_upload_and_its_questions_are_not_asked():
     filing = prepare(catalogue, Actor("ann", "web", acr=2), Application("both", bundle["example"]))
     lines = checklist.build(filing.description, {}, ways.Facts(is_filed=False)).lines
     assert [line.bring for line in lines] == ["bring", "bring"]
+
+
+def test_the_check_code_tells_colleagues_nothing_about_a_masked_number():
+    item = make_item("online")
+    forms = [{"id_number": f"{start}199001011234"} for start in ("511602", "110101")]
+    assert len({make_check_code(item, "company:1", form) for form in forms}) == 1
+    assert len({make_check_code(item, "ann", form) for form in forms}) == 2
