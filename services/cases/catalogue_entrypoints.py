@@ -19,7 +19,7 @@ from services.cases.city.cross_region import issuing_authority
 from services.cases.city.cross_region.contacts import contacts_of
 from services.cases.core.base import CasesBase
 from services.cases.documents.applicant_identity import requirement
-from services.cases.documents.confirmations.record import add_statement
+from services.cases.documents.confirmations.record import describe_for_clients
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.evidence.linked_documents import list_linked, list_spared
@@ -128,7 +128,7 @@ class CatalogueEntrypoints(CasesBase):
             with self.transaction() as tx:
                 described = described | {"spared": list_spared(tx, item)}
         if item.online_forms:
-            described = described | {"documents": [add_statement(entry) for entry in described["documents"]]}
+            described = described | {"documents": [describe_for_clients(entry) for entry in described["documents"]]}
         if unprovided := list_unprovided(item, catalogue):
             described = described | {"unprovided": [document.code for document in unprovided]}
         return declaration_rules.described(described) | {

@@ -62,10 +62,12 @@ def find_capacity(actor: Actor, assurance: int) -> Capacity | None:
     return "agent" if actor.is_for_another else "applicant"
 
 
-def add_statement(described: dict[str, Any]) -> dict[str, Any]:
-    """API clients must show the words, also if they are the default ones."""
+def describe_for_clients(described: dict[str, Any]) -> dict[str, Any]:
+    """Spell out what the mark implies: the default statement, and that the form cannot be stated as absent."""
     document = Document.of(described)
-    return described | {"statement": document.statement} if document.is_filled_online else described
+    if not document.is_filled_online:
+        return described
+    return described | {"statement": document.statement, "may_be_absent": document.may_be_absent}
 
 
 def hash_answers(case: Case, answers: Mapping[str, Any]) -> str:

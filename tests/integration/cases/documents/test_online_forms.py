@@ -163,7 +163,7 @@ def test_a_correction_asks_for_the_signed_print_again(city, is_seen):
     city.act(number, "accept")
     city.request_answer(number)
     city.upload({"number": number}, FORM)
-    city.correct(number, city.example(reason="裁员"))
+    city.correct(number, city.example(reason="裁员"), at_counter(city) if is_seen else None, seen=[])
     assert list_missing(city, number) == [FORM]
     assert "签字后上传" in city.client.get(f"/cases/{number}").text
     city.act(number, "request_correction", missing=[{"document": FORM}])
