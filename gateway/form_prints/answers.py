@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from onehall.contracts.questions.unit_conversion import CURRENCIES
@@ -12,6 +12,10 @@ from onehall.contracts.questions.unit_conversion import CURRENCIES
 _UNIT: Final = rf"[百千]?[万亿]?(?:{'|'.join(CURRENCIES)}|[平立]方米|公顷|亩|吨|公斤|公里|米)|[万亿%‰]"
 _LEADING_UNIT: Final = re.compile(_UNIT)
 _QUANTITY: Final = re.compile(rf"(.*\d) ?({_UNIT})?", re.DOTALL)
+_ANY_UNIT: Final = re.compile(rf"{_UNIT}|[厘毫千]米|平方公里|千?克|斤|毫?升|[千兆]?瓦|个?月|[年周天]|小时")
+"""Also those that are ordinary words, and so count only beside a number that has a unit."""
+_UNIT_IN_LABEL: Final = re.compile(rf"\((?:单位:)?(?:人民币)?({_ANY_UNIT.pattern})(?:人民币)?\)[: ]*$")
+_NUMBER: Final = re.compile(r"-?[\d,.]+")
 
 
 class AnswerKey(NamedTuple):
@@ -31,12 +35,18 @@ class PrintedAnswer:
     chosen: tuple[str | bool, ...] = ()
     row_title: str = ""
 
-    def fit_unit(self, following: str) -> str | None:
+    def fit_unit(self, following: str, preceding: str = "") -> str | None:
         """Return the text to print before `following`, or None if the blank's unit would change its meaning."""
+        if not self.unit and _NUMBER.fullmatch(self.text):
+            if asked := _UNIT_IN_LABEL.search(_normalise(self.label)):
+                return replace(self, text=f"{self.text} {asked[1]}", unit=asked[1]).fit_unit(following)
+            labelled = _UNIT_IN_LABEL.search(_normalise(preceding))
+            if labelled and not self._names_unit(labelled[1]):
+                return None
         following = _normalise(following).lstrip(" _(").removeprefix("单位:").removeprefix("人民币")
         if self.unit and following.startswith(_normalise(self.unit)):
             return self.text.removesuffix(self.unit).rstrip()
-        printed = _LEADING_UNIT.match(following)
+        printed = (_ANY_UNIT if self.unit else _LEADING_UNIT).match(following)
         if printed is None:
             return self.text
         if self.unit:
@@ -45,9 +55,12 @@ class PrintedAnswer:
         if quantity is None:
             return self.text
         number, typed_unit = quantity.groups()
-        if typed_unit == printed[0] or (not typed_unit and printed[0] in _normalise(self.label)):
+        if typed_unit == printed[0] or (not typed_unit and self._names_unit(printed[0])):
             return number
         return None
+
+    def _names_unit(self, unit: str) -> bool:
+        return unit in _ANY_UNIT.findall(_normalise(self.label))
 
 
 def is_unit(text: str) -> bool:

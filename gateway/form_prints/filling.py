@@ -42,6 +42,11 @@ class Filler:
             for paragraph, following in pairwise(iter_paragraphs(layout.blank.blocks))
             if following.id not in self._places and is_unit(following.text)
         }
+        self._labels = {
+            paragraph.id: preceding.text
+            for preceding, paragraph in pairwise(iter_paragraphs(layout.blank.blocks))
+            if preceding.id not in self._places
+        }
         self._written: set[AnswerKey] = set()
         self._referred: set[AnswerKey] = set()
         self._ticked: defaultdict[AnswerKey, set[str | bool]] = defaultdict(set)
@@ -76,7 +81,9 @@ class Filler:
         if place.choice is not None:
             return self._tick(key, place.choice)
         following = paragraph.text[place.span.end :].strip() or self._units.get(paragraph.id, "")
-        text = self._write(key, following, ems)
+        # the cell before a row is the heading of another column
+        label = self._labels.get(paragraph.id, "") if place.row is None else ""
+        text = self._write(key, paragraph.text[: place.span.start].strip() or label, following, ems)
         if not text:
             return None
         is_underlined = GAP in paragraph.text[place.span.start : place.span.end]
@@ -88,10 +95,10 @@ class Filler:
         self._ticked[key].add(choice)
         return Run("tick", TICKED)
 
-    def _write(self, key: AnswerKey, following: str, ems: float) -> str:
+    def _write(self, key: AnswerKey, preceding: str, following: str, ems: float) -> str:
         if key in self._answers:
             keys = [key]
-            text = self._answers[key].fit_unit(following)
+            text = self._answers[key].fit_unit(following, preceding)
         else:
             keys = _list_ends(key)
             start, end = (self._answers[end].text if end in self._answers else "" for end in keys)

@@ -29,6 +29,8 @@ class FormService(TypedDict):
 class CheckedService(FormService):
     is_included: bool
     """Whether the review covers it. Before the review: whether it can be submitted."""
+    has_other_version: bool
+    """Whether it asks other questions of this file than those that were published last."""
     refusal: LanguageText | None
     """Why it cannot take the form."""
 

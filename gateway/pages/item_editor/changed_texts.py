@@ -57,7 +57,7 @@ class QuestionTexts:
         codes = {chinese(label): code for code, label in previous.items()}
         gone = [label for label in codes if label not in labels]
         added = [label for label in labels if label not in codes]
-        if len(gone) == len(added) == 1 and codes[gone[0]] not in published and _is_retyped(gone[0], added[0]):
+        if len(gone) == len(added) == 1 and codes[gone[0]] not in published and is_retyped(gone[0], added[0]):
             # nobody has chosen it yet, but conditions may name it
             codes[added[0]] = codes[gone[0]]
         for code, text in published.items():
@@ -135,7 +135,7 @@ def _long_form(question: str | dict[str, Any]) -> dict[str, Any]:
     return {"title": question} if isinstance(question, str) else question
 
 
-def _is_retyped(old: str, new: str) -> bool:
+def is_retyped(old: str, new: str) -> bool:
     if _NEGATIONS.findall(old) != _NEGATIONS.findall(new):
         return False
     # a label is saved while it is being typed

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Mapping
 from itertools import takewhile
 
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
+from gateway.pages.item_editor.changed_texts import is_retyped
 from gateway.pages.online_forms.places import Places
-from gateway.pages.online_forms.targets import Target
+from gateway.pages.online_forms.targets import NamedTarget, Target
 
 
 def clear(layout: Layout, span: Span) -> Layout:
@@ -55,19 +56,24 @@ def change_signature(layout: Layout, span: Span, **changes: object) -> Layout:
     return layout.model_copy(update={"signatures": signatures})
 
 
-def follow_questions(layout: Layout, before: Collection[Target], after: Collection[Target]) -> Layout:
-    """Free the places of answers that no longer exist. A choice that was retyped in its line keeps its box."""
+def follow_questions(
+    layout: Layout, before: Mapping[Target, NamedTarget], after: Mapping[Target, NamedTarget]
+) -> Layout:
+    """Free the places of answers that no longer exist. A choice that was retyped in its line keeps its box, unless
+    it now says something else than the blank."""
     retyped = {}
     if len(before) == len(after):
         for old, new in zip(before, after, strict=True):
             is_same_question = old._replace(choice=new.choice) == new
             if is_same_question and isinstance(old.choice, str) and isinstance(new.choice, str) and new not in before:
-                retyped[old] = new.choice
+                retyped[old] = new
     slots = []
     for slot in layout.slots:
         target = Target.from_slot(slot)
         if target in after or target not in before:
             slots.append(slot)
         elif target in retyped:
-            slots.append(slot.model_copy(update={"choice": retyped[target]}))
+            label = after[retyped[target]].choice_label
+            if is_retyped(before[target].choice_label, label) or label == Places(layout).find_label(slot.span):
+                slots.append(slot.model_copy(update={"choice": retyped[target].choice}))
     return layout.model_copy(update={"slots": tuple(slots)})

@@ -32,6 +32,10 @@ class NamedTarget(NamedTuple):
     """The code of its question, without an ending such as `_from`."""
     label: str
 
+    @property
+    def choice_label(self) -> str:
+        return self.label.rpartition(" ☑ ")[2]
+
 
 def list_targets(e: Editing) -> dict[Target, NamedTarget]:
     return {

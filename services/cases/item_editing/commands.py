@@ -9,7 +9,6 @@ from onehall.contracts.errors import TextChanged
 from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.item_editing import ItemDraft, Source
 from services.cases.casework.standard_texts.commands import discard_texts
-from services.cases.catalogue.paper_forms import store as form_store
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import blank_form_store
@@ -66,7 +65,6 @@ def discard(tx: Transaction, code: str, revision: int) -> None:
         _close(tx, draft)
         if draft.base is None and code not in tx.catalogue:
             blank_form_store.discard_all(tx.session, code, tx.now)
-            form_store.unlink_all(tx.session, code)
             discard_texts(tx, code)
 
 

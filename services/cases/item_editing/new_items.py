@@ -12,7 +12,6 @@ from services.cases.casework.standard_texts.commands import copy_texts
 from services.cases.catalogue import yaml_loader
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Target
-from services.cases.catalogue.paper_forms import store as form_store
 from services.cases.catalogue.source import templates
 from services.cases.catalogue.source.compiler import split_by_region
 from services.cases.catalogue.source.decompiler import lift
@@ -75,7 +74,6 @@ def _copy_stored_parts(tx: Transaction, original: str, copy: str) -> None:
     if original not in items:
         original = next(iter(items))
     blank_form_store.copy_all(tx.session, original, copy)
-    form_store.copy_all(tx.session, original, copy)
     copy_texts(tx, original, copy)
     confirmed = link_store.load(tx.session).confirmed
     links = {Target(target.name, copy): link for target, link in confirmed.items() if target.item == original}

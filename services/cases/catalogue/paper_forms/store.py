@@ -27,11 +27,6 @@ _LINK: Final = text(
     " DO UPDATE SET file_name = :file_name, file = :file, form = :form, published_at = :at"
 )
 _UNLINK: Final = text(f"DELETE FROM form_links WHERE (item, document) IN (SELECT * FROM {_PLACES})")  # noqa: S608
-_COPY: Final = text(
-    "INSERT INTO form_links (item, document, file_name, file, form, published_at)"
-    " SELECT :copy, document, file_name, file, form, published_at FROM form_links WHERE item = :item"
-)
-_UNLINK_ALL: Final = text("DELETE FROM form_links WHERE item = :item")
 
 
 class Place(NamedTuple):
@@ -59,14 +54,6 @@ def link(session: Session, places: Collection[Place], form_id: str, file: str, f
 
 def unlink(session: Session, places: Collection[Place]) -> None:
     session.execute(_UNLINK, {"places": _as_json(places)})
-
-
-def copy_all(session: Session, item: str, copy: str) -> None:
-    session.execute(_COPY, {"item": item, "copy": copy})
-
-
-def unlink_all(session: Session, item: str) -> None:
-    session.execute(_UNLINK_ALL, {"item": item})
 
 
 def _as_json(places: Collection[Place]) -> str:

@@ -6,6 +6,7 @@ longer fits is left out, so its material is an upload again, and the import goes
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
@@ -14,7 +15,7 @@ from chassis.domain.document_name_detection import is_form, material_name
 from chassis.domain.question_kinds import OPERATIONS
 from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Source
-from services.cases.catalogue.applicant_facts import SOMEBODY_ELSE
+from services.cases.catalogue.applicant_facts import BIRTH_DATE, DOCUMENT, ID_NUMBER, IDENTIFYING, NAME, SOMEBODY_ELSE
 from services.cases.catalogue.links.model import normalize
 from services.cases.catalogue.paper_forms.layout_store import RenamedLayout
 from services.cases.catalogue.paper_forms.model import CheckedForm, ItemForms, Sections
@@ -119,16 +120,25 @@ def _add_pasted(source: Source, merged: MergedForms, form: CheckedForm, conditio
 def _choose_names(document: str, form: CheckedForm, existing: Questions) -> dict[str, str]:
     """Return the service's name for each question of the form, and for each field that these expand to."""
     known = {name: question for name, question in existing.items() if _is_known(question)}
+    ambiguous = _list_ambiguous_facts(form)
     names: dict[str, str] = {}
     for section in form.asks.values():
         for code, question in section.items():
             name = _own_name(document, code)
-            if _is_known(question):
+            if _is_known(question) and question["known"] not in ambiguous:
                 name = next((other for other in known if _is_same_fact(question, known[other])), name)
                 known.setdefault(name, question)
             names[code] = name
             names.update(zip(expand({code: question}), expand({name: question}), strict=True))
     return names
+
+
+def _list_ambiguous_facts(form: CheckedForm) -> set[str]:
+    """Return those that it asks under several titles, such as an old and a new address. A person has one identity."""
+    questions = (question for section in form.asks.values() for question in section.values() if _is_known(question))
+    titles = {(question["known"], str(question["title"])) for question in questions}
+    counts = Counter(fact for fact, _ in titles)
+    return {fact for fact, count in counts.items() if count > 1} - {NAME, ID_NUMBER, BIRTH_DATE}
 
 
 def _own_name(document: str, code: str) -> str:
@@ -145,6 +155,9 @@ def _is_known(question: Mapping[str, Any]) -> bool:
 def _is_same_fact(question: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     """The boxes of a blank are ticked by the values of its own choices."""
     if question["known"] != other["known"] or question.get("other"):
+        return False
+    # who the applicant is must have one answer, even where the service lets people leave it out
+    if other.get("optional") and not question.get("optional") and other["known"] not in (*IDENTIFYING, DOCUMENT):
         return False
     return labels_of(question.get("choices", ())).keys() <= labels_of(other.get("choices", ())).keys()
 

@@ -94,26 +94,35 @@ class BlankFile:
     def actions(self) -> list[FormAction]:
         """As for an item, whoever reviews is competent for all that would change, and is none of its authors."""
         is_author = self.actor.subject in self.draft.authors
+        # like closing a service, it needs no review, and waits for none
+        at_once: list[FormAction] = ["unpublish"] if self.published and self.actor.has_role(SUPERVISOR) else []
         if self.draft.status == "submitted":
             if any(map(self.is_in_review, self.elsewhere)):
-                return []
-            return ["take-back"] if is_author else ["approve", "return"]
+                return at_once
+            return ["take-back", *at_once] if is_author else ["approve", "return", *at_once]
         possible: dict[FormAction, bool] = {
             "save": True,
             "undo": self.draft.can_undo,
             "discard": self.draft.status == "draft" and (is_author or not (self.draft.authors and self.elsewhere)),
             "submit": self.state in ("draft", "published"),
-            # like closing a service, it needs no review
-            "unpublish": bool(self.published) and self.actor.has_role(SUPERVISOR),
+            "unpublish": bool(at_once),
         }
         return [action for action, is_possible in possible.items() if is_possible and access.is_editor(self.actor)]
+
+
+def list_drafts(tx: Transaction, file: str | None = None, status: str | None = None) -> dict[str, FormDraft]:
+    """Return the drafts of the actor's department, and of those that were merged into it as a whole."""
+    successors = tx.actor.successors
+    own = str(tx.actor.department)
+    merged = [code for code in successors.with_predecessors([own]) if own in successors.list_competent(code, None)]
+    return store.list_drafts(tx.session, merged, file, status)
 
 
 def list_files(tx: Transaction, file: str | None = None) -> list[BlankFile]:
     if not access.is_officer(tx.actor) or tx.actor.is_case_system:
         raise NotPermitted("edit_items")
     department = str(tx.actor.department)
-    drafts = store.list_drafts(tx.session, department, file)
+    drafts = list_drafts(tx, file)
     files: dict[str, BlankFile] = {}
     for row in sliced(tx.session.execute(_USES, {"file": file}).all()):
         if row.item not in tx.catalogue:

@@ -142,7 +142,8 @@ def _submit(tx: Transaction, blank: BlankFile, chosen: Sequence[Use]) -> None:
         return
     draft = replace(_edit(tx, blank.draft, proposal), status="submitted", review=review)
     _write(tx, draft, proposal)
-    for account in staffing.list_officers(tx.session, tx.places, draft.department, {use.item.region for use in fit}):
+    regions = {use.item.region for use in fit}
+    for account in staffing.list_officers(tx.session, tx.places, str(tx.actor.department), regions):
         if account not in draft.authors:
             event = ItemReviewWanted(str(uuid.uuid4()), account, min(review.documents), draft.file)
             outbox.add(tx.session, event, sequence=1, actor=tx.actor)

@@ -27,7 +27,7 @@ from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.validation.error_messages import localize
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
-from services.cases.item_editing.paper_forms import blanks, proposals, publication, store
+from services.cases.item_editing.paper_forms import blanks, proposals, publication
 from services.cases.item_editing.paper_forms.blanks import BlankFile, Use
 from services.cases.rules.validation import field_error
 
@@ -56,7 +56,7 @@ def list_waiting(tx: Transaction) -> dict[str, LanguageText]:
     """Return the names of the forms that the actor can approve, by their files."""
     if tx.actor.is_case_system or not tx.catalogue.blank_forms:
         return {}
-    if not store.list_drafts(tx.session, str(tx.actor.department), status="submitted"):
+    if not blanks.list_drafts(tx, status="submitted"):
         return {}
     return {blank.draft.file: blank.uses[0].name for blank in blanks.list_files(tx) if "approve" in blank.actions}
 
@@ -176,10 +176,14 @@ def _describe_service(use: Use) -> FormService:
 
 def _describe_checked(tx: Transaction, blank: BlankFile) -> list[CheckedService]:
     unfit = publication.list_unfit(tx, blank.uses)
+    latest = blank.last_published
     services: list[CheckedService] = []
     for use in _sort_uses(blank):
         # a service that has failed the last check can be submitted again, because it may have changed since
         is_included = blank.is_in_review(use) if blank.state == "submitted" else use.place not in unfit
         refusal = unfit.get(use.place) or blank.draft.review.refusals.get(use.item.code)
-        services.append({**_describe_service(use), "is_included": is_included, "refusal": refusal})
+        differs = latest is not None and use.form_id not in (None, latest.form_id)
+        services.append(
+            {**_describe_service(use), "is_included": is_included, "has_other_version": differs, "refusal": refusal}
+        )
     return services

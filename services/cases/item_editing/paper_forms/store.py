@@ -19,7 +19,8 @@ _KEY: Final = "department = :department AND file = :file"
 _LIST: Final = text(
     "SELECT department, file, revision, status, unreadable, questions, doubts, authors, review,"
     " previous IS NOT NULL AS can_undo FROM form_drafts"
-    " WHERE department = :department AND file = coalesce(:file, file) AND status = coalesce(:status, status)"
+    " WHERE department = ANY(:departments) AND file = coalesce(:file, file) AND status = coalesce(:status, status)"
+    " ORDER BY revision, department"
 )
 _SAVE: Final = text(
     """
@@ -66,9 +67,10 @@ class FormDraft:
 
 
 def list_drafts(
-    session: Session, department: str, file: str | None = None, status: str | None = None
+    session: Session, departments: list[str], file: str | None = None, status: str | None = None
 ) -> dict[str, FormDraft]:
-    rows = session.execute(_LIST, {"department": department, "file": file, "status": status})
+    """Of several departments' drafts of one file, return that with the most revisions, so that none repeats."""
+    rows = session.execute(_LIST, {"departments": departments, "file": file, "status": status})
     return {row.file: replace(FormDraft(*row), review=FormReview(**row.review)) for row in rows}
 
 

@@ -7,6 +7,9 @@ from sqlalchemy import text
 
 from chassis.db import feature_gates
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
+from onehall.contracts.successors import Successors
+from services.cases.catalogue import handovers
+from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.paper_forms.layout_store import load_layout
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.linking import commands as linking
@@ -14,6 +17,7 @@ from services.cases.item_editing.paper_forms import queries
 from tests.support.cases.linking import OPERATOR, PERSON, SUPERVISOR
 from tests.support.cases.paper_forms import EDITOR, QUESTIONS, REVIEWER, FormDriver, make_guide, make_proposal
 from tests.support.checks.sql_counter import counting
+from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 LONGER = make_proposal(QUESTIONS | {"fish": {"title": "品种"}})
 
@@ -57,6 +61,17 @@ def edit_item(city, code, **changes):
     status = city.call("review_item_draft", code, "submit", revision, actor=EDITOR)
     assert status == "submitted", city.call("get_item_review", code, actor=EDITOR)["problems"]
     assert city.call("review_item_draft", code, "approve", revision, actor=REVIEWER) == "unchanged"
+
+
+def publish_for(city, file, *items):
+    city.call("review_paper_form", file, "submit", city.form(file)["revision"], items, actor=EDITOR)
+    city.review(file, "approve", REVIEWER)
+    city.refresh()
+
+
+def open_review(city, file):
+    client = staff_client(city.replica, EDITOR.department)
+    return client.get(f"/department/online-forms/{file}/review", headers=HEADERS).raise_for_status().text
 
 
 def test_one_review_serves_all_services_and_names_the_one_that_cannot_take_it(city, source):
@@ -205,7 +220,7 @@ def test_nothing_is_submitted_with_a_missing_signer_or_during_an_upgrade(city, f
     assert "upgrade" in view["problems"][0]["message"]["en"]
 
 
-def test_edits_earlier_versions_restoring_and_copies_keep_the_form(city, source, file):
+def test_edits_earlier_versions_and_restoring_keep_the_form_but_a_copy_needs_its_review(city, source, file):
     code = source["code"]
     city.publish_form(file)
     edit_item(city, code, asks={"养殖情况": {"pond": "池塘数量"}})
@@ -217,7 +232,9 @@ def test_edits_earlier_versions_restoring_and_copies_keep_the_form(city, source,
         city.call("set_item_withdrawn", code, is_withdrawn, actor=SUPERVISOR)
     copy = city.call("begin_item_draft", "养虾登记", "511602", "", code, actor=EDITOR)
     edit_item(city, copy)
-    assert asked(city, source) == asked(city, {"code": copy}) == ["池塘位置"]
+    assert [asked(city, source), asked(city, {"code": copy})] == [["池塘位置"], []]
+    publish_for(city, file, copy)
+    assert asked(city, {"code": copy}) == ["池塘位置"]
 
 
 def test_a_bundle_outlasts_changes_of_a_part_with_a_form(city, source, file):
@@ -250,3 +267,62 @@ def test_the_list_has_the_most_filed_first_and_no_query_per_row(city, source, fi
     (first,), (second,) = (city.call("list_paper_forms", "", "", page, actor=EDITOR)["items"] for page in (1, 2))
     assert (first["state"], first["questions"], first["doubts"], first["filed"]) == ("draft", 2, 1, 5)
     assert (second["state"], second["unreadable"]) == ("unreadable", "damaged")
+
+
+def test_a_change_can_be_submitted_later_for_the_other_services(city, source):
+    other = make_guide()
+    city.publish(other)
+    file = city.attach(source, other)
+    city.publish_form(file)
+    city.save(file, LONGER)
+    publish_for(city, file, source["code"])
+    assert 'value="submit"' in open_review(city, file)
+    publish_for(city, file, other["code"])
+    assert 'value="submit"' not in open_review(city, file)
+
+
+def test_no_service_with_a_version_of_its_own_is_ticked(city, source):
+    own = make_guide(region="511603")
+    late = make_guide()
+    city.publish(own, late)
+    file = city.attach(source, own, late)
+    for guide, proposal in ((own, LONGER), (source, make_proposal())):
+        city.save(file, proposal)
+        publish_for(city, file, guide["code"])
+    assert PageForm(open_review(city, file), "submit").fields["items"] == [late["code"]]
+    city.save(file, make_proposal(statement="情况属实"))
+    assert PageForm(open_review(city, file), "submit").fields["items"] == [source["code"]]
+
+
+def test_a_review_in_another_district_keeps_no_supervisor_from_unpublishing(city, source):
+    neighbour = make_guide(region="510104")
+    city.publish(neighbour)
+    file = city.attach(source, neighbour)
+    city.publish_form(file)
+    city.call(
+        "review_paper_form", file, "submit", city.save(file, LONGER)["revision"], [neighbour["code"]], actor=EDITOR
+    )
+    city.review(file, "unpublish", replace(SUPERVISOR, hall="civic-centre"))
+    city.review(file, "approve", REVIEWER)
+    assert [asked(city, source), asked(city, neighbour)] == [[], ["池塘位置", "品种"]]
+
+
+def hand_over(city, *successors):
+    with city.database.transaction() as session:
+        handovers.save(session, handovers.Handovers(Successors(successors)))
+        catalogue_store.increment_revision(session)
+
+
+def test_a_draft_and_its_review_go_to_the_successor_of_a_department(city, request):
+    source = make_guide(department="fishery")
+    city.publish(source)
+    file = city.attach(source)
+    author = replace(EDITOR, department="fishery")
+    city.save(file, LONGER, author)
+    city.review(file, "submit", author)
+    hand_over(city, ("fishery", "", "", EDITOR.department))
+    request.addfinalizer(lambda: hand_over(city))
+    assert city.form(file)["actions"] == ["take-back"]
+    assert file in city.call("list_department_items", actor=REVIEWER)["forms"]
+    assert city.review(file, "approve", REVIEWER)["state"] == "published"
+    assert asked(city, source) == ["池塘位置", "品种"]

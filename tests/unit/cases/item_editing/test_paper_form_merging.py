@@ -122,3 +122,24 @@ def test_the_layout_says_which_signatures_depend_on_a_condition():
     written["parts"][1]["condition"] = {"is_new": True}
     layout = proposals.make_layout(proposals.require_savable(written))
     assert [signature.conditional_part for signature in layout.signatures] == [(), (2, 3)]
+
+
+@pytest.mark.parametrize(
+    ("fact", "titles", "asked"),
+    [
+        ("address", ["原住址", "新住址"], ["原住址", "新住址"]),
+        ("phone", ["固定电话", "移动电话"], ["固定电话", "移动电话"]),
+        ("name", ["姓名", "姓名"], []),
+    ],
+)
+def test_two_different_questions_of_a_form_never_share_an_answer(fact, titles, asked):
+    questions = {f"q{number}": {"title": title, "known": fact} for number, title in enumerate(titles)}
+    item = compile_with(make_guide(), make_proposal(questions))
+    assert [item.form.questions[name].title["zh-Hans"] for name in item.online_forms[0].questions] == asked
+
+
+@pytest.mark.parametrize("fact", ["address", "employer"])
+def test_an_optional_question_does_not_stand_for_a_required_one(fact):
+    question = {"title": "所在地", "known": fact}
+    source = make_guide(asks={"情况": {"own": question | {"optional": True}}})
+    assert compile_with(source, make_proposal({"place": question})).online_forms[0].questions

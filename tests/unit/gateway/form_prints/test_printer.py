@@ -153,6 +153,32 @@ def test_a_unit_is_neither_doubled_nor_changed(text: str, unit: str, following: 
     assert PrintedAnswer(AnswerKey("capital"), "", "资金", text, unit).fit_unit(following) == expected
 
 
+@pytest.mark.parametrize(
+    ("blank", "question", "expected"),
+    [
+        ("资金_元", {"title": "资金（万元）"}, None),
+        ("资金_万元", {"title": "资金（万元）"}, "资金6万元"),
+        ("资金（万元）：_", {"title": "资金"}, None),
+        ("资金（万元）|_", {"title": "资金", "kind": "number"}, None),
+        ("长度_米", {"title": "长度", "kind": "number", "unit": "厘米"}, None),
+        ("期限_年", {"title": "期限", "kind": "number", "unit": "月"}, None),
+        ("期限_年", {"title": "期限", "kind": "number", "unit": "年"}, "期限6年"),
+        ("第_年", {"title": "次序"}, "第6年"),
+        ("面积（亩）|_", {"title": "面积", "kind": "number", "unit": "平方米"}, "6平方米"),
+    ],
+)
+def test_a_number_takes_no_unit_in_which_it_was_not_asked(
+    blank: str, question: dict[str, str], expected: str | None
+) -> None:
+    paragraphs = tuple(Paragraph(id=number, text=text) for number, text in enumerate(blank.split("|")))
+    start = paragraphs[-1].text.index("_")
+    slot = Slot(span=Span(paragraph=paragraphs[-1].id, start=start, end=start + 1), question="size")
+    layout = Layout(blank=Blank(blocks=paragraphs), slots=(slot,))
+    text = print_text(build_form({"size": 6 if "kind" in question else "6"}, layout, {"size": question}))
+
+    assert (expected or "见附") in text
+
+
 @pytest.mark.parametrize("room", [" " * 50, "_" * 50], ids=["spaces", "gap"])
 def test_a_confirmation_at_the_end_of_a_line_stays_beside_its_label(room: str) -> None:
     text = f"机关盖章：{room}户主："

@@ -109,7 +109,9 @@ def test_a_column_is_assigned_and_cleared_down_to_the_last_empty_cell(draft):
 @pytest.mark.parametrize(
     ("typed", "boxes"),
     [
-        ("中蜂\n黑色品种", {3: "中蜂", 6: "黑色品种"}),
+        ("中蜂\n黑色品种", {3: "中蜂"}),
+        ("中蜂\n非意蜂", {3: "中蜂"}),
+        ("中蜂\n意大利蜂", {3: "中蜂", 6: "意大利蜂"}),
         ("意蜂\n中蜂", {3: "中蜂", 6: "意蜂"}),
         ("意蜂\n黑色品种", {6: "意蜂"}),
     ],
@@ -178,3 +180,10 @@ def test_typed_text_survives_what_a_colleague_does(draft):
     draft.state = "submitted"
     assert page.send({"filing.statement": "再改一次"}).values["filing.statement"] == ["再改一次"]
     assert draft.proposal.statement == "同事的承诺"
+
+
+def test_a_misread_choice_keeps_its_box_when_it_gets_the_words_of_the_blank(draft):
+    draft.proposal = PROPOSAL.model_copy(deep=True)
+    draft.proposal.questions[0].source["choices"]["b"] = "场名"
+    draft.open("question-breed").send({"question-breed.choices": "中蜂\n意蜂"})
+    assert draft.proposal.questions[0].source["choices"][draft.slots[1].choice] == "意蜂"
