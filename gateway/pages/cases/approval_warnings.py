@@ -18,6 +18,7 @@ from onehall.contracts.approval_warnings import (
     DEREGISTERED,
     EARLIER_CASE,
     EMPLOYEE,
+    FORM_MISSING,
     GRANTED_BEFORE,
     HISTORY_UNKNOWN,
     LATE_RENEWAL,
@@ -57,6 +58,7 @@ _TEXTS: Final = {
     NOT_LISTED: "approval-warning.not-listed",
     NOT_PASSED: "approval-warning.not-passed",
     PERIOD_OVER: "approval-warning.period-over",
+    FORM_MISSING: "approval-warning.form-missing",
     NEGATIVE: "approval-warning.negative",
     DEREGISTERED: "approval-warning.deregistered",
     STATED_COMPANY: "approval-warning.stated-company",
@@ -76,7 +78,7 @@ _OF_HISTORY: Final = (GRANTED_BEFORE, REVOKED_BEFORE, EARLIER_CASE, HISTORY_UNKN
 _OF_HOLDER: Final = (MEMBER_AS_HOLDER, NO_HOLDER, *licence_warnings.ABOUT_THE_CASE)
 _ABOUT_THE_CASE: Final = frozenset(
     (*_IDENTITY_TITLES, *_OF_HISTORY, *_OF_HOLDER, *NEED_REASON, UNKNOWN_VALUE, LISTED_NAME, NOT_LISTED, REPEAT)
-)
+) | {FORM_MISSING}
 """The warnings that do not depend on what the officer enters."""
 
 

@@ -11,6 +11,7 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
     EMPLOYEE,
+    FORM_MISSING,
     NEGATIVE,
     NOT_LISTED,
     NOT_PASSED,
@@ -48,6 +49,7 @@ from services.cases.documents.applicant_identity.beneficiary import has_benefici
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
+from services.cases.documents.requirements.confirming import lacks_form
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.warnings import list_licence_warnings
@@ -87,6 +89,8 @@ def require_confirmed(
         warnings.append(approval.holder_warning)
     if not_passed:
         warnings.insert(0, NOT_PASSED)
+    if lacks_form(tx, item, change.case):
+        warnings.append(FORM_MISSING)
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)

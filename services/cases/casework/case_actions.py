@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from chassis.domain.responses.cases import CaseView
-from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
+from onehall.contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput, VersionNeeded
 from onehall.contracts.questions import held_licence
 from services.cases.casework import dependent_parts
 from services.cases.casework.action_handlers import HANDLERS, Handler, list_offered_actions
@@ -48,7 +48,7 @@ from services.cases.rules.workflow import (
 )
 from services.cases.rules.workflow.base_action import Action
 from services.cases.rules.workflow.case import Case, Change
-from services.cases.rules.workflow.permissions import Versions, require_action
+from services.cases.rules.workflow.permissions import ANY_VERSION, Versions, require_action
 
 
 def act_on_case(
@@ -104,6 +104,8 @@ def act_on_case(
         raise type(error)(*error.args, list_offered_actions(tx, case, procedure, named)) from error
     if rule.brings_form:
         change = _apply_answer(tx, item, case, change, form, handler.list_missing_errors(form))
+        if parsed.confirmations and form is None and versions in (None, ANY_VERSION):
+            raise VersionNeeded(action)
         correction_effects.set_aside_unwanted(tx, case, item.description)
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     store.save_change(tx.session, change, text)
@@ -180,7 +182,10 @@ def _apply_answer(
             [*error.faults, *(each for each in missing_errors if each["pointer"] not in known)]
         ) from error
     # the new answers can be printed and signed only once they are saved
-    to_follow = {f"/documents/{code}" for code in details.get(correction_history.OUTDATED_FORMS, ())}
+    outdated = details.get(correction_history.OUTDATED_FORMS, ())
+    if "seen" in change.details:
+        details["seen"] = [code for code in change.details["seen"] if code not in outdated]
+    to_follow = {f"/documents/{code}" for code in outdated}
     if errors := [error for error in missing_errors if error["pointer"] not in to_follow]:
         raise InvalidInput(errors)
     return replace(change, details={**change.details, **details})
@@ -213,8 +218,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> 
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
     details = save_corrected(tx, case, form, requested)
-    if outdated := confirmations.outdate_for_case(tx, case, CorrectedAnswers(filed, form)):
-        details[correction_history.OUTDATED_FORMS] = outdated
+    details |= confirmations.outdate_for_case(tx, case, CorrectedAnswers(filed, form))
     if has_licence:
         licence_correction.update_origins(tx, item, case, filed, sent)
     if ended:

@@ -20,7 +20,9 @@ def is_on_pages(actor: Actor) -> bool:
 
 
 def list_questions(form: Form) -> set[str]:
-    return {name for document in form.documents if document.is_filled_online for name in document.questions}
+    """Return the questions that an uploaded blank can answer. It cannot say whether it is needed itself."""
+    forms = (document for document in form.documents if document.is_filled_online)
+    return {name for document in forms for name in document.questions if name not in document.asked_if.names}
 
 
 def list_decisive(item: Mapping[str, Any]) -> set[str]:

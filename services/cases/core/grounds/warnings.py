@@ -18,6 +18,7 @@ PRINTED: Final = frozenset(
         warnings.UNKNOWN_VALUE,
         warnings.UNKNOWN_LIMIT,
         warnings.PERIOD_OVER,
+        warnings.FORM_MISSING,
         warnings.NEGATIVE,
         warnings.SHORTENS_LICENCE,
         warnings.EXTENDS_LICENCE,

@@ -1,4 +1,4 @@
-"""Members share a company's files, except the scans of their own identity documents. Staff read all of them."""
+"""Members share a company's files, except their own ID documents and signed prints. Staff read all of them."""
 
 from __future__ import annotations
 
@@ -7,16 +7,19 @@ from typing import Any
 
 from chassis.domain.document_name_detection import has_agent_id
 from onehall.contracts.actors import Actor
+from services.cases.catalogue.applicant_facts import MARK, OF_AGENT
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.domain import Attachment
+from services.cases.rules.online_forms import is_on_pages
 
 
 def is_private_document(tx: Transaction, item_code: str, version: int, code: object) -> bool:
-    """Return whether this document of an item or a bundle shows the agent's identity document."""
+    """Return whether this document of an item or a bundle shows the agent's identity document or personal answers."""
     item = tx.item(item_code, version)
     if not item.is_joint:
-        return code in _list_private_documents(item.description)
+        return code in _list_private_documents(item.description) or _is_personal_print(tx.actor, item, code)
     return any(
         code == joint_code(part.documents, document)
         for part in item.parts
@@ -28,6 +31,13 @@ def is_private_document(tx: Transaction, item_code: str, version: int, code: obj
 def may_reuse(actor: Actor, file: Attachment) -> bool:
     """Any file may show something of its uploader. Releases up to 0.5 did not record who that was."""
     return not actor.is_company or (file.uploaded_by is not None and file.uploaded_by == actor.member)
+
+
+def _is_personal_print(actor: Actor, item: ServiceItem, code: object) -> bool:
+    """Each member has their own answers about the agent, so a colleague's print is not what they would file."""
+    if not (is_on_pages(actor) and any(form.code == code for form in item.online_forms)):
+        return False
+    return any(question.schema.get(MARK) in OF_AGENT for question in item.form.questions.values())
 
 
 def _list_private_documents(item: Mapping[str, Any]) -> list[str]:

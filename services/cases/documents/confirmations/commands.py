@@ -13,6 +13,7 @@ from services.cases.documents.attachments.domain import HANDED_IN
 from services.cases.documents.confirmations import store
 from services.cases.rules import online_forms
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import ADDED_FORMS, OUTDATED_FORMS
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,12 +30,12 @@ def list_omissible(item: ServiceItem, case: Case, answers: CorrectedAnswers) -> 
     return before & online_forms.list_omissible(item.form, answers.after)
 
 
-def outdate_for_case(tx: Transaction, case: Case, answers: CorrectedAnswers) -> list[str]:
-    """End the confirmations and signed prints of changed answers, and return their forms. The files stay in the case
-    file. The correction must be the next entry of the history."""
+def outdate_for_case(tx: Transaction, case: Case, answers: CorrectedAnswers) -> dict[str, list[str]]:
+    """End the confirmations and signed prints of changed answers, and return the details for the history. The files
+    stay in the case file. The correction must be the next entry of the history."""
     item = tx.item(case.item, case.item_version)
     if case.joint or not item.online_forms or answers.before == answers.after:
-        return []
+        return {}
     confirmed = store.outdate(tx, case.number)
     printed = _list_printed(tx, item, answers.before)
     for file in attachments.list_of_case(tx.session, tx.ciphers.files, case.number) if printed else ():
@@ -46,12 +47,19 @@ def outdate_for_case(tx: Transaction, case: Case, answers: CorrectedAnswers) -> 
             # pages print only saved answers, whereas another client may have made the paper for this correction
             attachments.abandon(tx.session, file.id)
     asked = {document.code for document in item.form.documents_for(answers.before)}
-    return sorted(asked.intersection([*confirmed, *printed]))
+    added = {document.code for document in item.form.documents_for(answers.after)} - asked
+    details = {
+        OUTDATED_FORMS: asked.intersection([*confirmed, *printed]),
+        ADDED_FORMS: added.intersection(_list_printed(tx, item, answers.after)),
+    }
+    return {name: sorted(forms) for name, forms in details.items() if forms}
 
 
 def outdate_for_draft(tx: Transaction, item: ServiceItem, draft: str, answers: CorrectedAnswers) -> None:
     """Refuse the signed prints of a draft whose answers have changed."""
     printed = _list_printed(tx, item, answers.before)
+    if online_forms.is_on_pages(tx.actor):
+        printed += _list_printed(tx, item, answers.after)
     if printed and item.form.asked(answers.before) != item.form.asked(answers.after):
         attachments.refuse_outdated(tx.session, draft, printed)
 

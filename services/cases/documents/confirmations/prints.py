@@ -21,6 +21,7 @@ from services.cases.documents.confirmations.record import Confirmation, find_con
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import documents_demanded
 
 
 def get_case_print(tx: Transaction, number: str, document: str, purpose: str | None = None) -> FormPrint:
@@ -32,6 +33,9 @@ def get_case_print(tx: Transaction, number: str, document: str, purpose: str | N
     if case.joint:
         raise NotFound("document", document[:64])
     confirmation = find_confirmation(store.list_for_case(tx, case), document)
+    if confirmation and document in documents_demanded(cases.load_history(tx.session, number)):
+        # staff want a signature in its place
+        confirmation = None
     printed = describe_case_print(tx, case, document, found.form, confirmation)
     access_log.log_access(tx, case, access.DOCUMENT, purpose)
     return printed

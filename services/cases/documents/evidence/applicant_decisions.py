@@ -25,7 +25,6 @@ from services.cases.rules import validation
 from services.cases.rules.evidence_comparison import differences
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.correction_history import OUTDATED_FORMS
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 WITHDRAWN: Final = "withdrawn"
@@ -142,8 +141,7 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     validation.require_valid(corrected, item.validator, form, confirmations.list_omissible(item, case, answers))
     ended = invalidation_on_form_change.follow_form(tx, item, case, corrected)
     more = save_corrected(tx, case, corrected, requested=())
-    if outdated := confirmations.outdate_for_case(tx, case, answers):
-        more[OUTDATED_FORMS] = outdated
+    more |= confirmations.outdate_for_case(tx, case, answers)
     prefilling.update_mismatches(tx, number, item, corrected, joint=case.joint)
     if ended:
         more["unused_consents"] = ended

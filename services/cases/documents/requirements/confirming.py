@@ -70,6 +70,13 @@ def confirm(tx: Transaction, case: Case, documents: Collection[str]) -> list[str
     return [code for code in checklist.confirmable if code in checklist.due and code not in documents]
 
 
+def lacks_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
+    """Unlike other documents, a form can go missing after the acceptance, when an answer changes."""
+    if case.joint or not item.online_forms:
+        return False
+    return not {form.code for form in item.online_forms}.isdisjoint(loaders.load_for_case(tx, case).due)
+
+
 def list_unconfirmed_errors(documents: Iterable[str]) -> list[Fault]:
     return [Fault(pointer=f"/documents/{code}", rule="unconfirmed", value=code) for code in documents]
 

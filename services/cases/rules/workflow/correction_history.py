@@ -26,6 +26,8 @@ _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
 REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
 OUTDATED_FORMS: Final = "outdated_forms"
 """The detail of a correction with the forms that were confirmed or signed for the answers before it."""
+ADDED_FORMS: Final = "added_forms"
+"""The detail of a correction with the forms that it has made necessary. They are confirmed or signed after it."""
 COMPLETES: Final = "completes_first"
 """The detail of a request that names what a legacy system had asked for without saying so."""
 
@@ -107,7 +109,8 @@ def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
             known = {thing.field for thing in named}
             named += tuple(Missing(field=key) for key in details.get(UNREQUESTED, ()) if key not in known)
             known = {thing.document for thing in named}
-            named += tuple(Missing(document=code) for code in details.get(OUTDATED_FORMS, ()) if code not in known)
+            forms = (*details.get(OUTDATED_FORMS, ()), *details.get(ADDED_FORMS, ()))
+            named += tuple(Missing(document=code) for code in forms if code not in known)
     return named
 
 

@@ -45,7 +45,7 @@ def test_the_page_files_without_an_upload_once_the_statement_is_ticked(city):
     refused = city.client.post(f"/drafts/{draft}/submit", data=fields, headers=HEADERS)
     assert (refused.status_code, "并勾选确认" in refused.text) == (422, True)
     filed = city.client.post(f"/drafts/{draft}/submit", data=fields | {"_confirm": FORM}, headers=HEADERS)
-    assert "申请人 王芳" in city.client.get(filed.headers["location"]).text
+    assert "提交人 王芳" in city.client.get(filed.headers["location"]).text
 
 
 def test_the_record_has_the_person_the_words_and_the_answers_and_is_encrypted(city):
