@@ -11,6 +11,7 @@ import yaml
 from tests.journeys.browser import Api
 from tests.journeys.city import DEPARTMENT, LINKED_MATERIALS, PARTNER, REGION, TOWNSHIP, City
 from tests.journeys.model import Agent, Company, Journey
+from tests.journeys.paper_form import FORM_NAME, find_question, publish_form
 from tests.journeys.value import Value
 from tests.support.servers.processes import wait_until
 
@@ -47,6 +48,7 @@ class Service(Value):
     lacks_documents = False
     is_automatic = False
     is_listed = False
+    is_filled_online = False
     asks_for_company = names_the_person = True
     asks_for_address = has_inspection = is_bundle = is_renewable = False
     family: tuple[str, ...] = ()
@@ -166,13 +168,14 @@ class Imported(Service):
 
     name = "imported"
     title = "锅炉使用登记"
+    material = "锅炉合格证"
     linked: tuple[str, ...] = tuple(LINKED_MATERIALS)
     asks_for_company = False
 
     def write(self, city: City, code: str, edition: int) -> None:
         header = "实施编码,事项名称,事项类型,实施主体,行政区划代码,服务对象,法定办结时限,承诺办结时限,材料名称"
         limits = f"20个工作日,{6 - edition}个工作日"
-        materials = "；".join(("锅炉合格证", *self.linked))
+        materials = "；".join((self.material, *self.linked))
         guide = f"{code},{self.title},行政许可,市场监督管理局,{self.region},自然人、企业法人,{limits},{materials}"
         if self.needs_visit:
             header = f"到办事现场次数,办理地点,{header}"
@@ -210,6 +213,24 @@ class Lacking(Imported):
 
     def why_not(self, combination: Combination) -> str | None:
         return "a partner makes no statement for the applicant" if combination.channel.name == "partner" else None
+
+
+class Filled(Imported):
+    """An imported guide whose only material is a form. An editor has turned its blank into questions."""
+
+    name = "filled"
+    title = "电梯停用登记"
+    material = FORM_NAME
+    linked = ()
+    is_filled_online = True
+
+    def write(self, city: City, code: str, edition: int) -> None:
+        super().write(city, code, edition)
+        if edition == 1:
+            publish_form(city, code)
+
+    def answers(self, journey: Journey, agent: Agent) -> dict[str, Any]:
+        return super().answers(journey, agent) | {find_question(journey): INSPECTED_PREMISES}
 
 
 class Incomplete(Service):
@@ -331,6 +352,7 @@ SERVICES = (
     Written(),
     Imported(),
     Lacking(),
+    Filled(),
     Incomplete(),
     InPerson(),
     Township(),

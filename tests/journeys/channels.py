@@ -38,6 +38,11 @@ def _find_offer(form: Form) -> tuple[str, str] | None:
     return next(offers, None)
 
 
+def _tick_statements(form: Form) -> dict[str, list[str]]:
+    """People tick whatever statement a page shows them, and so would a clerk."""
+    return {"_confirm": form.fields.get("_confirm", [])}
+
+
 def _choose_button(journey: Journey, page: Page, form: Form) -> tuple[str, dict[str, str]]:
     """Return the URL and the value of the button that leads on. The last page saves itself, and has several."""
     for name, value, url in form.buttons if journey.combination.course.wants_officer else ():
@@ -60,6 +65,7 @@ class Application:
         self.reasons: dict[str, str] = {}
         if journey.combination.service.lacks_documents:
             self.reasons = {f"_absent.{document}": ABSENCE for document in self.documents}
+        if self.reasons or journey.combination.is_confirmed_online:
             self.uploaded = {*self.documents, *(f"_file.{document}" for document in self.documents)}
         self.journey = journey
         self.answers: dict[str, str] = {}
@@ -170,13 +176,14 @@ class Pages(Channel):
         if "seen" in form.fields:
             typed["seen"] = form.fields["seen"]
         url, pressed = _choose_button(application.journey, page, form)
-        return browser.post(url, form.values | typed | pressed, files)
+        return browser.post(url, form.values | typed | _tick_statements(form) | pressed, files)
 
     def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
         browser = self.browser(journey, agent)
         page = browser.open(f"{self.base}/cases/{journey.number}/correct")
         files = self.attach(browser, page, document, _scan(agent, document)) if document else {}
-        browser.submit(page.form("/correct"), changes, files).require_ok()
+        form = page.form("/correct")
+        browser.submit(form, {**changes, **_tick_statements(form)}, files).require_ok()
 
     def attach(self, browser: Browser, page: Page, document: str, upload: Upload) -> dict[str, Upload]:
         """Return the files that are sent with the form."""
@@ -321,6 +328,9 @@ class Client(Channel):
         if offered:
             api.send(f"{path}/evidence", {"documents": dict.fromkeys(offered)})
             wait_until("the library has responded", lambda: api.read(f"{path}/documents")["fetched"])
+        if journey.combination.is_confirmed_online:
+            confirmed = {"confirmations": item.documents, "revision": api.read(path)["revision"]}
+            return str(api.send(f"{path}/submission", confirmed)["number"])
         _compare_with_page(journey, agent, path)
         spared = {*offered, *documents.get("waived", ())} - {ID_CARD}
         for document in item.documents:
@@ -335,7 +345,9 @@ class Client(Channel):
         api = self.api(journey, agent)
         if document:
             api.upload(f"/cases/{journey.number}", document, _scan(agent, document))
-        details = {"form": self.read_form(journey, agent) | dict(changes)} if changes else {}
+        details: dict[str, Any] = {"form": self.read_form(journey, agent) | dict(changes)} if changes else {}
+        if journey.combination.is_confirmed_online:
+            details["confirmations"] = journey.item.documents
         api.act(journey.number, "correct", **details)
 
     def read_form(self, journey: Journey, agent: Agent) -> dict[str, Any]:
@@ -403,7 +415,9 @@ class Partner(Client):
 
     def read_form(self, journey: Journey, agent: Agent) -> dict[str, Any]:
         """A partner cannot read the form, and has kept what it sent."""
-        return _form(journey, agent, version="1")
+        return _form(
+            journey, agent, version=str(journey.city.staff_api.read(f"/cases/{journey.number}")["item_version"])
+        )
 
     def answer(self, journey: Journey, agent: Agent) -> None:
         COUNTER.answer(journey, agent)

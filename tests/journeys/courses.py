@@ -8,6 +8,7 @@ from tests.journeys.browser import DeadEnd, translate
 from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE, Item
 from tests.journeys.channels import file_copy
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey, Person
+from tests.journeys.paper_form import find_question
 from tests.journeys.value import Value
 
 if TYPE_CHECKING:
@@ -178,13 +179,16 @@ class Refuse(Course):
 
 
 class Correct(Course):
-    """Staff cannot read a document."""
+    """Staff cannot read a document. In a form that is filled in online, an answer is wrong."""
 
     name = "correct"
     tasks = (CORRECTION,)
 
     def act(self, journey: Journey) -> None:
-        self.request(journey, {"document": journey.item.documents[0]})
+        if journey.forms:
+            self.request(journey, {"field": find_question(journey)})
+        else:
+            self.request(journey, {"document": journey.item.documents[0]})
 
     def request(self, journey: Journey, missing: dict[str, str]) -> None:
         journey.city.staff_api.act(journey.number, "request_correction", missing=[missing], note="请补正。")
@@ -192,7 +196,11 @@ class Correct(Course):
         journey.news = "case.correction-requested"
 
     def respond(self, journey: Journey, agent: Agent) -> None:
-        _send_correction(journey, agent, {}, journey.item.documents[0])
+        if journey.forms:
+            _send_correction(journey, agent, {find_question(journey): OTHER_PREMISES})
+            journey.add_form(OTHER_PREMISES, agent)
+        else:
+            _send_correction(journey, agent, {}, journey.item.documents[0])
         _require_status(journey, "submitted")
         journey.pending = ""
 

@@ -55,6 +55,10 @@ class Combination(NamedTuple):
     def is_approved_at_once(self) -> bool:
         return self.service.is_automatic and self.is_proved and not self.course.wants_officer
 
+    @property
+    def is_confirmed_online(self) -> bool:
+        return self.service.is_filled_online and self.channel.name not in ("counter", "partner")
+
     def why_not(self) -> str | None:
         return next(filter(None, (value.why_not(self) for value in self)), None)
 
@@ -78,9 +82,11 @@ PINNED = (
     "person-web-inperson-book-nothing",
     "person-web-listed-approve-closed",
     "person-app-automatic-approve-republished",
+    "handler-web-filled-correct-leaves",
+    "person-app-filled-correct-republished",
 )
-"""Journeys that have found a bug which takes three or more values, and automatic approvals, which take as many. A new
-value reshuffles the others, but not these."""
+"""Journeys that have found a bug which takes three or more values, and automatic approvals and corrected forms, which
+take as many. A new value reshuffles the others, but not these."""
 
 MAX_IN_CI = 50
 """How many journeys fit into the 200 seconds that CI has for them. The first ones cover the most pairs."""

@@ -98,6 +98,7 @@ def _check_case_file(journey: Journey, package: Package) -> None:
     is_automatic = combination.is_approved_at_once
     city = journey.city
     [(officer,)] = city.ledger.query("identity", "SELECT name FROM accounts WHERE username = %s", city.officer.username)
+    has_new_address = combination.course.name == "recheck" or len(journey.forms) > 1
     expected = {
         journey.applicant.name: True,
         journey.filer.person.name: True,
@@ -108,7 +109,7 @@ def _check_case_file(journey: Journey, package: Package) -> None:
         translate("archive.successor"): combination.change.name == "reorganised",
         translate("archive.current-name"): bool(journey.company and journey.company.is_renamed),
         translate("archive.ended-by"): len(journey.line) > 1,
-        f"更正前：{INSPECTED_PREMISES}更正后：{OTHER_PREMISES}": combination.course.name == "recheck",
+        f"更正前：{INSPECTED_PREMISES}更正后：{OTHER_PREMISES}": has_new_address,
         "理由或意见不符合条件。": combination.course.name == "refuse",
         f"由谁作出审批人员{officer}": combination.course.name != "withdraw" and not is_automatic,
     }

@@ -94,6 +94,14 @@ class Agent:
         return self.principal if isinstance(self.principal, Company) else None
 
 
+@dataclass(frozen=True)
+class FilledForm:
+    """One version of a form that is filled in online. One that is signed on paper has no `confirmer`."""
+
+    answer: str
+    confirmer: Person | None
+
+
 @dataclass(eq=False)
 class Journey:
     """One application on its way through the story."""
@@ -128,6 +136,8 @@ class Journey:
     """The case that has issued a licence, and the one that has changed or cancelled it."""
     foreign_case: str = ""
     """The case in which somebody else has typed the applicant's ID number."""
+    forms: list[FilledForm] = field(default_factory=list)
+    """The form as it was filed, and after each correction."""
     pending: str = ""
     """The kind of task that waits for the applicant."""
     news: str = ""
@@ -169,6 +179,9 @@ class Journey:
         if self.company and self.company.is_deregistered:
             return "deregistered"
         return "" if self.filer.person.is_verified else "unverified"
+
+    def add_form(self, answer: str, agent: Agent) -> None:
+        self.forms.append(FilledForm(answer, agent.person if self.combination.is_confirmed_online else None))
 
     def record(self, check: str, holds: object, seen: object = "") -> None:
         self.checked.add(check)

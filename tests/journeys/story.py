@@ -7,8 +7,9 @@ import traceback
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
-from tests.journeys import checklist  # noqa: F401 (it registers its invariant)
+from tests.journeys import checklist, prints  # noqa: F401 (they register their invariants)
 from tests.journeys.browser import DeadEnd
+from tests.journeys.catalogue import INSPECTED_PREMISES
 from tests.journeys.city import City
 from tests.journeys.dimensions import Combination
 from tests.journeys.invariants import INVARIANTS, Invariant, check_what_is_left
@@ -121,6 +122,8 @@ def _file(journey: Journey) -> None:
     staff = journey.city.staff_api
     channel = journey.combination.channel
     journey.number = channel.file(journey, journey.filer)
+    if journey.combination.service.is_filled_online:
+        journey.add_form(INSPECTED_PREMISES, journey.filer)
     if journey.item.parts:
         journey.joint = journey.number
         journey.number = staff.read(f"/joint-cases/{journey.joint}")["parts"][0]["number"]
