@@ -10,6 +10,7 @@
 社会团体注销登记: Deregister an association
 地名信息查询: Look up a place name
 志愿者登记备案: Register as a volunteer
+社区助餐服务申请: Get community meals
 食品经营许可: Food business licence
 食品经营许可核发: Get a food business licence
 食品经营许可变更: Change a food business licence
@@ -28,6 +29,7 @@
 失去父母或者查找不到生父母的未成年人，由监护人申请。: For a minor whose parents have died or cannot be found. The guardian applies.
 有五十个以上的个人会员或者三十个以上的单位会员，有固定住所和活动资金。: The association has at least 50 individuals or 30 organisations as members, permanent premises, and funds for its activities.
 名称、住所、法定代表人或者业务范围发生变化。: The name, the address, the legal representative or the scope of activities has changed.
+在本区居住，自己做饭有困难。: You live in this district, and find it hard to cook for yourself.
 已经完成清算。: The liquidation is complete.
 已经取得营业执照，有与经营的食品相适应的场所、设备和管理制度。: You have a business licence, and premises, equipment and rules that suit the food you sell.
 许可证上的名称、负责人或者经营项目发生变化。: The name, the person in charge or the activities on the licence have changed.
@@ -52,6 +54,7 @@
 孤儿基本生活费申请表: Application form for an orphan's living allowance
 父母死亡或者失踪的有关材料: Documents that show that the parents have died or are missing
 登记申请书: Application for registration
+社区助餐服务申请表: Application form for community meals
 章程草案: Draft articles of association
 验资报告: Capital verification report
 场所使用权证明: Proof of the right to use the premises
@@ -93,6 +96,7 @@
 特种设备使用登记证: Registration certificate for special equipment
 补贴发放通知书: Notice of the subsidy's payment
 认定工伤决定书: Decision that recognises a work injury
+助餐服务通知书: Notice of your community meals
 调档函: Request for the transfer of your file
 待遇认定通知书: Notice of your benefits
 申报审核意见: Result of the application's review
@@ -120,3 +124,23 @@
 岳池县银城大道26号政务服务中心二楼市场监管窗口: Market regulation counter, floor 2, Public Service Centre, 26 Yincheng Avenue, Yuechi County
 岳池县银城大道26号政务服务中心三楼人社窗口: Human resources counter, floor 3, Public Service Centre, 26 Yincheng Avenue, Yuechi County
 岳池县银城大道26号政务服务中心三楼医保窗口: Medical insurance counter, floor 3, Public Service Centre, 26 Yincheng Avenue, Yuechi County
+
+# the questions of meal-service.docx
+性别: Sex
+男: Male
+女: Female
+现居住地址: Home address
+居住情况: Who do you live with?
+独居: I live alone
+与配偶同住: My spouse
+与子女同住: My children
+用餐方式: Where do you want to eat?
+到助餐点用餐: At a community canteen
+送餐上门: At home, with delivery
+餐次: Which meals do you need?
+早餐: Breakfast
+午餐: Lunch
+晚餐: Dinner
+饮食禁忌: Food that you cannot eat
+联系人姓名: Their name
+联系人电话: Their phone number

@@ -23,6 +23,16 @@ _LEFT_CLOSED: Final = "社会团体登记"
 """So that `supervisor` has something to open."""
 _AUTOMATIC: Final = "志愿者登记备案"
 AUTOMATIC_CODE: Final = "volunteer"
+_ONLINE_FORM: Final = "社区助餐服务申请"
+ONLINE_FORM_CODE: Final = "community-meals"
+_FORM_TRANSLATIONS: Final = {
+    "申请人情况": {"en": "More about you"},
+    "助餐需求": {"en": "Your meals"},
+    "紧急联系人": {"en": "Emergency contact"},
+    "本人承诺以上所填内容真实，情况变化时及时告知。": {
+        "en": "My answers are true, and I will report any change promptly."
+    },
+}
 _FAMILY: Final = "食品经营许可证"
 _TEMPLATES: Final = {
     "limited-company": {"department": "market-regulation"},
@@ -33,24 +43,32 @@ _TEMPLATES: Final = {
 """The short templates, each for a department in which the demo has an officer."""
 
 
-def seed_guides(database: Database) -> None:
-    """Publish the guides and the short templates in a new demo. One that has run before keeps its catalogue."""
+def seed_guides(database: Database) -> bool:
+    """Publish the guides and the short templates, and return True. A demo that has run before keeps its catalogue."""
     with database.transaction() as session:
         if store.has_items(session):
-            return
+            return False
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
     volunteer = next(source for source in sources if source["name"] == _AUTOMATIC)
     volunteer["code"] = AUTOMATIC_CODE
     # the demo's citizens are verified by a register only
     volunteer["automatic"] = {"assurance": 2}
     volunteer["result"] = in_long_form(volunteer.get("result", {})) | {"effect": "decides"}
-    _apply(database, publishing.plan_import(database, _add_english(sources, yaml_files.read_shipped(_ENGLISH))))
+    meals = next(source for source in sources if source["name"] == _ONLINE_FORM)
+    meals["code"] = ONLINE_FORM_CODE
+    meals["translations"] = _FORM_TRANSLATIONS
+    _apply(database, publishing.plan_import(database, add_english(sources)))
     _confirm_family(database)
     linking.confirm_all_sure(database, "demo")
     codes = [each["code"] for each in sources if each.get("documents") and each.get("main_item") != _LEFT_CLOSED]
     _apply(database, publishing.plan_opening(database, [*codes, AUTOMATIC_CODE], online=True))
     copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
     _apply(database, replace(publishing.plan_files(database, [*copies, offers.FILE]), max_bulletins=0))
+    return True
+
+
+def add_english(value: Any) -> Any:
+    return _add_english(value, yaml_files.read_shipped(_ENGLISH))
 
 
 def _confirm_family(database: Database) -> None:

@@ -34,7 +34,10 @@ def create(settings: OperatorSettings) -> None:
         message = "everybody knows the password of the demo accounts, so they are created on local platforms only"
         raise click.ClickException(message) from error
     database = Database(database_url("cases"), pool_size=1)
-    seed_guides(database)
+    if seed_guides(database):
+        from cli.demo.paper_forms import seed_paper_forms  # only a new demo needs the reader and the review
+
+        seed_paper_forms(database)
     seed_offer(database)
     with database.transaction() as session:
         for department in DEPARTMENTS:

@@ -102,6 +102,7 @@ def test_a_backup_under_load_loses_and_duplicates_nothing_and_reuses_no_case_num
         people.renew()
         for photo in photos_before:
             assert people.sign_in("citizen").get(f"/api/v1/documents/{photo}").raise_for_status().content
-        named = {file for (file,) in ledger.query("cases", "SELECT id::text FROM attachments")}
+        files = "SELECT id::text FROM attachments UNION SELECT id::text FROM blank_forms"
+        named = {file for (file,) in ledger.query("cases", files)}
         assert {folder.name for folder in platform.state.files.iterdir()} <= named, "no papers of lost cases are left"
         assert people.file().json()["number"] > max(issued)

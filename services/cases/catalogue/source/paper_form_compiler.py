@@ -22,6 +22,7 @@ from services.cases.catalogue.paper_forms.model import CheckedForm, ItemForms, S
 from services.cases.catalogue.source.document_compiler import in_long_form, short_hash
 from services.cases.catalogue.source.question_compiler import defaults, list_sections
 from services.cases.catalogue.source.shorthands import Questions, expand, labels_of
+from services.cases.catalogue.source.translations import translated
 
 _MAX_CODE: Final = 40
 _REFERENCES: Final = ("unlike", "not_after", *OPERATIONS)
@@ -102,7 +103,8 @@ def _add_form(source: Source, merged: MergedForms, document: str, form: CheckedF
             own += fields
     layout = RenamedLayout(form.layout, names)
     merged.layouts.append(layout)
-    keys = {"questions": own, "statement": form.statement, "signed_on_paper": form.is_signed_on_paper}
+    statement = translated(form.statement, source)
+    keys = {"questions": own, "statement": statement, "signed_on_paper": form.is_signed_on_paper}
     written |= {"filled_online": True, "layout": layout.sha256} | {key: value for key, value in keys.items() if value}
     merged.documents[document] = written
     _add_pasted(source, merged, form, condition)

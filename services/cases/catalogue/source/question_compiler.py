@@ -121,9 +121,10 @@ def list_sections(
         personal = first[0][1]
         texts = defaults()["texts"]
         first = [(texts["company"], {name: personal.pop(name) for name in company}), (texts["handler"], personal)]
+    forms = [(translated(title, source), questions) for title, questions in of_forms]
     if "asks" not in source:
-        return [*first, *of_forms, (remark["title"], remark["asks"])]
-    return [*first, *((translated(title, source), each) for title, each in asks.items() if each), *of_forms]
+        return [*first, *forms, (remark["title"], remark["asks"])]
+    return [*first, *((translated(title, source), each) for title, each in asks.items() if each), *forms]
 
 
 def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[str, Any], dict[str, Any]]:
