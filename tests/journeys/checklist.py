@@ -58,7 +58,10 @@ class Readers:
         if self.journey.joint:
             # a bundle's documents are on its own page, and its booking is for no single case
             return
-        self.compare("own-page", self.find(page.text, "{name} " + translate("document.needed")), page)
+        needed = self.find(page.text, "{name} " + translate("document.needed"))
+        if form := page.find_form("/confirmations"):
+            needed.update(form.fields["_confirm"])
+        self.compare("own-page", needed, page)
         if self.journey.booking and self.journey.responder == self.journey.filer:
             self._check_booking(browser.open(f"/bookings/{self.journey.booking}"), page)
 
@@ -77,7 +80,8 @@ class Readers:
 
     def check_case_file(self) -> None:
         text = open_package(self.journey.city.staff_api.get(f"{self.path}/package")).text
-        self.compare("case-file", self.find(text, "{name}" + translate("archive.required-lacking")), text)
+        lacking = self.find(text, "{name}" + translate("archive.required-lacking"))
+        self.compare("case-file", lacking | self.find(text, "{name}" + translate("archive.required-again")), text)
 
 
 def _find_row(journey: Journey) -> str:

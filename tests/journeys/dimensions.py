@@ -83,7 +83,8 @@ PINNED = (
     "person-web-listed-approve-closed",
     "person-app-automatic-approve-republished",
     "handler-web-filled-correct-leaves",
-    "person-app-filled-correct-republished",
+    "person-app-filled-correct-nothing",
+    "offline-partner-filled-correct-merged",
 )
 """Journeys that have found a bug which takes three or more values, and automatic approvals and corrected forms, which
 take as many. A new value reshuffles the others, but not these."""

@@ -40,14 +40,15 @@ def the_print_is_current_and_private(journey: Journey) -> None:
 
 
 @after("follow-up")
-def the_case_file_has_each_print(journey: Journey) -> None:
+def the_case_file_has_a_print_for_each_confirmation(journey: Journey) -> None:
     staff = journey.city.staff_api
     if not journey.forms or staff.read(f"/cases/{journey.number}")["status"] not in ENDED:
         return
     files = open_package(staff.get(f"/cases/{journey.number}/package")).files
     paths = sorted(path for path in files if path.startswith("forms/"))
-    journey.record("print.case-file", len(paths) == len(journey.forms), paths)
-    for path, form in zip(paths, journey.forms, strict=False):
+    confirmed = [form for form in journey.forms if form.confirmer]
+    journey.record("print.case-file", len(paths) == len(confirmed), paths)
+    for path, form in zip(paths, confirmed, strict=False):
         _check_print(journey, _read_text(files[path]), form)
 
 

@@ -224,11 +224,10 @@ def _describe_correction(words: Wording, correction: Correction) -> Table:
 
 def _describe_document(words: Wording, document: Document) -> Row:
     t = words.translate
-    lines = [
-        words.pair(_describe_origin(words, file), file["path"])
-        for file in words.record["files"]
-        if file["belongs_to"] == document["code"] and file["origin"] != "step"
+    files = [
+        file for file in words.record["files"] if file["belongs_to"] == document["code"] and file["origin"] != "step"
     ]
+    lines = [words.pair(_describe_origin(words, file), file["path"]) for file in files]
     if "original-seen" in document["origins"]:
         lines.append(t("archive.original-seen"))
     if "waived" in document["origins"]:
@@ -248,7 +247,17 @@ def _describe_document(words: Wording, document: Document) -> Row:
         lines += _describe_evidence(words, document["evidence"])
     if not lines:
         lines.append(t("archive.required-lacking" if document["is_required"] else "archive.optional-lacking"))
+    elif document["is_required"] and _is_outdated(document, files):
+        lines.insert(0, t("archive.required-again"))
     return t.pick(document["name"]), join_lines(*lines)
+
+
+def _is_outdated(document: Document, files: list[File]) -> bool:
+    """Return whether corrections have ended all that was handed in or confirmed."""
+    if set(document["origins"]) - {"file"} or document["declaration"] or document["evidence"]:
+        return False
+    is_confirmed = any(given["is_current"] for given in document.get("confirmations", ()))
+    return not is_confirmed and all(file["is_removed"] for file in files)
 
 
 def _describe_evidence(words: Wording, evidence: Evidence) -> Iterator[str]:
