@@ -57,11 +57,12 @@ def _attach_blanks(tx: Transaction) -> None:
     for form in blank_forms.get_service_forms(tx):
         if form["name"] not in _BLANKS:
             continue
-        content = _BLANKS[form["name"]].read_bytes()
+        blank = _BLANKS[form["name"]]
+        content = blank.read_bytes()
         sha256 = hashlib.sha256(content).hexdigest()
         part = f"{0:012}-{sha256[:16]}"
         slot = (form["item"], form["document"], "blank")
-        file = blank_forms.begin_blank_form(tx, *slot, f"{form['name']}.docx")["id"]
+        file = blank_forms.begin_blank_form(tx, *slot, blank.name)["id"]
         store.write(file, part, content)
         stored = {"part": part, "length": len(content), "media_type": MEDIA_TYPES[DOCX], "sha256": sha256}
         blank_forms.attach_blank_form(tx, *slot, file, stored)
