@@ -12,12 +12,13 @@ from chassis.domain.paper_forms.blank import BOX
 from gateway.form_proposals.fields import Condition, Field, Line, Place
 from gateway.form_proposals.grid import GridCell, Role, list_printed_choices
 from gateway.form_proposals.running_text import TextReader
-from gateway.form_proposals.words import NOTE, PARTY, make_title
+from gateway.form_proposals.words import NOTE, PARTY, make_title, split_choices
 
 _MAX_COLUMNS: Final = 25
 _ROW_NUMBER: Final = re.compile(r"[\d.、…()（）一二三四五六七八九十]{0,6}")
 _PERSON: Final = re.compile(f"(?!工作单位)(?:本人|申请人|{PARTY.pattern})")
 _OLD_OR_NEW: Final = re.compile("^[原现新]|变更")
+_NARRATIVE: Final = re.compile("(?:[理事]由|原因|说明|内容|事项|简述|经过)$")
 _DIGIT_WIDTH: Final = 26
 _ROOMY_HEIGHT: Final = 70
 
@@ -35,26 +36,46 @@ class TableReader:
                 headers[node.end_row].append(node)
         for row in headers.values():
             yield from self._read_columns(sorted(row, key=lambda header: header.cell.column))
+        for node in self._grid:
+            if node.is_label and any(line.text.strip() for line in self._lines.get(node, ())):
+                yield from _read_inside_label(node)
+                yield from self._read_box_cells(node)
         yield from self._read_pairs()
+
+    def _read_box_cells(self, label: GridCell) -> Iterator[Field]:
+        """Read a row in which each box, and the words after it, have a cell of their own."""
+        boxes: dict[GridCell, Place] = {}
+        box = label.right
+        while box and box in self._lines and box.text == BOX and box.right and box.right.is_label:
+            boxes[box] = _place_tick(box, make_title(box.right.text))
+            box = box.right.right
+        if boxes and box is None:
+            for node in boxes:
+                del self._lines[node]
+            yield Field(label.text, label.lines[0].paragraph, list(boxes.values()))
 
     def _read_pairs(self) -> Iterator[Field]:
         labels: dict[GridCell, GridCell] = {}
         readers: dict[GridCell, TextReader] = {}
         for node in self._grid:
-            if node.has_room_inside and any(line.text.strip() for line in self._lines.get(node, ())):
-                room = node.lines[1]
-                yield Field(node.text, room.paragraph, [Place(room.span(0, 0))], kind="long-text")
             if node not in self._lines or not node.is_answer:
                 continue
             label = node.left if node.left and node.left.is_label else None
-            if not label and node.left and BOX in node.text:
+            if not label and node.left and re.search("□|^[(（]?[大小]写", node.text):
                 label = labels.get(node.left)
             if label is None:
                 heading = node.above.text if node.above and node.above.role is Role.HEADING else ""
-                yield from TextReader(heading=heading).read(self._lines[node])
+                for field in TextReader(heading=heading).read(self._lines[node]):
+                    below = field.paragraph - node.lines[0].paragraph + 1
+                    room = [line.text.strip() for line in node.lines[below : below + 2]]
+                    field.is_roomy = room == ["", ""] and node.text.startswith(f"{field.label}：")
+                    yield field
                 continue
             labels[node] = label
-            if node.role is Role.ENTRY:
+            is_only_signed = node.role is Role.ENTRY and not any(line.text.strip() for line in self._lines[node])
+            if is_only_signed and _NARRATIVE.search(make_title(label.text)):
+                yield Field(label.text, node.lines[0].paragraph, [Place(node.lines[0].span(0, 0))], kind="long-text")
+            elif node.role is Role.ENTRY:
                 yield from readers.setdefault(label, TextReader(label.text)).read(self._lines[node])
             elif (label.right is node or node.text) and not _ROW_NUMBER.fullmatch(label.text):
                 yield from self._read_cell(node, label.text)
@@ -68,7 +89,8 @@ class TableReader:
         line = node.lines[0]
         field = Field(label, line.paragraph, [Place(line.span(0, len(line.text)))])
         if note := NOTE.fullmatch(node.text):
-            field.hint = note[1]
+            field.listed = split_choices(note[1])
+            field.hint = "" if field.listed else note[1]
         elif choices := list_printed_choices(node):
             field.listed = tuple(choices)
             last = node.lines[-1]
@@ -93,6 +115,10 @@ class TableReader:
         unnamed = []
         corner = headers[0].left
         ticked = Field(corner.text if corner else "事项", headers[0].lines[0].paragraph, kind="several")
+        if len(rows) == 1 and "√" in ticked.label and not any(node.text for node in rows[0]):
+            for node, title in zip(rows.pop(), titles, strict=True):
+                if self._lines.pop(node, None):
+                    ticked.places.append(Place(node.lines[0].span(0, 0), title))
         for row in rows:
             if label := _find_row_label(row[0], headers[0]):
                 yield from self._read_named_row(label, row, titles, ticked)
@@ -114,8 +140,7 @@ class TableReader:
         condition = None
         if label.text.startswith(BOX) and label in self._lines:
             del self._lines[label]
-            line = next(line for line in label.lines if BOX in line.text)
-            ticked.places.append(Place(line.cut(line.text.index(BOX)).span(0, 1), name))
+            ticked.places.append(_place_tick(label, name))
             condition = Condition(ticked, name)
         for node, title in zip(row, titles, strict=True):
             for field in self._read_cell(node, _title_crossing(name, title)):
@@ -135,6 +160,21 @@ class TableReader:
                     column.places += [replace(place, row=number) for place in field.places]
         if found := list(columns.values()):
             yield Field("", found[0].paragraph, columns=found)
+
+
+def _place_tick(node: GridCell, choice: str) -> Place:
+    line = next(line for line in node.lines if BOX in line.text)
+    return Place(line.cut(line.text.index(BOX)).span(0, 1), choice)
+
+
+def _read_inside_label(node: GridCell) -> Iterator[Field]:
+    is_last = node.left and node.left.is_answer and not node.right and not node.is_column_header
+    if node.has_room_inside:
+        room = node.lines[1]
+        yield Field(node.text, room.paragraph, [Place(room.span(0, 0))], kind="long-text")
+    elif is_last and node.text.endswith(("号", "码", "电话", "邮编")):
+        line = node.lines[-1]
+        yield Field(node.text, line.paragraph, [Place(line.span(len(line.text), len(line.text)))])
 
 
 def _iter_rows(headers: list[GridCell]) -> Iterator[list[GridCell]]:

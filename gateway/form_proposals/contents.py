@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise, takewhile
-from typing import Final
+from typing import Final, Literal
 
 from chassis.domain.paper_forms.layout import Signature
 from gateway.form_proposals import words
@@ -18,14 +18,16 @@ from gateway.form_proposals.outline import FORM_NAME, Outline
 from gateway.form_proposals.running_text import TextReader
 from gateway.form_proposals.signatures import SignatureReader, is_date_label, is_signature_label
 
-_STATEMENT: Final = re.compile("真实|属实|法律责任|(?:承诺|声明|保证)(?:如下|：)")
-_FOOTNOTE: Final = re.compile("[(（]?(?:备?注|(?:填[表写])?说明|注意事项)：[^_]|注：$")
+_STATEMENT: Final = re.compile("真实|属实|法律责任|(?:承诺|声明|保证)(?:如下|：|(?:严格)?遵守)")
+_FOOTNOTE: Final = re.compile("[(（]?(?:备?注|(?:填[表写])?说明|注意事项)：[^_]|注：$|[(（]?[本此]表一式")
 _NO_QUESTION: Final = re.compile("^(?:编号|序号|N[Oo]|.{0,6}(?:承诺|声明|抄录)书?)$")
 
 
 @dataclass(slots=True)
 class Contents:
     outline: Outline
+    use: Literal["applicant", "office"]
+    """Whose sections the fields are in. The signatures are everybody's."""
     fields: list[Field] = field(default_factory=list)
     signatures: list[Signature] = field(default_factory=list)
     statements: dict[int, str] = field(default_factory=dict)
@@ -33,8 +35,8 @@ class Contents:
     pasted_documents: list[str] = field(default_factory=list)
 
 
-def read_contents(outline: Outline) -> Contents:
-    contents = Contents(outline)
+def read_contents(outline: Outline, use: Literal["applicant", "office"]) -> Contents:
+    contents = Contents(outline, use)
     for passage in outline.passages:
         if lines := _read_area(contents, passage):
             heading = outline.positions[lines[0].paragraph].section.heading
@@ -43,7 +45,9 @@ def read_contents(outline: Outline) -> Contents:
         signed = _read_signature_cells(contents, grid)
         cells = {node: _read_area(contents, node.lines) for node in grid if node not in signed}
         contents.fields += TableReader(grid, {node: lines for node, lines in cells.items() if lines}).read()
-    contents.fields = sorted(filter(_is_question, contents.fields), key=lambda found: found.paragraph)
+    if use == "applicant":
+        contents.fields = list(filter(_is_question, contents.fields))
+    contents.fields.sort(key=lambda found: found.paragraph)
     contents.signatures.sort(key=lambda signature: signature.span.paragraph)
     return contents
 
@@ -78,7 +82,7 @@ def _read_area(contents: Contents, lines: Sequence[Line]) -> list[Line]:
                 reader.is_closing = True
             rest += reader.read(line)
     contents.signatures += reader.signatures
-    if not position.section.is_asked:
+    if position.section.use != contents.use or position.section.is_notes:
         return []
     _add_statement(contents, rest)
     if position.cell and _is_for_signing(position.cell, reader.signatures):
@@ -116,6 +120,8 @@ def _add_statement(contents: Contents, lines: Sequence[Line]) -> None:
         return
     if not contents.outline.positions[prose[first].paragraph].cell or FORM_NAME.search(prose[0].text.strip()):
         prose = prose[first:]
+    elif first and re.fullmatch(".{0,6}(?:声明|承诺|保证)书?", words.compact(prose[0].text)):
+        prose = prose[1:]
     texts = takewhile(lambda text: not re.match(r"附[件表]\d", text), (line.text.strip() for line in prose))
     # typists break the lines of a sentence by hand
     statement = re.sub(r"(?<![。；：;])\n(?![\d(（])", "", "\n".join(texts))
@@ -126,7 +132,9 @@ def _add_statement(contents: Contents, lines: Sequence[Line]) -> None:
 def _add_pasted(contents: Contents, line: Line) -> None:
     position = contents.outline.positions[line.paragraph]
     name = re.sub(
-        "[()（）]|请|在?此处|[该此本]页面?|[粘张]?贴[处栏页]?|处$", "", words.compact(line.text).partition("，")[0]
+        "[()（）]|请|在?此处|[该此本]页面?|[粘张]?贴[处栏页]?|处(?=$|[(（])",
+        "",
+        words.compact(line.text).partition("，")[0],
     )
     subject = words.make_subject(position.headings[-1])
     if words.PARTY.search(subject) and not words.PARTY.search(name) and not FORM_NAME.search(subject):

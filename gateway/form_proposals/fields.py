@@ -8,9 +8,11 @@ from typing import Final
 
 from chassis.domain.paper_forms.blank import BOX, Paragraph
 from chassis.domain.paper_forms.layout import Span
+from chassis.util.chinese_scripts import to_simplified
 from gateway.form_proposals.words import UNIT
 
-_BRACKETS_TO_TICK: Final = re.compile(rf"[(（]\s{{1,4}}[)）](?!(?:{UNIT}|[月日号])(?!\w))")
+_BRACKETS_TO_TICK: Final = re.compile(rf"[(（\[【]\s{{1,4}}[)）\]】](?!(?:{UNIT}|[月日号])(?!\w))")
+_BOX_LOOKALIKE: Final = re.compile(r"(?<![^\s：])[口○◯](?=[^\W年])|(?<=[是否有无男女])[口○◯](?!\w)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,8 +67,10 @@ class Line:
 
     @classmethod
     def from_paragraph(cls, paragraph: Paragraph) -> Line:
-        """Unify the spellings of a gap, a colon and a checkbox. Each character keeps its position."""
-        text = paragraph.text.replace("＿", "_").replace(":", "：")
+        """Unify the script, and the spellings of a gap, a colon and a checkbox. Positions do not change."""
+        text = _simplify(paragraph.text).replace("＿", "_").replace(":", "：")
+        if len(_BOX_LOOKALIKE.findall(text)) > 1:
+            text = _BOX_LOOKALIKE.sub(BOX, text)
         text = re.sub('□(?=[”"]?[内中里]?[打划画][“√✓勾钩])', "口", text)
         boxed, count = _BRACKETS_TO_TICK.subn(lambda pair: f" {BOX}".ljust(len(pair[0])), text)
         return cls(paragraph.id, boxed if count > 1 else text)
@@ -76,3 +80,11 @@ class Line:
 
     def cut(self, start: int, end: int | None = None) -> Line:
         return Line(self.paragraph, self.text[start:end], self.offset + start)
+
+
+def _simplify(text: str) -> str:
+    # converting text that is simplified already would spoil names such as 乾安
+    if b"?" not in re.sub("[^一-龥]", "", text).encode("gb2312", "replace"):
+        return text
+    simplified = to_simplified(text)
+    return simplified if len(simplified) == len(text) else text

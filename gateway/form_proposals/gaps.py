@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import islice
 from typing import Final
 
 from gateway.form_proposals.fields import Field, Line, Place
-from gateway.form_proposals.words import MAX_LABEL, NOTE, UNIT, compact, make_title
+from gateway.form_proposals.words import MAX_LABEL, NOTE, UNIT, compact, make_title, split_choices
+from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 
 SPACE: Final = r"[\s_]*+"
 RUN_START: Final = r"(?<![\s_])"
-DAY: Final = rf"(?:20\d?(?=[\s_]))?{SPACE}(?<!\d)年{SPACE}月{SPACE}日"
+DAY: Final = rf"(?:(?:20\d?|二[〇○零0O][一二]?)(?=[\s_]))?{SPACE}(?<!\d)年{SPACE}月{SPACE}日"
 _MOMENT: Final = rf"(?:20\d?(?=[\s_]))?{SPACE}(?<![^\W_自从至于])年{SPACE}月(?:{SPACE}日(?:{SPACE}时(?:{SPACE}分)?)?)?"
 _GAP: Final = re.compile(
     rf"{RUN_START}(?:(?P<period>(?:\s*+[自从])?{_MOMENT}{SPACE}起?[至到—~～－-]{{1,2}}{_MOMENT}止?|^{SPACE}至{SPACE}$)"
@@ -30,6 +32,8 @@ _SENTENCE_LABELS: Final = {
     "本单位": "单位名称",
     "我单位": "单位名称",
     "委托": "受托人",
+    "现住": "现住址",
+    "家住": "家庭住址",
 }
 
 
@@ -68,7 +72,8 @@ def read_gaps(line: Line, label: str) -> list[Field]:
         return [Field(line.text[:start] or label or "地址", line.paragraph, [place], kind="text")]
     fields: list[Field] = []
     end = 0
-    for gap in iter_gaps(line.text):
+    # one more than a form may have is enough for the doubt about too many questions
+    for gap in islice(iter_gaps(line.text), MAX_QUESTIONS + 1):
         before = line.text[end : gap.start()]
         if end and (note := NOTE.match(before)):
             before = before[note.end() :]
@@ -79,6 +84,8 @@ def read_gaps(line: Line, label: str) -> list[Field]:
             room = len(gap[0]) - len(gap[0].lstrip("_ \u3000"))
             field = Field("", line.paragraph, [Place(line.span(gap.start(), gap.start() + room))])
         _name_gap(field, before, line.text[end : end + MAX_LABEL], label)
+        if fields and label and field.label == label and field.unit and "共" in before:
+            field.label = f"{make_title(label)}（共计）"
         if make_title(field.label) and not (fields and field.label == label):
             fields.append(field)
     return fields
@@ -105,8 +112,8 @@ def _name_gap(field: Field, before: str, after: str, label: str) -> None:
     if re.fullmatch("[(（]?(?:人民币|[共计约第¥￥]{0,2})", make_title(lead)) or (label and lead.endswith(("¥", "￥"))):
         lead = ""
     note = NOTE.match(after)
-    if note and re.fullmatch(r"\w{1,6}(?:[、/]\w{1,6}){1,12}(?<!等)", note[1]) and not field.unit:
-        field.listed = tuple(re.split("[、/]", note[1]))
+    if note and not field.unit:
+        field.listed = split_choices(note[1])
     if field.kind and (lead == "至" or after.startswith("起")) and label:
         field.label = make_title(label) + ("（止）" if lead == "至" else "（起）")
     elif note and "：" not in before and re.search("(?:名称|姓名|号码|地址)$", note[1]):

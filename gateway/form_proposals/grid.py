@@ -126,6 +126,8 @@ def _find_role(node: GridCell) -> Role:
         return Role.ENTRY
     if is_labelled and not (node.right and not node.right.text) and _is_prompt(node):
         return Role.EMPTY
+    if text in ("本人", "户主") and node.above and re.search("^与.*关系$", node.above.text):
+        return Role.EMPTY
     if not text.strip("_") or NOTE.fullmatch(text):
         return Role.EMPTY
     is_short = 0 < len(make_title(text)) <= MAX_LABEL and "。" not in make_title(text) and not text.endswith("。")
@@ -140,12 +142,16 @@ def _find_role(node: GridCell) -> Role:
 
 def list_printed_choices(node: GridCell) -> list[str]:
     """Return choices that are circled on paper: 是  否, or 1.城镇 2.农村."""
-    written = "  ".join(line.text for line in node.lines).strip()
+    written = "  ".join(line.text for line in node.lines).strip().rstrip("_")
     if len(node.text) > 4 * MAX_LABEL or re.search("[_□：。]|东经|大写", written):
         return []
     if re.fullmatch("是[/、]?否|男[/、]?女|有[/、]?无", node.text):
         return [node.text[0], node.text[-1]]
-    first, *numbered = re.split(r"\d{1,2}[.、．]|[①-⑳]", node.text)
+    if re.fullmatch(r"\w{1,6}(?:/\w{1,6})+", node.text) and node.left and node.left.left and node.left.left.is_answer:
+        return node.text.split("/")
+    first, *numbered = re.split(
+        r"(?:\d{1,2}|[A-H])[.、．]|[①-⑳]|[(（]\d{1,2}[)）]|(?<!\S)\d{1,2}(?=[^\W\d]{2})", written
+    )
     choices = [make_title(choice) for choice in numbered]
     if first:
         is_spaced = any(re.search(r"\w\s\s+\w|^\s\s+\w", line.text[:200]) for line in node.lines)
@@ -156,6 +162,8 @@ def list_printed_choices(node: GridCell) -> list[str]:
 
 
 def _is_prompt(node: GridCell) -> bool:
+    if node.text in ("—", "-", "～", "~") and node.left and re.search("起止|期限", node.left.text):
+        return True
     # one answer in several gaps, such as  室  厅, replaces them all
     if re.fullmatch("(?:年级|年_*+个月|学院|专业|单元|号楼|[_室厅卫班系栋幢区]){2,60}+|年个月|年级", node.text):
         return node.lines[0].text.startswith((" ", "_", "\u3000"))
@@ -169,7 +177,7 @@ def _has_gaps(node: GridCell) -> bool:
         return False
     # a label that is written downwards or spread out has units by chance: 申 请 人, 出 生 年 月
     written = " ".join(line.text for line in node.lines)
-    if re.fullmatch(r"[^\W_年自从至共省市\d][^\W_]{1,20}", node.text) and not re.search(
+    if re.fullmatch(r"[^\W_年自从至共第省市\d][^\W_]{1,20}", node.text) and not re.search(
         r"\w\w\s{2,99}[^\W人名]|\w\w\s{3,99}\w", written
     ):
         return False

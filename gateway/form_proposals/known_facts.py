@@ -13,15 +13,15 @@ from gateway.form_proposals.words import make_title
 
 _OF_PERSON: Final = {
     "name": "姓名",
-    "id-number": "(?:[公居]民)?身份证?件?号码?(?:（社会保障号码?）)?|证件号码?|社会保障号码?",
+    "id-number": "(?:[公居]民)?身份(?:证|证?件?号码?)(?:（社会保障号码?）)?|证件号码?|社会保障号码?",
     "phone": "(?:联系|移动)?(?:电话|手机)(?:号码?)?|联系方式",
-    "mail": "(?:电子)?邮箱|电子邮件|(?i:e-?mail)",
+    "mail": "(?:电子)?邮箱|电子信箱|电子邮件|(?i:e-?mail)",
     "birth-date": "出生(?:日期|年月日?)",
     "sex": "性别",
     "age": "年龄",
-    "address": "(?:家庭|现)?住址|现?居住地址?|常住地址",
-    "registered-address": "户[籍口](?:地址|所在地)",
-    "postal-address": "通[讯信]地址",
+    "address": "现?(?:家庭)?(?:详细)?住址|家庭(?:详细)?地址|现?居住地址?|常住地址",
+    "registered-address": "户[籍口](?:所在)?地址?",
+    "postal-address": "(?:通[讯信]|联系)地址",
     "employer": "工作单位",
 }
 _OF_COMPANY: Final = {

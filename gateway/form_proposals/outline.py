@@ -17,6 +17,7 @@ from gateway.form_proposals.signatures import is_signature_label
 FORM_NAME: Final = re.compile("(?:(?<!代)表|(?<![证秘])书|(?<![名清])单|函|登记卡)$")
 _NOTES: Final = re.compile(
     "填[写表报](?:说明|须知|要求)|须知$|注意事项|^敬告|^说明$|提示$|材料(?:清单|目录|规范)|(?:提[交供]|所附|附送)的?(?:申请)?(?:[材资]料|文件)"
+    "|^(?:申[请报]|附件?)[材资]料$"
 )
 _SAMPLE: Final = re.compile("示范文本|样[表本例张]|范[本例]|示例")
 _OFFICE_FORM: Final = re.compile("审[核批查]表|意见表|归档|回执|通知书|存根|核发.{0,12}表")
@@ -67,11 +68,15 @@ def read_outline(blank: Blank) -> Outline:
 
 def _find_title(blank: Blank) -> Paragraph | None:
     first = [paragraph for paragraph in iter_paragraphs(blank.blocks) if paragraph.text.strip()][:8]
+    first = [paragraph.model_copy(update={"text": Line.from_paragraph(paragraph).text}) for paragraph in first]
     short = [paragraph for paragraph in first if 3 < len(words.make_title(paragraph.text)) <= words.MAX_LABEL]
+    short = [paragraph for paragraph in short if not paragraph.text.rstrip().endswith(("_", "："))]
     if not short:
         return None
     best = max(short, key=lambda line: (bool(FORM_NAME.search(words.strip_notes(line.text))), line.size))
-    is_title = FORM_NAME.search(words.strip_notes(best.text)) or best in blank.blocks
+    is_title = FORM_NAME.search(words.strip_notes(best.text)) or any(
+        isinstance(block, Paragraph) and block.id == best.id for block in blank.blocks
+    )
     return best if is_title else None
 
 
@@ -103,7 +108,7 @@ class _OutlineReader:
                 self.outline.passages.append([])
                 continue
             line = Line.from_paragraph(block)
-            is_heading = self._is_heading(block)
+            is_heading = self._is_heading(block, line)
             if is_heading:
                 self._begin_section(line.text, line)
                 self.outline.passages.append([])
@@ -111,8 +116,8 @@ class _OutlineReader:
                 self.outline.passages[-1].append(line)
             self.outline.positions[block.id] = Position(self._section)
 
-    def _is_heading(self, paragraph: Paragraph) -> bool:
-        text = words.compact(paragraph.text)
+    def _is_heading(self, paragraph: Paragraph, line: Line) -> bool:
+        text = words.compact(line.text)
         if self._tables and re.match("(?:经办|受理)(?:机构|单位|部门)[：(（]", text):
             return True
         if len(text) < 30 and "以下" in text and words.OFFICE_FILLS.search(text):
@@ -127,7 +132,7 @@ class _OutlineReader:
             return False
         if re.search("(?:人员|信息|基本情况|明细)：$", text) or _NOTES.search(text) or _SAMPLE.search(text):
             return True
-        if any(iter_gaps(paragraph.text)):
+        if any(iter_gaps(line.text)):
             return False
         if re.match("[一二三四五六七八九十]{1,2}、", text):
             return not self._section.is_notes

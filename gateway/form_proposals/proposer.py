@@ -14,7 +14,7 @@ from gateway.form_proposals.fields import Field, Line, Place
 from gateway.form_proposals.grid import GridCell
 from gateway.form_proposals.known_facts import mark_known_facts
 from gateway.form_proposals.outline import FORM_NAME, Outline, Section, read_outline
-from gateway.form_proposals.repeats import merge_repeats
+from gateway.form_proposals.repeats import merge_cover, merge_repeats
 from gateway.form_proposals.running_text import TextReader
 from gateway.form_proposals.situations import add_situations
 from gateway.form_proposals.sources import is_exclusion_unclear, iter_slots, make_code, write_source
@@ -30,22 +30,23 @@ _MAX_STATEMENT: Final = 5000
 
 def propose(blank: Blank) -> Proposal:
     outline = read_outline(blank)
-    contents = read_contents(outline)
-    fields = add_situations(list(merge_repeats(contents.fields, outline)), outline)
+    contents = read_contents(outline, "applicant")
+    fields = add_situations(list(merge_repeats(merge_cover(contents.fields, outline), outline)), outline)
     name_fields(fields, outline)
     mark_known_facts(fields, outline)
     parts = _make_parts(outline, fields)
     codes = {paragraph: part.code for part in parts for paragraph in part.paragraphs}
+    proposed = [*fields, *_list_office_fields(outline, fields)]
     return Proposal(
         title=outline.title,
         layout=Layout(
             blank=blank,
-            slots=tuple(slot for field in fields for slot in iter_slots(field)),
+            slots=tuple(slot for field in proposed for slot in iter_slots(field)),
             signatures=tuple(contents.signatures),
             omitted=tuple(paragraph for part in parts if part.use == "dropped" for paragraph in part.paragraphs),
         ),
         parts=tuple(parts),
-        questions=tuple(_make_question(field, codes[field.paragraph]) for field in fields),
+        questions=tuple(_make_question(field, codes[field.paragraph]) for field in proposed),
         statement=contents.statements[min(contents.statements)][:_MAX_STATEMENT] if contents.statements else "",
         pasted_documents=tuple(dict.fromkeys(contents.pasted_documents)),
         doubts=(*_iter_form_doubts(blank, contents, parts), *_iter_question_doubts(fields)),
@@ -75,6 +76,19 @@ def propose_question(proposal: Proposal, paragraph: int) -> tuple[ProposedQuesti
     )
     part = next(part for part in proposal.parts if paragraph in part.paragraphs)
     return _make_question(field, part.code), tuple(iter_slots(field))
+
+
+def _list_office_fields(outline: Outline, asked: Sequence[Field]) -> list[Field]:
+    """Return what is asked only if the editor gives one of the office's parts to the applicant."""
+    found = read_contents(outline, "office").fields
+    fields = [field for field in found if outline.positions[field.paragraph].section.use == "office"]
+    if len(asked) + len(fields) > MAX_QUESTIONS:
+        return []
+    name_fields(fields, outline)
+    titles = make_distinct(field.title for field in (*asked, *fields))
+    for field, title in zip(fields, titles[len(asked) :], strict=True):
+        field.title = title
+    return fields
 
 
 def _find_nearest_label(cell: GridCell | None) -> str:

@@ -13,7 +13,9 @@ from gateway.form_proposals.fields import Condition, Field, Line, Place
 from gateway.form_proposals.gaps import is_address, iter_gaps, read_gaps
 from gateway.form_proposals.words import MAX_LABEL, UNIT, make_title
 
-_NEXT_LABEL: Final = re.compile(r"(?<=[\s_；，])(?<!□\s)(?<!□\s\s)(?!其[他它中])[^\W_]{2,14}：(?![^(（]{0,40}[)）])")
+_NEXT_LABEL: Final = re.compile(
+    r"(?:(?<=[\s_；])|(?<=，)(?=[^□_]{0,16}□))(?<!□\s)(?<!□\s\s)(?!其[他它中])[^\W_]{2,14}：(?![^(（]{0,40}[)）])"
+)
 _MAX_CHOICES: Final = 200
 _MAX_CHOICE_LENGTH: Final = 100
 
@@ -36,7 +38,7 @@ class TextReader:
     def read(self, lines: Sequence[Line]) -> Iterator[Field]:
         clauses = [clause for line in lines for clause in _split_clauses(line) if clause.text.strip()]
         for index, (clause, following) in enumerate(pairwise([*clauses, Line(0, "")])):
-            is_list_below = re.match(r"\s*+(?:□|1[.、．]|[(（][1一])", following.text)
+            is_list_below = "_" not in clause.text and re.match(r"\s*+(?:□|1[.、．]|[(（][1一])", following.text)
             if BOX in clause.text:
                 yield from self._read_boxes(clause)
             elif is_list_below and clause.text.rstrip().endswith(("：", "？")) and clause.text.count("：") < 2:
@@ -102,6 +104,8 @@ def _add_option(field: Field, option: _Option) -> Iterator[Field]:
     for detail in read_gaps(words, choice if measure else "") if gap or measure else ():
         if make_title(detail.label) == make_title(choice) or "注明" in detail.label:
             detail.label = f"{make_title(field.label)}（{choice}）" if len(choice) < 8 else choice
+        elif detail.label in ("地址", "名称") and len(choice) > 1:
+            detail.label = choice + detail.label
         detail.condition = Condition(field, choice)
         yield detail
 

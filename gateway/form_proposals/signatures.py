@@ -12,13 +12,16 @@ from gateway.form_proposals.fields import Line
 from gateway.form_proposals.gaps import DAY, RUN_START, SPACE
 from gateway.form_proposals.words import compact
 
-_VERB: Final = r"(?:签\s{0,6}[字名章收]|[盖公印]\s{0,6}章|[捺手指]印|(?<=[(（])章)"
+_VERB: Final = r"(?:签\s{0,6}[字名章收]|[盖公印]\s{0,6}章|专用章(?=[)）])|[捺按手指]印|(?<=[(（])章)"
 _SIGN: Final = rf"{_VERB}(?:确认|处|栏)?[)）]?(?:[(（][^()（）]{{1,20}}[)）])?(?:\s?：|(?=[\s_]|$))"
-_ROLE: Final = r"(?:(?:申[请报]|承诺|声明|[委受]托|经办|负责|代表|审[核批查]|调查|复核|受理)人|领导)\s?："
+_ROLE: Final = (
+    r"(?:(?:申[请报]|承诺|声明|[委受]托|经办|负责|代表|审[核批查]|调查"
+    r"|初审|复[核审]|受理|批准|保证|申领|[提领]取|证明)人|领导)\s?："
+)
 _DATE: Final = r"(?:申请|签[字名署]|填[表报写]|承诺)?(?:日\s{0,6}期|时\s{0,6}间)"
 _MARK: Final = re.compile(
     rf"(?:(?P<sign>{_SIGN})|(?P<role>{_ROLE})(?!{SPACE}[(（][^()（）]{{0,6}}{_VERB}))"
-    rf"|(?<![^\W_]){_DATE}：(?P<labelled>{DAY}|{SPACE})|{RUN_START}(?P<day>{DAY})(?![^\W_])"
+    rf"|(?<![^\W_]){_DATE}(?:：|(?=_))(?P<labelled>{DAY}|{SPACE})|{RUN_START}(?P<day>{DAY})(?![^\W_])"
 )
 _DAY: Final = re.compile(DAY)
 _ROOM: Final = re.compile(r"\s{0,2}_++|\s{0,12}(?=\s|$)|")
@@ -42,6 +45,7 @@ class SignatureReader:
     """After a statement or in an opinion, a bare 申请人： asks for a signature rather than a name."""
     signatures: list[Signature] = field(default_factory=list)
     _undated: int = 0
+    _is_after_text: bool = False
 
     def read(self, line: Line) -> list[Line]:
         """Return the pieces of the line that are neither a signature nor its date."""
@@ -57,6 +61,9 @@ class SignatureReader:
                     continue
                 self._assign(dates)
                 dates = []
+                if self._is_after_text and not end:
+                    # text stands between it and the earlier signatures, so they share no date
+                    self._undated = len(self.signatures)
                 if _SEALED_NAME.search(label):
                     self.signatures.append(Signature(span=line.span(mark.end() - 1, mark.end() - 1), label=label))
                     self._undated = len(self.signatures)
@@ -72,6 +79,7 @@ class SignatureReader:
                 rest.append(line.cut(end, mark.start()))
                 end = mark.end()
         self._assign(dates)
+        self._is_after_text = not end
         return [*rest, line.cut(end)]
 
     def _assign(self, dates: Sequence[Span]) -> None:
@@ -88,6 +96,6 @@ def _find_lead(before: str, mark: str) -> str:
     lead = re.split(r"\s\s|[\t\u3000_。：]", before)[-1]
     if lead.lstrip().startswith(("(", "（")) and not mark.endswith("："):
         earlier = before.removesuffix(lead).rstrip("_ \t\u3000")
-        if role := re.search(r"[^\s_。：]{1,12}[人表方]：?$", earlier):
+        if role := re.search(r"[^\s_。：]{1,12}[人表方偶长者主]：?$", earlier):
             return before[role.start() :]
     return lead

@@ -13,9 +13,9 @@ from gateway.form_proposals.fields import Field
 from gateway.questions.guessing import choice_code, guess_kind, guess_measure
 
 _OFTEN_ABSENT: Final = re.compile(
-    "备注|传真|曾用名|固定电话|邮箱|(?i:e-?mail)|网址|^其[他它]|[合小]计$|特长|奖惩|配偶|(?<![/或])代[理办](?:人|机构)|备用|电话2$"
+    "备注|传真|曾用名|固定电话|固话|座机|[邮信]箱|(?i:e-?mail)|网址|^其[他它]|[合小]计$|特长|奖惩|配偶|(?<![/或])代[理办](?:人|机构)|备用|电话2$"
 )
-_SEVERAL: Final = re.compile("多选|(?:项目|范围|事项|内容|材料|设施|权限|制度|其他)$|^经营项目")
+_SEVERAL: Final = re.compile("多选|(?:项目|范围|事项|内容|险种|材料|设施|权限|制度|其他)$|^经营项目")
 _SINGLE: Final = re.compile("单选|类[型别]|性质|方式|形式|状[况态]|情况|程度|学历|等级|原因|职务|性别|面貌|关系")
 
 
@@ -100,6 +100,8 @@ def _guess_from_label(field: Field) -> dict[str, Any]:
     plain = words.strip_notes(field.matter or field.label)
     if plain.endswith("性别"):
         return {"choices": {choice_code(label): label for label in "男女"}}
+    if "大写" in field.title:
+        return {}
     if "title" in (measure := guess_kind(field.title)) and measure["title"]:
         return measure
     if "信用代码" in field.label and "身份证" in field.label:
@@ -109,7 +111,7 @@ def _guess_from_label(field: Field) -> dict[str, Any]:
     if plain.endswith("比例"):
         return guess_measure("%")
     # a place for two things, or for either of them, must take any text
-    if re.search("[及和/、或]", plain) and re.search("号|代码|电话|时间|数量|邮编", plain):
+    if re.search("[及和/、或](?!手机)", plain) and re.search("号|代码|电话|时间|数量|邮编", plain):
         return {}
     if field.condition and field.title.endswith("）"):
         return {}

@@ -14,9 +14,10 @@ from gateway.form_proposals.words import PARTY, SITUATION, make_subject, make_ti
 _PERSONAL: Final = re.compile(
     "姓名(?:或名称)?|性别|民族|国籍|年龄|婚姻状况|.{0,6}关系|职[务称业]|学历|文化程度|政治面貌|出生(?:日期|年月日?)|工作单位"
     "|(?:[公居]民|有效)?(?:身份证?件?|证[件照])(?:号码?|类型|种类|名称)|(?:联系|固定|移动|办公)?(?:电话|手机)(?:号码?)?|联系方式"
+    "|电话/手机|身份证"
 )
 _GENERAL: Final = re.compile(
-    "名称|单位名称|.{0,3}[地住]址|住所|户籍.{0,4}|邮编|邮政编码|(?:电子)?邮箱|传真|注册号|.{0,4}信用代码|资质.{0,4}"
+    "名称|单位(?:名称)?|[月年](?:收入|工资)|.{0,3}[地住]址|住所|户籍.{0,4}|邮编|邮政编码|(?:电子)?邮箱|传真|注册号|.{0,4}信用代码|资质.{0,4}"
     "|法定代表人.{0,4}|(?:项目)?负责人|联系人|代理.{1,4}|成员"
 )
 _NAME: Final = re.compile("(.{2,12}?)(?:姓名或名称|姓名|名称)|((?!工作).{2,6}(?:单位|机构))")
@@ -58,6 +59,8 @@ def _qualify_repeats(fields: Sequence[Field], outline: Outline) -> None:
     counts = Counter(field.title for field in fields)
     under_heading = Counter((subjects[field], field.title) for field in fields)
     named = ""
+    given: set[str] = set()
+    previous = ""
     for field in fields:
         subject = subjects[field]
         if counts[field.title] == 1:
@@ -66,7 +69,10 @@ def _qualify_repeats(fields: Sequence[Field], outline: Outline) -> None:
         elif subject and under_heading[subject, field.title] == 1:
             field.title = _join(subject, field.title)
         elif named and not field.condition and field.choices in ([], ["男", "女"]):
-            field.title = _join(named, field.title)
+            is_employers = "单位" in previous and _join(named, field.title) in given
+            field.title = _join("单位" if is_employers else named, field.title)
+        given.add(field.title)
+        previous = field.title
 
 
 def list_subjects(position: Position, field: Field) -> list[str]:
@@ -101,7 +107,7 @@ def _make_own_title(field: Field, position: Position) -> str:
         return "人员名单" if first == "姓名" else re.sub("(?:姓名|名称)$", "", first) + "明细"
     if len(field.choices) == 1 and field.choices != ["是"]:
         return f"{title}：{field.choices[0]}"
-    return title[-100:] or "内容"
+    return title.removesuffix("填写")[-100:] or "内容"
 
 
 def _continues(previous: Field, field: Field, outline: Outline) -> bool:
@@ -131,4 +137,4 @@ def _number_repeats(fields: Sequence[Field]) -> None:
         if title != field.title:
             field.title = title
             field.doubt = "repeated"
-            field.is_optional = field.condition is None
+            field.is_optional = field.condition is None and len(field.choices) < 3

@@ -10,31 +10,33 @@ from typing import Any, Final
 from onehall.contracts.questions.unit_conversion import MONEY_IN_TITLE
 from onehall.contracts.responses.item_editing import new_code
 
-_COUNTED: Final = (*"人个台间天份户套辆张次岁月件页层座名级", "个月", "周岁")
+_COUNTED: Final = (*"人个台间天份户套辆张次岁月件页层座名级周胎床头只株艘", "个月", "周岁")
 _UNIT: Final = re.compile(
-    r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|立方米|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
+    r"[(（](?:单位[:：] ?)?(平方米|㎡|m[²2]?|万?(?:立方米|m[³3])"
+    r"|公顷|小时|[ck]m|kg|米|公里|亩|吨|千克|公斤|千瓦|[%％‰]|年|分"
     rf"|{'|'.join(_COUNTED)})[)）]$"
 )
 _KINDS: Final = {
-    "^(是否|有无|能否)|是否|吗[?？]?$": {"kind": "yes-no"},
-    "身份证号|身份号码": {"kind": "id-number"},
+    "^(是否|有无|能否)|是否|婚否$|吗[?？]?$": {"kind": "yes-no"},
+    "身份证号|身份号码|^身份证$": {"kind": "id-number"},
     "信用代码": {"kind": "credit-code"},
-    "电话|手机|联系方式$": {"kind": "phone"},
-    "邮箱|电子邮件|(?i:e-?mail)": {"kind": "email"},
+    "电话|手机|固话|座机|联系方式$": {"kind": "phone"},
+    "邮箱|电子信箱|电子邮件|(?i:e-?mail)": {"kind": "email"},
     "邮编|邮政编码": {"kind": "postal-code"},
     "银行卡号": {"kind": "bank-card"},
     "银行账号|收款账号": {"kind": "bank-account"},
     "开户银?行$": {"list": "banks"},
     "国籍|国家$": {"list": "countries"},
     "民族$": {"kind": "ethnicity"},
+    "(?:营业|开放|服务|(?<!参加)工作|累计.*)时间$|参数$": {},
     "起止年月$": {"kind": "month-period"},
     "年月$|月份$": {"kind": "month"},
-    "起止|期限$|租期$": {"kind": "period"},
+    "起止|期限$|租期$|(?:占[用道]|施工|[产休请]假|住院)时间$": {"kind": "period"},
     "日期$|年月日$|时间$|有效期至$": {"kind": "date"},
-    "额$|资本$|资金$|收入$|费用$|租金$|预算$|工资$|总投资$|造价$|价格$|基数$": {"kind": "amount"},
-    "面积$|长度$|宽度$|重量$|高度$": {"kind": "decimal"},
+    "额度?$|利润$|产值$|资产$|资本$|资金$|收入$|费用$|租金$|预算$|工资$|总投资$|造价$|价格$|基数$": {"kind": "amount"},
+    "面积$|长度$|宽度$|重量$|[高深]度$|[系指]数$": {"kind": "decimal"},
     "数量?$|年龄$|人口$": {"kind": "number"},
-    "说明$|[理事]由$|原因$|范围$|备注$|内容$|简历$|经历$|简介$|经过$|简述$": {"kind": "long-text"},
+    "说明$|[理事]由$|原因$|范围$|备注$|内容$|简历$|经历$|简介$|概[况述]$|经过$|简述$": {"kind": "long-text"},
 }
 """The first pattern that a title matches gives its kind."""
 

@@ -13,8 +13,10 @@ from services.cases.catalogue.source.file_validation import check_files
 from tests.support.drawn_blanks import FORMS, draw_blank
 
 
-def ask(drawing):
-    return {question.source["title"]: question.source for question in propose(draw_blank(drawing)).questions}
+def ask(drawing, use="applicant"):
+    proposal = propose(draw_blank(drawing))
+    parts = {part.code for part in proposal.parts if part.use == use}
+    return {question.source["title"]: question.source for question in proposal.questions if question.part in parts}
 
 
 def list_errors(proposal, folder):
@@ -32,8 +34,10 @@ def assert_consistent(proposal):
     layout = proposal.layout
     texts = {paragraph.id: paragraph.text for paragraph in iter_paragraphs(layout.blank.blocks)}
     assert sorted(paragraph for part in proposal.parts for paragraph in part.paragraphs) == sorted(texts)
-    asked = {paragraph for part in proposal.parts if part.use == "applicant" for paragraph in part.paragraphs}
-    assert {slot.span.paragraph for slot in layout.slots} <= asked
+    parts = {part.code: part.use for part in proposal.parts}
+    questions = {question.code: parts[question.part] for question in proposal.questions}
+    paragraphs = {paragraph: part.use for part in proposal.parts for paragraph in part.paragraphs}
+    assert all(paragraphs[slot.span.paragraph] == questions[slot.question] != "dropped" for slot in layout.slots)
     assert len({question.code for question in proposal.questions}) == len(proposal.questions)
     assert not any(signature.signer for signature in layout.signatures)
     spans = [slot.span for slot in layout.slots]
@@ -97,7 +101,23 @@ def test_the_rest_of_a_guardians_row_is_not_known():
 
 
 @pytest.mark.parametrize(
-    "cell", ["□自有 □租住", "自有□ 租住□", "□自有¶□租住", "□自有|□租住", "自有（ ）租住（ ）", "1.自有 2.租住"]
+    "cell",
+    [
+        "□自有 □租住",
+        "自有□ 租住□",
+        "□自有¶□租住",
+        "□自有|□租住",
+        "自有（ ）租住（ ）",
+        "1.自有 2.租住",
+        "01自有 02租住",
+        "A.自有 B.租住",
+        "（1）自有（2）租住",
+        "口自有 口租住",
+        "○自有 ○租住",
+        "[ ]自有 [ ]租住",
+        "□|自有|□|租住",
+        "（自有、租住）",
+    ],
 )
 def test_choices_are_read_in_each_spelling(cell):
     assert list(ask(f"|住房|{cell}")["住房"]["choices"].values()) == ["自有", "租住"]
@@ -122,7 +142,8 @@ def test_the_shape_of_a_place_gives_the_kind(cell, keys):
 
 
 def test_a_list_has_a_slot_in_each_cell_but_the_offices():
-    slots = propose(draw_blank("|车牌号|车型|审核结果\n|||\n|||")).layout.slots
+    proposal = propose(draw_blank("|车牌号|车型|审核结果\n|||\n|||"))
+    slots = [slot for slot in proposal.layout.slots if slot.question == proposal.questions[0].code]
     assert [(slot.span.paragraph, slot.row) for slot in slots] == [(3, 0), (6, 1), (4, 0), (7, 1)]
 
 
@@ -212,3 +233,48 @@ def test_labels_that_only_sound_like_the_offices_are_asked():
 
 def test_an_applicant_who_may_be_a_company_is_not_known():
     assert not any("known" in source for source in ask("|申请人|\n|信用代码（身份证号）|").values())
+
+
+def test_a_part_of_the_office_has_questions_in_case_it_is_the_applicants():
+    drawing = "|电话|\n|以下由经办机构填写\n|金额||电话|"
+    assert list(ask(drawing)) == ["电话"]
+    assert list(ask(drawing, "office")) == ["经办机构金额", "电话（2）"]
+
+
+def test_traditional_characters_are_understood():
+    drawing = "|姓名||聯繫電話|\n|申請人簽名：\n|審核意見|"
+    assert ask(drawing) == ask("|姓名||联系电话|")
+    assert propose(draw_blank(drawing)).layout.blank == draw_blank(drawing)
+
+
+def test_a_name_on_the_cover_is_asked_once_and_printed_twice():
+    proposal = propose(draw_blank("工程名称：____\n|工程名称|"))
+    assert len(proposal.questions) == 1
+    assert {slot.span.paragraph for slot in proposal.layout.slots} == {0, 2}
+
+
+def test_a_signed_cell_still_asks_for_the_reasons():
+    assert ask("|申请理由|¶¶申请人签字：")["申请理由"]["kind"] == "long-text"
+
+
+def test_a_family_list_keeps_the_column_that_begins_with_the_applicant():
+    (family,) = ask("|姓名|与户主关系|年龄\n||本人|\n|||").values()
+    assert [column["title"] for column in family["rows"].values()] == ["姓名", "与户主关系", "年龄"]
+
+
+@pytest.mark.parametrize("label", ["营业时间", "技术参数", "金额（大写）"])
+def test_a_label_that_only_sounds_like_a_date_or_a_number_takes_text(label):
+    assert ask(f"|{label}|") == {label: {"title": label}}
+
+
+@pytest.mark.parametrize("line", ["配偶：（签字）¶二〇  年  月  日", "签名____ 日期____", "提取人：   年  月  日"])
+def test_a_signature_and_its_date_are_no_questions(line):
+    proposal = propose(draw_blank(f"|{line}"))
+    assert proposal.questions == ()
+    assert proposal.layout.signatures[0].date
+
+
+def test_a_paragraph_of_endless_gaps_is_cut_short_with_a_doubt():
+    proposal = propose(draw_blank("".join(f"指标{number}__" for number in range(500))))
+    assert len(proposal.questions) == 201
+    assert proposal.doubts[0].reason == "too-many-questions"
