@@ -36,11 +36,12 @@ _DISCARD_OWN_EVENTS: Final = text("DELETE FROM outbox WHERE created_at = now() A
 
 
 def seed_paper_forms(database: Database) -> None:
-    """Without a store for files, or while the previous release may still run, both forms stay uploads."""
+    """Without a store for files, both forms stay uploads."""
     keys = keys_of("cases")
     if keys is None or not os.environ.get("ONEHALL_FILES_URL"):
         return
     with database.transaction() as session:
+        # Version skew with 0.6: no form can be published beside it.
         if not feature_gates.is_finished(session, "0.7.0"):
             return
         catalogue = load(session)

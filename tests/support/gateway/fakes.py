@@ -177,6 +177,7 @@ def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
         "offers": [],
         "may_be_absent": [],
         "absent": {},
+        "forms": [],
         **changes,
     }
 
