@@ -16,7 +16,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME
-from onehall.contracts.responses.families import EFFECTS, FAMILY_STATES, FamilyChanges, FamilyState
+from onehall.contracts.responses.families import EFFECTS, FAMILY_STATES, FamilyChanges, FamilyMember, FamilyState
 
 HERE: Final = f"{document_links.HERE}/families"
 router = APIRouter(prefix=HERE)
@@ -91,6 +91,14 @@ def _read_changes(posted: FormData) -> FamilyChanges:
     return changes
 
 
+def _translate_member(page: Page, member: FamilyMember) -> FamilyMember:
+    def translate(name: str) -> str:
+        return page.translate.pick(member.get("translations", {}).get(name, name))
+
+    situations = {code: translate(name) for code, name in member["situations"].items()}
+    return {**member, "name": translate(member["name"]), "situations": situations}
+
+
 async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAllowed) -> Response:
     if isinstance(error, NotFound):
         return await _show_list(page, at, 409, page.translate("links.changed"))
@@ -99,6 +107,8 @@ async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAl
 
 async def _show_list(page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "") -> Response:
     found = await page.call(cases.list_families, at.tab, at.q, at.number)
+    for family in found["families"]:
+        family["members"] = [_translate_member(page, member) for member in family["members"]]
     return page.render(
         "department/families.html", status, found=found, at=at, tabs=FAMILY_STATES, fault=fault, saved=notice
     )
@@ -109,7 +119,7 @@ async def _show_member(page: Page, at: Position, row: str, typed: FamilyChanges,
         found = await page.call(cases.get_family_member, row)
     except NotFound as error:
         return await _show_conflict(page, at, error)
-    member: dict[str, Any] = {**found["family"], **found["family"]["members"][0], **typed}
+    member: dict[str, Any] = {**found["family"], **_translate_member(page, found["family"]["members"][0]), **typed}
     return page.render(
         "department/family_member.html",
         422 if faults else 200,

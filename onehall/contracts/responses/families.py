@@ -17,6 +17,9 @@ class FamilyMember(TypedDict):
     situations: dict[str, str]
     effects: dict[str, str]
     """By the situation's code, or under the empty code for the whole service."""
+    # Version skew with 0.6: its services respond without this.
+    translations: NotRequired[dict[str, dict[str, str]]]
+    """The name and the situations' names in all languages, by their Chinese text."""
 
 
 class Family(TypedDict):

@@ -44,7 +44,9 @@ def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> Fa
     services = load_own_services(tx)
     links = store.load(tx.session)
     rows = list_family_rows(services, links)
-    found = [row for row in rows if normalize(q) in normalize(f"{row.first.name}|{name_type(row, links)}")]
+    found = [
+        row for row in rows if normalize(q) in normalize("|".join([*row.first.written_names, name_type(row, links)]))
+    ]
     families = group_rows([row for row in found if row.state == state])
     starts = range(0, len(families), _FAMILIES_PER_PAGE)
     page = max(1, min(page, len(starts)))
@@ -148,4 +150,5 @@ def _member_view(row: FamilyRow) -> FamilyMember:
         "items": [service.code for service in row.services],
         "situations": row.first.situations,
         "effects": dict(row.link.effects),
+        "translations": row.first.translate_names(),
     }

@@ -20,6 +20,7 @@ from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.catalogue.source.compiler import Source, split_by_region
 from services.cases.catalogue.source.document_compiler import short_hash
 from services.cases.catalogue.source.result_links import takes_family, with_family
+from services.cases.catalogue.source.translations import in_all_languages
 
 _SOURCES: Final = text(
     """
@@ -46,6 +47,16 @@ class Service:
     source: Source
     published: Mapping[str, Any]
     """The published result, if it has an effect."""
+
+    @property
+    def written_names(self) -> list[str]:
+        """The name in each language that the source gives."""
+        name = self.source["name"]
+        return [name] if isinstance(name, str) else list(name.values())
+
+    def translate_names(self) -> dict[str, dict[str, str]]:
+        parts = (self.source, *self.source.get("situations", ()))
+        return {material_name(part): in_all_languages(part["name"]) for part in parts}
 
     def is_outdated(self, links: Links) -> bool:
         if self.code not in links.results or not self.published:

@@ -17,8 +17,13 @@ GUIDES = [
     guide("change", "养蜂证变更", "原养蜂证（工作证）"),
     guide("end", "养蜂证注销", "《养蜂证》旧证"),
     guide("deed", "不动产权证书核发", "申请表"),
-    guide("stall", "摊位登记", "申请表", department="commerce")
-    | {"situations": [{"code": "open", "name": "开业"}, {"code": "close", "name": "停业"}]},
+    guide("stall", {"zh-Hans": "摊位登记", "en": "Register a stall"}, "申请表", department="commerce")
+    | {
+        "situations": [
+            {"code": "open", "name": "开业"},
+            {"code": "close", "name": {"zh-Hans": "停业", "en": "Giving up"}},
+        ]
+    },
 ]
 
 
@@ -65,6 +70,14 @@ def test_a_family_is_confirmed_survives_an_import_and_is_taken_back(city):
     assert get_result(city, "new")["granted"]["required"] == ["licence_number"]
     city.post("/families", {"row": list_rows(city, "confirmed", "养蜂"), "take_back": "1"})
     assert get_result(city, "new") == before
+
+
+def test_services_are_found_and_named_in_the_readers_language(city):
+    (row,) = list_rows(city, "unknown", "a Stall")
+    english = {"Accept-Language": "en"}
+    assert "Register a stall" in city.pages.get(f"{URL}?tab=unknown&q=摊位", headers=english).text
+    page = city.pages.get(f"{URL}/edit?row={row}", headers=english).text
+    assert all(name in page for name in ("Register a stall", "Giving up", "开业"))
 
 
 def test_each_situation_gets_its_effect(city):
