@@ -1,5 +1,6 @@
 """Numbers, the calling order, the clerk's pages and the end of a hall's day."""
 
+import re
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -400,3 +401,21 @@ def test_a_clerk_issues_calls_and_transfers_a_number(do):
     assert "已叫 2 次" in desk.press("again").text
     desk.press("transfer", line="B")
     assert do(counter_actions.get_queue)["waiting"] == {"B": 1}
+
+
+def test_the_console_has_one_button_that_says_pause(do):
+    desk = Desk(do)
+
+    def list_ways_to_leave():
+        return re.findall('value="(?:finish|paused)">(.*?)<', desk.client.get("/hall/queue?lang=en").text)
+
+    desk.press("counter", counter="3", lines="A")
+    assert list_ways_to_leave() == ["Pause"]
+    desk.press("issue", line="A", key="k")
+    desk.press("next")
+    assert list_ways_to_leave() == ["Finish and pause", "Undo the call"]
+    desk.press("paused")
+    assert do(counter_actions.get_queue)["waiting"] == {"A": 1}
+    desk.press("next")
+    desk.read_card("holder")
+    assert list_ways_to_leave() == ["Finish and pause"]
