@@ -186,7 +186,12 @@ GROUPS: Final = (
                 "open-services",
                 "/department/items",
                 "opening.title",
-                {"open": "opening.open", "forms": "opening.forms", "close": "opening.close"},
+                {
+                    "open": "opening.open",
+                    "tab": "opening-tab.guide",
+                    "forms": "opening.forms",
+                    "close": "opening.close",
+                },
             ),
             Situation("improve", "/work/mend", "mend.title", {}),
         ),

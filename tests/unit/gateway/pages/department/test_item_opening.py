@@ -28,12 +28,20 @@ FOUND = {
 def test_each_row_has_its_button_or_its_reason() -> None:
     _, gateway = signed_in({"cases.list_department_items": FOUND}, roles=SUPERVISOR)
     page = gateway.get("/department/items?lang=en&q=dog").text
-    assert re.findall('name="open" value="(.*?)"', page) == ["*", "guide", "no-documents"]
-    assert re.findall('name="close" value="(.*?)"', page) == ["*", "open"]
+    assert re.findall('name="open" value="(.*?)"', page) == ["guide", "no-documents"]
+    assert re.findall('name="close" value="(.*?)"', page) == ["open"]
     assert re.findall("/department/items/([a-z-]*)/forms", page) == ["guide"]
     assert "The statutory time limit is missing" in page
     assert not re.search("no-source|long-form|missing-limit|no-documents", re.sub("<[^>]*>", "", page))
     assert "?q=dog&amp;page=2" in page
+
+
+def test_all_services_are_opened_or_closed_on_the_tab_that_lists_them() -> None:
+    _, gateway = signed_in({"cases.list_department_items": FOUND}, roles=SUPERVISOR)
+    for tab, actions in {"guide": ["open"], "open": ["close"], "incomplete": []}.items():
+        page = gateway.get(f"/department/items?tab={tab}").text
+        assert re.findall(r'name="(\w+)" value="\*"', page) == actions
+        assert len(re.findall('class="govuk-button(?! govuk-button--secondary)', page)) == 1
 
 
 def test_one_press_opens_all_batches_of_a_search() -> None:
@@ -56,4 +64,4 @@ def test_an_editor_is_led_to_drafts_and_reviews_and_opens_nothing() -> None:
     _, gateway = signed_in({"cases.list_department_items": FOUND | {"items": rows}}, roles=["officer", "editor"])
     page = gateway.get("/department/items").text
     assert re.findall('id="name-.*?/items/(.*?)"', page) == ["draft/service", "submitted/review"]
-    assert not re.search('name="(open|close)"', page)
+    assert not re.search('name="(open|close)"', page + gateway.get("/department/items?tab=guide").text)
