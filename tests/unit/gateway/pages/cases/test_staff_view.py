@@ -50,6 +50,27 @@ def test_double_submit_still_redirects_to_the_next_case() -> None:
     assert response.headers["location"].startswith("/cases/OH-2?")
 
 
+@pytest.mark.parametrize(
+    ("actions", "senders"),
+    [([], []), (["deliver"], ["deliver"]), (["deliver", "announce_collection"], ["announce_collection"])],
+)
+def test_a_closed_case_has_a_note_box_only_with_a_button_that_sends_it(actions: list[str], senders: list[str]) -> None:
+    rpc, gateway = staff(file={"case": CASE | {"status": "closed"}, "actions": [*actions, "reopen"]})
+    rpc.answers["rating.list_encounters"] = {"items": []}
+    page = gateway.get(PAGE).text
+    assert 'value="reopen"' in page
+    assert "oh-desk__bar" not in page
+    assert re.findall('id="note".*?name="action" value="(.*?)"', page, re.DOTALL) == senders
+
+
+def test_a_note_stays_in_view_if_a_colleague_has_closed_the_case() -> None:
+    closed = {"case": CASE | {"status": "closed"}, "actions": ["reopen"]}
+    rpc, gateway = staff(file=closed, act_on_case=CaseChanged("OH-1", 2))
+    rpc.answers["rating.list_encounters"] = {"items": []}
+    page = gateway.post(SENT_TO, data={"next": "accept", "note": "Good day.", "_version": "1"})
+    assert ">Good day.</textarea>" in page.text
+
+
 def test_a_standard_text_that_was_chosen_without_scripts_comes_back_with_the_note() -> None:
     _, gateway = staff(act_on_case=CaseChanged("OH-1", 2))
     posted = {"next": "accept", "note": "Good day.", "standard_text": "Bring the lease.", "_version": "1"}
