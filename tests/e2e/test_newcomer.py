@@ -192,7 +192,6 @@ def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path
         follow(citizen.locator(f'main a[href^="{application}"]').first)
         require_english(citizen)
         expect(citizen.get_by_role("heading", level=1)).to_contain_text(service)
-        citizen.get_by_text("What has happened so far").click()
         history = citizen.locator(".oh-timeline__event")
         for event in ("case.submitted", "case.accepted"):
             expect(history.filter(has_text=translate.word("happened", event))).to_be_visible()

@@ -39,6 +39,9 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
     shown = Shown(file, common["evidence"], common["documents"], can_rate=can_rate, translate=page.translate)
     newest_first = sorted(file["history"], key=lambda entry: -int(entry["sequence"]))
     entries = [entry for entry in newest_first if entry["event"] != REDUNDANT_EVENT]
+    if page.channel.name == "kiosk":
+        # A kiosk shows only the last entries, so a rating and its follow-up would displace the decision.
+        entries = [entry for entry in entries if not tells_opinion(entry["event"])]
     return {
         "stands": status_text.for_applicant(file, page.translate),
         "handover": status_text.handover_of(file, page.translate),
@@ -46,8 +49,7 @@ def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, A
         "next_step": next_step(shown),
         "can_rate": can_rate,
         "never_asked": never_requested(file, common["documents"], page.translate) if common["is_open"] else [],
-        "history": [entry | _who(page, entry, file) for entry in entries if not tells_opinion(entry["event"])],
-        "opinions": [entry | _who(page, entry, file) for entry in entries if tells_opinion(entry["event"])],
+        "history": [entry | _who(page, entry, file) for entry in entries],
         "good_news": approval_banner_of(file, page.translate) if page.channel.name != "visit" else None,
         "current_step": workflow_steps.current_of(file, page.translate),
         "way": _progress(file, page),

@@ -68,7 +68,7 @@ def test_a_refund_takes_two_pages_like_a_permit(browser, base, people, language,
         expect(page.locator("#documents")).to_be_visible()
 
 
-def test_the_rating_is_shown_separately_from_the_case_history(browser, base, people):  # noqa: F811
+def test_the_rating_is_shown_once_in_the_open_case_history(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     people.close(number)
     people.rate(number, 5).raise_for_status()
@@ -77,7 +77,8 @@ def test_the_rating_is_shown_separately_from_the_case_history(browser, base, peo
         sign_in_unseen(page)
         page.goto(f"/cases/{number}")
         rated = words_of(page).word("happened", "case.rated")
-        expect(page.locator("#rating .oh-timeline__event", has_text=rated)).to_have_count(1)
+        expect(page.locator("#history [data-channel=app]", has_text=rated)).to_be_visible()
+        expect(page.locator("#rating")).to_contain_text(words_of(page).word("score", 5))
         expect(page.locator(".oh-timeline__event", has_text=rated)).to_have_count(1)
 
 

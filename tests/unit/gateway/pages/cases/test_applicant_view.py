@@ -53,6 +53,26 @@ def test_you_refers_to_the_reader() -> None:
     )
 
 
+def test_one_history_has_the_rating_and_names_each_channel() -> None:
+    steps = [
+        ("case.submitted", "clerk", "hall", ["at the counter"]),
+        ("case.corrected", "citizen", "app", ["in the app"]),
+        ("question.answered", "clerk", "hall", ["Entered by staff"]),
+        ("case.accepted", "system", "hall", []),
+        ("case.approved", "officer", "web", ["department"]),
+        ("case.rated", "citizen", "kiosk", ["at a kiosk"]),
+        ("case.rating-changed", "citizen", "web", ["online"]),
+    ]
+    history = [
+        HISTORY[0] | {"sequence": sequence, "event": event, "actor": actor, "channel": channel}
+        for sequence, (event, actor, channel, _) in enumerate(steps, 1)
+    ]
+    _, gateway = signed_in({"cases.get_case_file": FILE | {"history": history}})
+    timeline = gateway.get("/cases/OH-1?lang=en").text.partition('id="history"')[2].partition("</ol>")[0]
+    labels = [re.findall('__channel">(.*?)<', entry) for entry in timeline.split("oh-timeline__event")[1:]]
+    assert labels == [label for *_, label in reversed(steps)]
+
+
 def good_news_title(
     themes: list[str], days: int = 0, *, is_revoked: bool = False, decision: str = "approved", **changes: object
 ) -> str | None:
@@ -104,5 +124,6 @@ def test_an_approval_is_said_once_and_the_certificate_is_one_press_away(theme: s
     }
     _, gateway = signed_in({"cases.get_case_file": file, "rating.list_encounters": {"items": []}})
     unfolded = re.sub(r"(?s)<details.*?</details>", "", gateway.get("/cases/OH-1?lang=zh-Hans").text)
-    assert len(re.findall("批准|办好", unfolded)) == 1
+    above, history = unfolded.split('id="history"')
+    assert len(re.findall("批准|办好", above)) == len(re.findall("批准|办好", history)) == 1
     assert unfolded.count('class="govuk-button" href="/cases/OH-1/result"') == 1

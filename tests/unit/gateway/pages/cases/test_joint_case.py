@@ -36,7 +36,7 @@ def test_system_actions_show_no_channel() -> None:
     page = gateway.get("/joint/OH-1", headers=EN).text
     # the reader is "you", as on the page of a single part
     assert page.count(">You applied</p>") == len(history)
-    assert page.count("· online</p>") == 1
+    assert page.count(">online</span>") == 1
 
 
 def test_history_names_the_actor_for_a_reader_who_is_not_the_applicant() -> None:
@@ -45,7 +45,8 @@ def test_history_names_the_actor_for_a_reader_who_is_not_the_applicant() -> None
     _, gateway = signed_in({"cases.get_joint_case": JOINT | {"history": history, "applicant": "somebody-else"}})
     page = gateway.get("/joint/OH-1", headers=EN).text
     assert ">Submitted</p>" in page
-    assert "· applicant · web</p>" in page
+    assert "<strong>applicant</strong>" in page
+    assert ">online</span>" in page
 
 
 def test_what_several_parts_ask_for_is_handed_in_on_its_page() -> None:
