@@ -34,6 +34,7 @@ _IN_OWN_NAME: Final = {
     "agent": "form-print.by-agent",
     "member": "form-print.by-member",
 }
+_NAMES: Final = ("name", "company-name")
 _thread: Final = ThreadPoolExecutor(1, thread_name_prefix="form-prints")
 """A form with 200 rows takes seconds, so it stays out of the thread in which certificates are printed."""
 
@@ -69,6 +70,8 @@ class FormPrinter:
         if confirmation := form["confirmation"]:
             at = datetime.fromisoformat(confirmation["at"])
             statement = confirmation["statement"]
+            if not confirmation["is_current"]:
+                footer.append(t("online-form.outdated"))
         else:
             at = clock.now()
             statement = document.statement
@@ -99,6 +102,8 @@ class FormPrinter:
             t.moment(confirmation["at"], self.zone),
             t("form-print.number", number=form["number"]),
         ]
+        if not confirmation["is_current"]:
+            lines.append(t("online-form.outdated"))
         return PrintedConfirmation(lines, is_by_applicant)
 
 
@@ -112,8 +117,12 @@ def get_document(form: FormPrint) -> Document:
 
 
 def _list_foreign_questions(form: FormPrint, layout: Layout | None) -> set[str]:
-    """Return the questions of the service's other forms. An employer who signs this one need not read those."""
-    foreign = {question for document in Form.of(form["item"]).documents for question in document.questions}
+    """Return the questions of the service's other forms. An employer may sign a blank, so that has none of the
+    service's other questions either, except whom it is about."""
+    asked = Form.of(form["item"])
+    foreign = {question for document in asked.documents for question in document.questions}
+    if layout and get_document(form).is_signed_on_paper:
+        foreign |= {name for name, question in asked.questions.items() if question.schema.get("x-known") not in _NAMES}
     for slot in layout.slots if layout else ():
         foreign -= {slot.question, f"{slot.question}_from", f"{slot.question}_to"}
     return foreign.difference(get_document(form).questions)

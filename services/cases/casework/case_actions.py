@@ -67,7 +67,8 @@ def act_on_case(
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
     form = _with_licence_choice(tx, item, case, _unmasked(tx, item, case, form))
-    if item.online_forms and isinstance(form, dict) and not online_forms.is_on_pages(tx.actor):
+    knows_forms = bool(parsed.confirmations) or online_forms.is_on_pages(tx.actor)
+    if item.online_forms and isinstance(form, dict) and not knows_forms:
         form = online_forms.keep_unknown_answers(item.form, store.load_form(tx.session, number), form)
     assignable_officers.remember(tx)
     rule = require_action(tx.actor, case, action)

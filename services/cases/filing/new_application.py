@@ -19,7 +19,7 @@ from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.ways import Facts, always
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
-from services.cases.filing.drafts import offers, prefills
+from services.cases.filing.drafts import offers, prefills, signed_prints
 from services.cases.rules.validation import field_error
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import COUNTER
@@ -56,6 +56,7 @@ class NewApplication:
         return conditional_documents.resolve(self.description, self.answers)
 
     def attach_files(self, tx: Transaction) -> None:
+        signed_prints.outdate_for_filing(tx, self.filing, self.draft, self.answers)
         attachments.attach_to_case(
             tx.session, self.filing, self._resolved, self.draft, number=self._first_number, joint=self.joint
         )

@@ -41,15 +41,19 @@ def is_answered(document: Document, form: Form, answers: Mapping[str, Any]) -> b
 
 
 def is_left_blank(document: Document, form: Form, answers: Mapping[str, Any]) -> bool:
-    return bool(_list_typed(document, form)) and not is_answered(document, form, answers)
+    """Return whether the form cannot have been filled in online. Optional questions may be empty there, too."""
+    if is_answered(document, form, answers):
+        return False
+    typed = _list_typed(document, form)
+    if not any(asked.code == document.code for asked in form.documents_for(answers)):
+        return bool(typed)
+    return any(answer.is_asked and answer.is_required for answer in form.walk(answers) if answer.key in typed)
 
 
 def is_printed_from(document: Document, form: Form, answers: Mapping[str, Any], actor: Actor) -> bool:
-    """Return whether the form's paper is a print of these answers. Without questions of its own, only the client
+    """Return whether the form's paper is a print of these answers. If it needs no answer of its own, only the client
     tells."""
-    if _list_typed(document, form):
-        return is_answered(document, form, answers)
-    return is_on_pages(actor)
+    return is_answered(document, form, answers) or (is_on_pages(actor) and not is_left_blank(document, form, answers))
 
 
 def list_omissible(form: Form, answers: object, confirmed: Collection[str] = ()) -> set[str]:

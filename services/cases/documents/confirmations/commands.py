@@ -11,6 +11,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.domain import HANDED_IN
 from services.cases.documents.confirmations import store
+from services.cases.documents.confirmations.record import describe_wording, normalize_answers
 from services.cases.rules import online_forms
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import ADDED_FORMS, OUTDATED_FORMS
@@ -55,12 +56,17 @@ def outdate_for_case(tx: Transaction, case: Case, answers: CorrectedAnswers) -> 
     return {name: sorted(forms) for name, forms in details.items() if forms}
 
 
-def outdate_for_draft(tx: Transaction, item: ServiceItem, draft: str, answers: CorrectedAnswers) -> None:
-    """Refuse the signed prints of a draft whose answers have changed."""
+def outdate_for_draft(
+    tx: Transaction, item: ServiceItem, draft: str, answers: CorrectedAnswers, next_item: ServiceItem
+) -> None:
+    """Refuse the signed prints of a draft whose answers change, or whose forms read differently in `next_item`."""
     printed = _list_printed(tx, item, answers.before)
     if online_forms.is_on_pages(tx.actor):
         printed += _list_printed(tx, item, answers.after)
-    if printed and item.form.asked(answers.before) != item.form.asked(answers.after):
+    if not printed:
+        return
+    is_reworded = describe_wording(item) != describe_wording(next_item)
+    if is_reworded or normalize_answers(item, answers.before) != normalize_answers(next_item, answers.after):
         attachments.refuse_outdated(tx.session, draft, printed)
 
 

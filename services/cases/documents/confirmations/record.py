@@ -78,10 +78,20 @@ def hash_answers(case: Case, answers: Mapping[str, Any]) -> str:
 def make_check_code(item: ServiceItem, applicant: str, answers: Mapping[str, Any]) -> str:
     """Return the digits by which people tell a print of these answers from an older one. A draft and its case have the
     same. They do not cover what a company's members cannot read."""
-    filed = validation.as_filed(item.form.asked(answers), item.validator)
+    filed = normalize_answers(item, answers)
     if is_company(applicant):
         filed = handler_id_masking.mask(handler_id_masking.list_maskable(item), filed)
-    return f"{int(_hash([item.code, filed]), 16) % 10**6:06}"
+    return f"{int(_hash([item.code, describe_wording(item), filed]), 16) % 10**6:06}"
+
+
+def normalize_answers(item: ServiceItem, answers: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a draft's answers as its case would have them."""
+    return dict(validation.as_filed(item.form.asked(answers), item.validator))
+
+
+def describe_wording(item: ServiceItem) -> dict[str, object]:
+    """Return what people sign besides the answers, by form."""
+    return {form.code: [form.layout, form.described.get("statement")] for form in item.online_forms}
 
 
 def find_confirmation(confirmations: Sequence[Confirmation], document: str) -> Confirmation | None:

@@ -23,7 +23,6 @@ from services.cases.catalogue.applicant_facts import CERTIFICATE, SOURCES, Known
 from services.cases.core import access_log, draft_access, handler_id_masking
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
-from services.cases.documents.confirmations import commands as confirmations
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
 from services.cases.documents.prefilling.queries import identify_subject, known_answers
 from services.cases.filing.application_payload import Application
@@ -31,6 +30,7 @@ from services.cases.filing.drafts import bank_accounts, domain, licence_prefill,
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
+from services.cases.filing.drafts.signed_prints import outdate_prints
 from services.cases.filing.drafts.views import draft_view, saved_view
 from services.cases.filing.route_check import require_route
 from services.cases.rules import validation
@@ -88,7 +88,7 @@ def save_draft(
     require_within_limits(merge.draft, draft, validator)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     _persist(tx, merge.draft, before)
-    _outdate_prints(tx, draft, merge.draft)
+    outdate_prints(tx, draft, offered, merge.draft.form)
     return saved_view(merge, tx, known, require_object(changes))
 
 
@@ -166,12 +166,6 @@ def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:
     _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
 
 
-def _outdate_prints(tx: Transaction, before: Draft, after: Draft) -> None:
-    item = tx.item(before.item, before.item_version)
-    if item.online_forms:
-        confirmations.outdate_for_draft(tx, item, before.id, confirmations.CorrectedAnswers(before.form, after.form))
-
-
 def join_draft(tx: Transaction, draft_id: str, account: Mapping[str, Any] | None) -> None:
     """Fill in the facts of a member who opens a colleague's draft for the first time."""
     before = require_draft(tx, draft_id)
@@ -189,7 +183,7 @@ def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
     if offered.version != draft.item_version:
         before = tx.item(draft.item, draft.item_version).form
         renewed = carry_over(draft, offered.version, offered.form, before, channel=tx.actor.channel, at=tx.now)
-        _outdate_prints(tx, draft, renewed)
+        outdate_prints(tx, draft, offered, renewed.form)
         draft = renewed
         store.update(tx.session, tx.ciphers.drafts, draft)
     return draft_view(draft, tx)

@@ -86,9 +86,11 @@ def test_drafts_paper_for_signing_and_other_answers_have_no_confirmation(city):
     drafts = [join_letters(read_letters(response.content)) for response in responses]
     changed = city.file_confirmed(full_name="王芳")
     city.do(lambda tx: save_form(tx.session, changed, city.example(full_name="王芳", reason="辞职")))
+    to_sign = city.print_case(city.file_uploaded("signed"))
 
-    for text in (*drafts, city.print_case(city.file_uploaded("signed")), city.print_case(changed)):
-        assert ID_NUMBER in text
+    for text in (*drafts, to_sign, city.print_case(changed)):
+        # the blank does not ask for it, so the landlord does not read it
+        assert (ID_NUMBER in text) == (text != to_sign)
         assert EMPTY_PLACES in text
         assert "在线确认" not in text
 
@@ -129,17 +131,17 @@ def test_a_colleague_does_not_read_the_members_id_number(city):
     assert ID_NUMBER not in print_text(city.call("get_draft_print", draft, FORM, actor=colleague))
 
 
-def test_the_case_file_has_each_confirmed_version_as_it_was_printed(city):
+def test_the_case_file_has_each_confirmed_version_and_marks_the_outdated(city):
     number = city.file_confirmed(reason="辞职")
     path = f"/cases/{number}/forms/{FORM}/print"
-    first = city.client.get(path).content
     city.request_answer(number)
     city.correct(number, city.example(reason="裁员"), confirmations=[FORM])
     second = city.client.get(path).content
     city.act(number, "withdraw", city.citizen)
     package = city.fetch(number)
 
-    assert [package.files["forms/001.pdf"], package.files["forms/002.pdf"]] == [first, second]
+    assert package.files["forms/002.pdf"] == second
+    assert ["已失效" in package.read(f"forms/00{index}.pdf") for index in (1, 2)] == [True, False]
     assert "辞职" in package.read("forms/001.pdf")
     assert "裁员" in package.read("forms/002.pdf")
     assert "在线确认" in package.read("forms/002.pdf")

@@ -7,13 +7,15 @@ from dataclasses import replace
 import pytest
 
 from onehall.contracts.errors import InvalidInput, NotFound, VersionNeeded
-from services.cases.catalogue.in_memory import Catalogue
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.core.transaction import Transaction
 from tests.support.cases.online_forms import FORM, UNANSWERED, FormDriver, make_item
 from tests.support.gateway.form_prints import print_text
 from tests.support.gateway.item_editing import HEADERS, PageForm
 
 SIGNED = {"signed_on_paper": True}
 CAUSE = {"cause": {"title": "类别", "choices": {"quit": "辞职", "fired": "辞退"}}}
+OPTIONAL = {name: {"title": title, "optional": True} for name, title in (("employer", "原单位"), ("reason", "原因"))}
 IF_FIRED = {"if": {"cause": "fired"}}
 
 
@@ -22,6 +24,7 @@ class SigningDriver(FormDriver):
         [
             make_item("online"),
             make_item("signed", SIGNED),
+            make_item("optional", SIGNED, asks={"情况": OPTIONAL}),
             make_item("company", SIGNED, audience="organisation"),
             make_item("if-fired", IF_FIRED | {"questions": []}, asks={"情况": CAUSE}),
             make_item("circular", IF_FIRED | {"questions": ["cause"]}, asks={"情况": CAUSE}),
@@ -113,3 +116,55 @@ def test_the_page_corrects_a_case_whose_form_was_uploaded_on_the_blank(city):
     fields = PageForm(city.client.get(url).text, "correction").fields | {"full_name": "张薇"}
     assert city.client.post(url, data=fields, headers=HEADERS).status_code == 303
     assert city.list_missing(number) == []
+
+
+@pytest.mark.parametrize("is_named", [False, True])
+def test_a_drafts_print_is_filed_only_with_the_drafts_answers(city, is_named):
+    client = replace(city.citizen, client="portal")
+    draft = city.begin("signed", client, **city.example())
+    file = city.upload({"draft": draft}, FORM, client)
+    source = {"documents": [file]} if is_named else {"idempotency_key": draft}
+    with pytest.raises(InvalidInput, match="/documents/"):
+        city.call("submit_case", "signed", city.example(reason="裁员"), actor=client, **source)
+    assert city.list_missing(city.call("submit_case", "signed", city.example(), actor=client, **source)["number"]) == []
+
+
+def test_an_uploaded_blank_is_filed_from_a_draft_with_other_answers(city):
+    client = replace(city.citizen, client="portal")
+    file = city.upload({"draft": city.begin("signed", client, full_name="张伟")}, FORM, client)
+    filed = city.call("submit_case", "signed", city.example(**UNANSWERED), documents=[file], actor=client)
+    assert city.list_missing(filed["number"]) == []
+
+
+@pytest.mark.parametrize("reason", [None, "裁员"])
+def test_a_print_whose_optional_questions_are_empty_is_outdated_by_a_correction(city, reason):
+    number = city.file_uploaded("optional", **UNANSWERED)
+    city.request_answer(number)
+    city.correct(number, city.example(full_name="张薇", employer=None, reason=reason))
+    assert city.list_missing(number) == [FORM]
+    assert f"/forms/{FORM}/print" in city.client.get(f"/cases/{number}").text
+
+
+def test_a_correction_does_not_confirm_the_answers_that_it_has_left_out(city):
+    number = city.file_confirmed()
+    city.request_answer(number)
+    client = replace(city.citizen, client="portal")
+    with pytest.raises(InvalidInput, match="/form/employer"):
+        city.correct(number, city.example(full_name="张薇", **UNANSWERED), client, confirmations=[FORM])
+
+
+@pytest.mark.parametrize(
+    ("change", "missing"), [({"statement": "本人放弃其他待遇。"}, [FORM]), ({"layout": "a" * 64}, [FORM]), ({}, [])]
+)
+def test_a_new_version_outdates_a_print_only_if_the_form_has_changed(city, monkeypatch, change, missing):
+    draft = city.begin("signed", **city.example())
+    city.upload({"draft": draft}, FORM)
+    (before,) = city.listed({"draft": draft})["forms"]
+    newer = ServiceItem(make_item("signed", SIGNED | change).description | {"version": 2})
+    versions = {1: city.catalogue.get("signed"), 2: newer}
+    monkeypatch.setattr(Transaction, "item", lambda tx, code, version: versions[version])
+    city.catalogue = Catalogue([newer])
+    city.call("renew_draft", draft)
+    listed = city.listed({"draft": draft})
+    assert listed["missing"] == missing
+    assert (listed["forms"][0]["check_code"] != before["check_code"]) == bool(missing)

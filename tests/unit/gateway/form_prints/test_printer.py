@@ -127,6 +127,15 @@ def test_a_dropped_part_is_not_printed_but_its_answers_are() -> None:
     assert "附页申请人姓名李桂芳" in text
 
 
+def test_whoever_signs_the_blank_reads_no_answers_that_it_does_not_ask_for() -> None:
+    answers = {"reason": "搬迁", "floor": "三楼", "illness": "哮喘", "telephone": "13912340987"}
+    form = build_form(answers, questions=QUESTIONS | {"illness": "病史", "floor": "楼层"})
+    form["item"]["documents"][0] |= {"signed_on_paper": True, "questions": ["floor"]}
+    text = print_text(form)
+
+    assert [answer for answer in answers.values() if answer in text] == ["搬迁", "三楼"]
+
+
 def test_the_questions_of_another_form_are_printed_only_where_this_one_asks_them() -> None:
     form = build_form({"reason": "搬迁", "illness": "哮喘"}, questions=QUESTIONS | {"illness": "病史"})
     form["item"]["documents"].append({"code": "health", "questions": ["reason", "illness"]})
