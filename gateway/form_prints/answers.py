@@ -34,6 +34,8 @@ class PrintedAnswer:
     unit: str = ""
     chosen: tuple[str | bool, ...] = ()
     row_title: str = ""
+    is_implied: bool = False
+    """Whether it goes without saying, as it does that an ID number is that of an identity card."""
 
     def fit_unit(self, following: str, preceding: str = "") -> str | None:
         """Return the text to print before `following`, or None if the blank's unit would change its meaning."""

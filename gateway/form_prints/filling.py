@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from chassis.domain.paper_forms.blank import GAP, Paragraph, iter_paragraphs
+from chassis.domain.paper_forms.blank import GAP, Paragraph, Table, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Slot, Span
 from gateway.form_prints.answers import AnswerKey, PrintedAnswer, is_unit
 from gateway.form_prints.blocks import Run, count_lines, split_blank_text
@@ -47,9 +47,22 @@ class Filler:
             for preceding, paragraph in pairwise(iter_paragraphs(layout.blank.blocks))
             if preceding.id not in self._places
         }
+        self._headings = dict(self._iter_headings(layout.blank.blocks))
         self._written: set[AnswerKey] = set()
         self._referred: set[AnswerKey] = set()
         self._ticked: defaultdict[AnswerKey, set[str | bool]] = defaultdict(set)
+
+    def _iter_headings(self, blocks: Iterable[Paragraph | Table]) -> Iterator[tuple[int, str]]:
+        """Yield the paragraphs of cells that take answers, each with the heading of its column."""
+        for table in (block for block in blocks if isinstance(block, Table)):
+            headings: dict[int, str] = {}
+            for cell in table.cells:
+                paragraphs = list(iter_paragraphs(cell.blocks))
+                if any(map(self.has_place, paragraphs)):
+                    yield from ((paragraph.id, headings.get(cell.column, "")) for paragraph in paragraphs)
+                    yield from self._iter_headings(cell.blocks)
+                elif text := "".join(paragraph.text.strip() for paragraph in paragraphs):
+                    headings |= dict.fromkeys(range(cell.column, cell.column + cell.column_span), text)
 
     def has_place(self, paragraph: Paragraph) -> bool:
         return paragraph.id in self._places
@@ -68,7 +81,8 @@ class Filler:
 
     def list_unplaced(self) -> list[PrintedAnswer]:
         """Return the answers that the paragraphs filled so far do not show in full."""
-        return [answer for answer in self._answers.values() if not self._is_placed(answer)]
+        unplaced = [answer for answer in self._answers.values() if not self._is_placed(answer)]
+        return unplaced if self._referred or not all(answer.is_implied for answer in unplaced) else []
 
     def _is_placed(self, answer: PrintedAnswer) -> bool:
         is_ticked = bool(answer.chosen) and self._ticked[answer.key] == set(answer.chosen)
@@ -82,7 +96,7 @@ class Filler:
             return self._tick(key, place.choice)
         following = paragraph.text[place.span.end :].strip() or self._units.get(paragraph.id, "")
         # the cell before a row is the heading of another column
-        label = self._labels.get(paragraph.id, "") if place.row is None else ""
+        label = (self._labels if place.row is None else self._headings).get(paragraph.id, "")
         text = self._write(key, paragraph.text[: place.span.start].strip() or label, following, ems)
         if not text:
             return None

@@ -32,7 +32,11 @@ def list_printed_answers(item: dict[str, Any], answers: dict[str, Any], translat
                 unit = find_unit(answer.question.schema)
                 text = decimals.with_unit(text, unit)
             chosen = _list_chosen(answer)
-            printed.append(PrintedAnswer(key, section.title, field.own_label, text, unit, chosen, field.row_title))
+            schema = answer.question.schema
+            is_implied = schema.get("x-known") == "identity-document" and answer.value == schema.get("default")
+            printed.append(
+                PrintedAnswer(key, section.title, field.own_label, text, unit, chosen, field.row_title, is_implied)
+            )
     return printed
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from chassis.domain.paper_forms.blank import Blank, Paragraph
+from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.domain.responses.paper_forms import PaperFormSample
@@ -229,3 +229,19 @@ def test_a_sample_shows_where_the_confirmation_will_stand() -> None:
 def test_a_layout_refuses_a_span_outside_its_paragraph_or_inside_another(span: Span) -> None:
     with pytest.raises(ValidationError, match=f"paragraph {span.paragraph}"):
         Layout(blank=LAYOUT.blank, slots=(Slot(span=span, question="reason"),), signatures=LAYOUT.signatures)
+
+
+@pytest.mark.parametrize(("title", "expected"), [("出资", "（见附页）（见附页）"), ("出资（万元）", "6万元7万元")])
+def test_a_number_takes_no_unit_from_the_heading_of_its_column(title: str, expected: str) -> None:
+    texts = enumerate(["出资（万元）", ""])
+    cells = tuple(Cell(row=row, column=0, blocks=(Paragraph(id=row, text=text),)) for row, text in texts)
+    slot = Slot(span=Span(paragraph=1), question="owners", row=0, column="share")
+    layout = Layout(blank=Blank(blocks=(Table(widths=(300,), heights=(24, 24), cells=cells),)), slots=(slot,))
+    questions = {"owners": {"title": "股东", "rows": {"share": title}}}
+
+    assert expected in print_text(build_form({"owners": [{"share": "6"}, {"share": "7"}]}, layout, questions))
+
+
+@pytest.mark.parametrize(("document", "has_annex"), [("id_number", False), ("taiwan_permit", True)])
+def test_the_usual_identity_document_alone_makes_no_annex(document: str, has_annex: bool) -> None:
+    assert ("附页" in print_text(build_form({"full_name": "李桂芳", "id_document": document}))) is has_annex
