@@ -6,6 +6,7 @@ longer fits is left out, so its material is an upload again, and the import goes
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -13,6 +14,7 @@ from typing import Any, Final
 
 from chassis.domain.document_name_detection import is_form, material_name
 from chassis.domain.question_kinds import OPERATIONS
+from onehall.contracts.questions.conditional_documents import QUESTION
 from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Source
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, DOCUMENT, ID_NUMBER, IDENTIFYING, NAME, SOMEBODY_ELSE
@@ -26,6 +28,7 @@ from services.cases.catalogue.source.translations import translated
 
 _MAX_CODE: Final = 40
 _REFERENCES: Final = ("unlike", "not_after", *OPERATIONS)
+_ENCLOSURE: Final = re.compile("(?:委托|承诺|声明)[书函]|清单|名册")
 
 
 @dataclass(slots=True)
@@ -59,7 +62,7 @@ def find_refusal(source: Source, document: str) -> str | None:
     written = in_long_form(documents[document])
     if written.get("filled_online"):
         return "form-own-questions"
-    if written.get("source", "applicant") != "applicant" or not written.get("is_form", is_form(material_name(written))):
+    if written.get("source", "applicant") != "applicant" or not _is_form(written):
         return "form-material-gone"
     if written.get("keys") or written.get("may_be_declared"):
         return "form-other-way"
@@ -69,7 +72,32 @@ def find_refusal(source: Source, document: str) -> str | None:
         return "form-long-form"
     if written.get("optional") or not written.get("required", True):
         return "form-optional"
+    if written.get("may_be_absent") and _list_applications(documents, written) != [document]:
+        return "form-may-be-absent"
     return None
+
+
+def _is_form(written: Mapping[str, Any]) -> bool:
+    return bool(written.get("is_form", is_form(material_name(written))))
+
+
+def _list_applications(documents: Mapping[str, Any], beside: Mapping[str, Any]) -> list[str]:
+    """Return the application forms of a document's situations. Everybody needs the only one, but several may be
+    alternatives, and nobody can skip the questions of an online form."""
+    situations = _list_situations(beside)
+    codes = []
+    for code in documents:
+        written = in_long_form(documents[code])
+        own = _list_situations(written)
+        is_apart = situations and own and situations.isdisjoint(own)
+        if _is_form(written) and not _ENCLOSURE.search(material_name(written)) and not is_apart:
+            codes.append(code)
+    return codes
+
+
+def _list_situations(written: Mapping[str, Any]) -> set[str]:
+    test = written.get("if", {}).get(QUESTION, [])
+    return set(map(str, test if isinstance(test, list) else [test]))
 
 
 def count_questions(asks: Sections) -> int:

@@ -815,6 +815,14 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "這份表格不是人人都要交，仍需上傳。要在線填寫，請先在事項裏把它設為必交，或寫明什麼情況下要交",
         "This form is optional, so it stays an upload. Edit the service to make it required, or to say when it is",
     ),
+    "form-may-be-absent": (
+        "这份表格可能不是人人都要交，仍需上传。要在线填写，请在事项里写明谁要交，并不再允许申请人说明没有这份材料",
+        "這份表格可能不是人人都要交，仍需上傳。要在線填寫，請在事項裏寫明誰要交，並不再允許申請人說明沒有這份材料",
+        (
+            "Some applicants may not need this form, so it stays an upload. Edit the service to say who needs it,"
+            " and no longer let applicants say that they do not have it"
+        ),
+    ),
     "form-too-large": (
         "一个事项最多有 {questions} 个问题、{documents} 份材料，请去掉表格中用不到的部分",
         "一個事項最多有 {questions} 個問題、{documents} 份材料，請去掉表格中用不到的部分",

@@ -143,3 +143,20 @@ def test_an_optional_question_does_not_stand_for_a_required_one(fact):
     question = {"title": "所在地", "known": fact}
     source = make_guide(asks={"情况": {"own": question | {"optional": True}}})
     assert compile_with(source, make_proposal({"place": question})).online_forms[0].questions
+
+
+@pytest.mark.parametrize(
+    ("form", "other", "is_online"),
+    [
+        ({"name": "设立申请表"}, "授权委托书", True),
+        ({"name": "授权委托书"}, "照片", False),
+        ({"name": "设立申请表"}, "变更申请表", False),
+        ({"name": "设立申请表", "may_be_absent": False}, "变更申请表", True),
+        ({"name": "申请表", "if": {"situation": ["new"]}}, {"name": "延续表", "if": {"situation": ["old"]}}, True),
+        ({"name": "申请表", "if": {"situation": ["new"]}}, "登记表", False),
+    ],
+)
+def test_nobody_must_answer_a_form_that_they_may_not_need(form, other, is_online):
+    item = compile_with(make_guide({"may_be_absent": True} | form, other, situations=SITUATIONS), make_proposal())
+    assert bool(item.online_forms) is is_online
+    assert item.documents[0].may_be_absent is not is_online
