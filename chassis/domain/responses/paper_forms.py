@@ -21,7 +21,9 @@ class FormService(TypedDict):
     has_blank: bool
     """Whether the file is its blank today. If not, the blank was replaced or removed after publication."""
     is_published: bool
-    """Whether it asks questions of this file."""
+    """Whether questions of this file were published for it."""
+    is_lapsed: bool
+    """Whether a later change of the service has made the form an upload again."""
     has_other_form: bool
     """Whether it asks those of an earlier blank, which publication replaces."""
 

@@ -26,7 +26,7 @@ from onehall.contracts.responses.item_review import MAX_REASON
 
 router = APIRouter(prefix=PATH + "/{file:key}")
 
-_STATE_AFTER: Final = {"submit": "submitted", "approve": "published", "return": "draft"}
+_FINISHING: Final = ("submit", "approve", "return")
 """The actions after which the next file opens."""
 
 
@@ -72,12 +72,22 @@ async def review_online_form(
         return await _refuse(page, file, posted, page.translate(key, most=MAX_REASON))
     if action == "take-back":
         return RedirectResponse(f"{PATH}/{file}", 303)
-    if view["state"] != _STATE_AFTER.get(action, view["state"]):
+    if _has_failed(view, action, items):
         return await _render(page, view, posted, page.translate("online-forms.failed"), 422)
     if _is_partly_refused(view, action, items):
         return await _render(page, view, FormData(), page.translate("online-forms.partly"), 422)
-    following = f"/{view['next_file']}" if action in _STATE_AFTER and view["next_file"] else ""
+    following = f"/{view['next_file']}" if action in _FINISHING and view["next_file"] else ""
     return RedirectResponse(f"{PATH}{following}?done={action}", 303)
+
+
+def _has_failed(view: PaperFormView, action: str, items: list[str]) -> bool:
+    if action == "approve" and view["state"] != "published":
+        # the draft also stays if it has another district's corrections
+        published = {
+            service["item"] for service in view["services"] if service["is_published"] and not service["refusal"]
+        }
+        return bool(view["problems"]) or published.isdisjoint(items)
+    return action == "submit" and view["state"] != "submitted"
 
 
 def _is_partly_refused(view: PaperFormView, action: str, items: list[str]) -> bool:

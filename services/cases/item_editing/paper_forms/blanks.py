@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -13,10 +14,14 @@ from chassis.domain.responses.paper_forms import FormAction, FormState
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.regions import is_competent
+from onehall.contracts.responses.item_editing import Source
+from services.cases.catalogue import store as catalogue_store
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.paper_forms import store as form_store
 from services.cases.catalogue.paper_forms.store import Place
 from services.cases.catalogue.service_item import ServiceItem
+from services.cases.catalogue.source.compiler import split_by_region
+from services.cases.catalogue.source.paper_form_compiler import find_refusal
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
@@ -57,6 +62,10 @@ class Use:
         return Place(self.item.code, self.document)
 
     @property
+    def district(self) -> str:
+        return self.item.region[:6]
+
+    @property
     def is_gone(self) -> bool:
         return all(document.code != self.document for document in self.item.documents)
 
@@ -69,10 +78,21 @@ class BlankFile:
     draft: FormDraft
     uses: list[Use] = field(default_factory=list)
     elsewhere: list[Use] = field(default_factory=list)
+    lapsed: set[Place] = field(default_factory=set)
+    """Where it was published, but a change of the service has made it an upload again."""
 
     @property
     def published(self) -> list[Use]:
         return [use for use in self.uses if use.form_id]
+
+    @property
+    def online(self) -> list[Use]:
+        return [use for use in self.published if use.place not in self.lapsed]
+
+    @property
+    def correcting_districts(self) -> set[str]:
+        """Districts share the draft. These would lose their corrections if another one closed it."""
+        return {use.district for use in (*self.uses, *self.elsewhere)}.intersection(self.draft.districts)
 
     @property
     def last_published(self) -> Use | None:
@@ -84,7 +104,7 @@ class BlankFile:
         if self.draft.status != "unchanged":
             return self.draft.status
         if self.last_published:
-            return "published" if self.published else "draft"
+            return "published" if self.online else "draft"
         return "unreadable" if self.draft.unreadable else "unread"
 
     def is_in_review(self, use: Use) -> bool:
@@ -100,10 +120,13 @@ class BlankFile:
             if any(map(self.is_in_review, self.elsewhere)):
                 return at_once
             return ["take-back", *at_once] if is_author else ["approve", "return", *at_once]
+        is_own = is_author or not (self.draft.authors and self.elsewhere)
+        if districts := self.correcting_districts:
+            is_own = is_own and any(use.district in districts for use in self.uses)
         possible: dict[FormAction, bool] = {
             "save": True,
             "undo": self.draft.can_undo,
-            "discard": self.draft.status == "draft" and (is_author or not (self.draft.authors and self.elsewhere)),
+            "discard": self.draft.status == "draft" and is_own,
             "submit": self.state in ("draft", "published"),
             "unpublish": bool(at_once),
         }
@@ -146,7 +169,30 @@ def list_files(tx: Transaction, file: str | None = None) -> list[BlankFile]:
         blank = files.setdefault(row.file, BlankFile(tx.actor, drafts.get(row.file, FormDraft(department, row.file))))
         is_own = is_competent(tx.actor, item.department, item.region, item.code)
         (blank.uses if is_own else blank.elsewhere).append(use)
-    return [blank for blank in files.values() if blank.uses]
+    found = [blank for blank in files.values() if blank.uses]
+    _mark_lapsed(tx, found)
+    return found
+
+
+def _mark_lapsed(tx: Transaction, files: list[BlankFile]) -> None:
+    """The source decides, because the catalogue also lacks the forms of closed guides, and those just published."""
+    missing = [
+        (blank, use.place)
+        for blank in files
+        for use in blank.published
+        if not any(form.code == use.document and form.layout for form in use.item.online_forms)
+    ]
+    sources = catalogue_store.load_sources(tx.session, {place.item for _, place in missing}) if missing else {}
+    for blank, place in sliced(missing):
+        if find_unfitness(sources, place):
+            blank.lapsed.add(place)
+
+
+def find_unfitness(sources: Mapping[str, Source], place: Place) -> str | None:
+    """Return the key of the message that says why a document can take no form."""
+    if place.item not in sources:
+        return "form-long-form"
+    return find_refusal(split_by_region(sources[place.item])[place.item], place.document)
 
 
 def require_file(tx: Transaction, file: str) -> BlankFile:

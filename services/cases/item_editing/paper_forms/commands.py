@@ -41,6 +41,8 @@ def save_form(tx: Transaction, file: str, revision: int, proposal: dict[str, Any
             raise draft_validation.refusal("submitted", file)
         _require_action(blank, "save", revision)
         draft = _edit(tx, blank.draft, valid)
+        if blank.elsewhere:
+            draft = replace(draft, districts=sorted({*draft.districts, *(use.district for use in blank.published)}))
         # the first proposal is the platform's, whoever has had the blank read
         _write(tx, draft if previous else replace(draft, authors=()), valid, previous)
     return queries.describe_form(tx, blanks.require_file(tx, file))
@@ -163,11 +165,13 @@ def _approve(tx: Transaction, file: str) -> None:
     for code in published:
         what = f"form {file[:12]} published as checked by {', '.join(draft.authors)}"
         change_log.record(tx.session, "item", code, what, tx.actor.subject)
-    if published:
+    waiting = blank.correcting_districts - {use.district for use in blank.uses if use.item.code in published}
+    if published and not waiting:
         store.close(tx.session, draft, review)
-        _notify_authors(tx, draft, min(published), "published")
     else:
-        store.save(tx.session, replace(draft, status="draft", review=review))
+        store.save(tx.session, replace(draft, status="draft", review=review, districts=sorted(waiting)))
+    if published:
+        _notify_authors(tx, draft, min(published), "published")
     if failed := draft.review.documents.keys() - published:
         _notify_authors(tx, draft, min(failed), "failed")
 

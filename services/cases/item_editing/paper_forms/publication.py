@@ -18,11 +18,11 @@ from services.cases.catalogue.service_item import ServiceItem
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.compiler import compile_item, split_by_region
 from services.cases.catalogue.source.file_validation import STAND_IN_LIMITS
-from services.cases.catalogue.source.paper_form_compiler import find_refusal, merge_forms
+from services.cases.catalogue.source.paper_form_compiler import merge_forms
 from services.cases.catalogue.validation import item_rules
 from services.cases.catalogue.validation.automatic_rules import list_obstacles
 from services.cases.core.transaction import Transaction
-from services.cases.item_editing.paper_forms.blanks import Use
+from services.cases.item_editing.paper_forms.blanks import Use, find_unfitness
 from services.cases.item_editing.paper_forms.proposals import describe_refusal
 from services.cases.item_editing.validation_errors import describe_plainly
 
@@ -35,10 +35,7 @@ def list_unfit(tx: Transaction, uses: Sequence[Use]) -> dict[Place, LanguageText
     sources = catalogue_store.load_sources(tx.session, {use.item.code for use in uses})
     unfit = {}
     for use in sliced(uses):
-        code = use.item.code
-        if code not in sources:
-            unfit[use.place] = describe_refusal("form-long-form")
-        elif refusal := find_refusal(split_by_region(sources[code])[code], use.document):
+        if refusal := find_unfitness(sources, use.place):
             unfit[use.place] = describe_refusal(refusal)
     return unfit
 

@@ -152,17 +152,17 @@ def _describe_row(blank: BlankFile, filings: Mapping[str, int], searched: str) -
         questions = blank.last_published.questions
     return {
         **_summarize(blank),
-        "services": [_describe_service(use) for use in uses[:_SERVICES_IN_ROW]],
+        "services": [_describe_service(blank, use) for use in uses[:_SERVICES_IN_ROW]],
         "service_count": len(blank.uses),
-        "published_count": len(blank.published),
-        "is_replaced": not all(use.has_blank for use in blank.uses),
+        "published_count": len(blank.online),
+        "is_replaced": not all(use.has_blank for use in blank.online),
         "questions": questions,
         "doubts": blank.draft.doubts,
         "filed": _count_filed(blank, filings),
     }
 
 
-def _describe_service(use: Use) -> FormService:
+def _describe_service(blank: BlankFile, use: Use) -> FormService:
     return {
         "item": use.item.code,
         "name": use.item.name,
@@ -170,6 +170,7 @@ def _describe_service(use: Use) -> FormService:
         "document": use.document,
         "has_blank": use.has_blank,
         "is_published": use.form_id is not None,
+        "is_lapsed": use.place in blank.lapsed,
         "has_other_form": use.has_other_form,
     }
 
@@ -184,6 +185,11 @@ def _describe_checked(tx: Transaction, blank: BlankFile) -> list[CheckedService]
         refusal = unfit.get(use.place) or blank.draft.review.refusals.get(use.item.code)
         differs = latest is not None and use.form_id not in (None, latest.form_id)
         services.append(
-            {**_describe_service(use), "is_included": is_included, "has_other_version": differs, "refusal": refusal}
+            {
+                **_describe_service(blank, use),
+                "is_included": is_included,
+                "has_other_version": differs,
+                "refusal": refusal,
+            }
         )
     return services

@@ -60,6 +60,8 @@ class FormDraft:
     authors: Sequence[str] = ()
     review: FormReview = field(default_factory=FormReview)
     can_undo: bool = False
+    districts: Sequence[str] = ()
+    """Those whose editors have corrected their published form in it. It is stored with the review."""
 
     @property
     def key(self) -> dict[str, str]:
@@ -71,7 +73,12 @@ def list_drafts(
 ) -> dict[str, FormDraft]:
     """Of several departments' drafts of one file, return that with the most revisions, so that none repeats."""
     rows = session.execute(_LIST, {"departments": departments, "file": file, "status": status})
-    return {row.file: replace(FormDraft(*row), review=FormReview(**row.review)) for row in rows}
+    drafts = {}
+    for row in rows:
+        review = dict(row.review)
+        districts = review.pop("districts", ())
+        drafts[row.file] = replace(FormDraft(*row), review=FormReview(**review), districts=districts)
+    return drafts
 
 
 def save(session: Session, draft: FormDraft) -> None:
@@ -79,7 +86,7 @@ def save(session: Session, draft: FormDraft) -> None:
     values = {
         "revision": draft.revision + 1,
         "authors": list(draft.authors),
-        "review": json.dumps(asdict(draft.review)),
+        "review": json.dumps(asdict(draft.review) | {"districts": draft.districts}),
     }
     session.execute(_SAVE, asdict(draft) | values)
 

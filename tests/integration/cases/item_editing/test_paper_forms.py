@@ -326,3 +326,33 @@ def test_a_draft_and_its_review_go_to_the_successor_of_a_department(city, reques
     assert file in city.call("list_department_items", actor=REVIEWER)["forms"]
     assert city.review(file, "approve", REVIEWER)["state"] == "published"
     assert asked(city, source) == ["池塘位置", "品种"]
+
+
+def test_corrections_stay_a_draft_when_another_district_publishes_them_for_itself(city, source):
+    neighbour = make_guide(region="510104")
+    city.publish(neighbour)
+    file = city.attach(source, neighbour)
+    city.publish_form(file)
+    local = replace(EDITOR, subject="lee", hall="civic-centre")
+    revision = city.save(file, LONGER, local)["revision"]
+    view = city.call("review_paper_form", file, "submit", revision, [neighbour["code"]], actor=EDITOR)
+    approved = staff_client(city.replica, EDITOR.department).post(
+        f"/department/online-forms/{file}/review?revision={view['revision']}",
+        data={"do": "approve", "items": neighbour["code"]},
+        headers=HEADERS,
+        follow_redirects=False,
+    )
+    assert approved.headers["location"].endswith("done=approve")
+    assert city.form(file, local)["proposal"] == LONGER
+    city.review(file, "submit", local)
+    assert city.review(file, "approve", REVIEWER)["state"] == "published"
+
+
+@pytest.mark.parametrize("documents", [{"m-9": "水产申请表"}, {"m-0": {"name": "养殖申请表", "optional": True}}])
+def test_a_form_that_an_import_has_made_an_upload_is_not_listed_as_online(city, source, file, documents):
+    city.publish_form(file)
+    city.publish(source | {"documents": documents})
+    (row,) = city.call("list_paper_forms", source["code"], actor=EDITOR)["items"]
+    assert (row["state"], row["published_count"], row["is_replaced"]) == ("draft", 0, False)
+    assert 'id="replaced"' not in open_review(city, file)
+    assert "unpublish" in city.form(file, SUPERVISOR)["actions"]
