@@ -20,7 +20,7 @@ from pathlib import Path
 from cli.local.broker_binaries import BrokerMissing
 from cli.local.console import Failure
 from cli.local.postgres_binaries import version_of_data
-from deploy.setup import binaries, debian, environment
+from deploy.setup import binaries, debian, environment, precompile
 from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.debian import FOR_CHAOS
 from deploy.setup.environment import PYTHON
@@ -124,9 +124,11 @@ async def provide_packages(steps: Steps, *, with_npm: bool) -> None:
     """Install the Python packages, and then create everything that needs them."""
     async with asyncio.TaskGroup() as tasks:
         if not environment.is_current():
-            await environment.provide(steps)
+            await environment.create(steps)
+            tasks.create_task(compile_packages(steps, "onehall", precompile.OURS))
+            await environment.install_requirements(steps)
             tasks.create_task(environment.install_ourselves(steps))
-            tasks.create_task(compile_packages(steps))
+            tasks.create_task(compile_packages(steps, "libraries", precompile.LIBRARIES))
         lacking = [each for each in (*BUILDS, *((TEST_MODULES,) if with_npm else ())) if not each.is_current()]
         if lacking:
             await binaries.provide_node(steps)
@@ -134,8 +136,8 @@ async def provide_packages(steps: Steps, *, with_npm: bool) -> None:
             tasks.create_task(make(steps, each))
 
 
-async def compile_packages(steps: Steps) -> None:
-    await steps.run("imports", "compiling what the platform imports", PYTHON, "-m", "deploy.setup.precompile")
+async def compile_packages(steps: Steps, name: str, packages: tuple[str, ...]) -> None:
+    await steps.run(f"compile-{name}", f"compiling {name}", PYTHON, "-m", "deploy.setup.precompile", *packages)
 
 
 async def make(steps: Steps, lacking: Build) -> None:

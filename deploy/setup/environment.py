@@ -48,12 +48,14 @@ def discard_moved() -> None:
         shutil.rmtree(FOLDER)
 
 
-async def provide(steps: Steps) -> None:
-    """Install the locked packages in the environment, and create it first if necessary. OneHall itself is installed
-    later."""
+async def create(steps: Steps) -> None:
+    """Create the environment, unless there is one that works."""
     STAMP.file.unlink(missing_ok=True)
     if not _works():
         await _make(steps)
+
+
+async def install_requirements(steps: Steps) -> None:
     if not _has_uv():
         await _get_uv(steps)
     await _install(steps, "python", "installing the locked Python packages", *LOCKED)

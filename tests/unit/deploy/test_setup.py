@@ -11,7 +11,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from deploy.setup import debian, environment
+from deploy.setup import debian, environment, precompile
 from deploy.setup.__main__ import provide_system_packages
 from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.pip_settings import uv_environment
@@ -199,3 +199,19 @@ def test_make_test_installs_no_more_from_apt_than_make_run():
 def test_only_the_chaos_tests_need_debootstrap():
     assert ("debootstrap",) in debian.missing_for(debian.FOR_CHAOS)
     assert ("debootstrap",) not in debian.missing_for(debian.FOR_TESTS)
+
+
+def test_every_package_to_compile_has_sources():
+    for package in (*precompile.OURS, *precompile.LIBRARIES):
+        assert any(precompile.list_sources(package)), package
+
+
+def test_a_package_is_compiled_without_being_imported(tmp_path):
+    package = tmp_path / "sample"
+    (package / "testing").mkdir(parents=True)
+    (package / "__init__.py").write_text("raise SystemExit(1)")
+    (package / "broken.py").write_text("def")
+    (package / "testing" / "unused.py").touch()
+    command = [sys.executable, "-m", "deploy.setup.precompile", "sample"]
+    subprocess.run(command, env=os.environ | {"PYTHONPATH": str(tmp_path)}, check=True)
+    assert [path.name.split(".")[0] for path in package.rglob("*.pyc")] == ["__init__"]
