@@ -7,6 +7,7 @@ import gzip
 import shutil
 import subprocess
 import sys
+from contextlib import suppress
 from pathlib import Path
 
 from gateway.styles import icons_and_pictures
@@ -81,11 +82,19 @@ def install() -> None:
         _run([*npm(), *INSTALL])
 
 
+def find_sass(modules: Path) -> list[str]:
+    """Return the command for Sass. The native one is several times as fast, but does not run on every system."""
+    for native in modules.glob("sass-embedded-*/dart-sass/sass"):
+        with suppress(OSError, subprocess.CalledProcessError):
+            subprocess.run([native, "--version"], capture_output=True, check=True)
+            return [str(native)]
+    return [*node(), str(modules / "sass" / "sass.js")]
+
+
 def compile_style_sheets() -> None:
     BUILD.mkdir(parents=True, exist_ok=True)
-    sass = [*node(), str(MODULES / "sass" / "sass.js")]
     options = ["--no-source-map", "--style=compressed", "--quiet-deps", f"--load-path={MODULES}"]
-    _run([*sass, *options, *(f"{name}.scss:{BUILD / name}.css" for name in SHEETS)])
+    _run([*find_sass(MODULES), *options, *(f"{name}.scss:{BUILD / name}.css" for name in SHEETS)])
 
 
 def copy_notice() -> None:
