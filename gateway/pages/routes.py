@@ -214,6 +214,7 @@ for part in (
     unsubscribe,
 ):
     _add(part.router)
+page_router: APIRouter
 for page_router in (
     registration.router,
     password_reset.invitations,

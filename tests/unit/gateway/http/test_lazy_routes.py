@@ -9,9 +9,9 @@ from gateway.http.routing import RouteIndex, with_prefix
 
 
 def test_every_route_can_be_built_and_has_the_attributes_of_the_real_one():
-    routes = [route for route in ROUTE_INDEX.routes if isinstance(route, LazyRoute)]
-    assert routes
-    for route in routes:
+    assert ROUTE_INDEX.routes
+    for route in ROUTE_INDEX.routes:
+        assert isinstance(route, LazyRoute), f"{route.endpoint.__module__}: use `Router` instead of `APIRouter`"
         built = route.build()
         # `with_prefix` changes these
         for name in vars(built).keys() - {"path", "path_regex", "path_format", "param_convertors"}:
