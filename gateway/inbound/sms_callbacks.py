@@ -13,15 +13,16 @@ from datetime import UTC, datetime
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
-from fastapi import APIRouter, HTTPException, Request
+from fastapi import HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import notify
 from gateway.usecases.rating_by_reply import Reply, rate
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter(prefix="/callbacks", include_in_schema=False)
+router = Router(prefix="/callbacks", include_in_schema=False)
 
 _EARLY_SECONDS = 2.0
 """The pause after which a receipt is passed on to `notify` a second time. This is needed if the receipt arrives before

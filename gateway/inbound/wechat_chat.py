@@ -15,12 +15,13 @@ from datetime import UTC, datetime
 from typing import Annotated, Any, Final
 from xml.etree import ElementTree
 
-from fastapi import APIRouter, HTTPException, Query, Request
+from fastapi import HTTPException, Query, Request
 from starlette.responses import PlainTextResponse, Response
 
 from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
 from gateway.auth.sessions import CookieCipher
+from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.inbound.sms_callbacks import Receipt, settle
 from gateway.rpc.client import Rpc, rpc_of
@@ -31,7 +32,7 @@ from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
 from onehall.contracts.responses.tasks import QUESTION
 
-router = APIRouter(prefix="/callbacks/wechat", include_in_schema=False)
+router = Router(prefix="/callbacks/wechat", include_in_schema=False)
 
 LANGUAGE: Final = "zh-Hans"
 FRESH_SECONDS: Final = 600

@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import Depends, Query, Request
 from starlette.datastructures import MutableHeaders
 from starlette.responses import RedirectResponse, Response
 from starlette.types import Message, Receive, Scope, Send
@@ -20,10 +20,11 @@ from chassis.util import clock
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import ACTING
 from gateway.http.head_requests import is_head
+from gateway.http.lazy_routes import Router
 from gateway.http.user_agent import can_save
 from gateway.web.page import Page, ThisPage, text_in
 
-router = APIRouter(prefix="/download")
+router = Router(prefix="/download")
 
 MINUTES: Final = 10
 _RETRY_STATUSES: Final = (429, 503)

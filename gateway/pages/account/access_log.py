@@ -5,16 +5,17 @@ from __future__ import annotations
 from typing import Annotated, Any
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, ServiceError, TooManyAttempts
 
-router = APIRouter(prefix="/account/access-log")
+router = Router(prefix="/account/access-log")
 
 PAGE_SIZE = 20
 

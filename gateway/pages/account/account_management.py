@@ -10,11 +10,12 @@ from types import MappingProxyType
 from typing import Annotated, Any
 from urllib.parse import quote
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION, delete_session_cookies
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.cases import company_todos, todo_links
 from gateway.problems import describe_error
@@ -33,7 +34,7 @@ from onehall.contracts.errors import (
 )
 from onehall.contracts.identity_documents import PASSPORT
 
-router = APIRouter(prefix="/account")
+router = Router(prefix="/account")
 
 ASSURANCE = "/account/assurance"
 _STATUS = {"no-match": 422, "unavailable": 503, "limited": 503}
@@ -222,7 +223,7 @@ async def close_account(page: ThisPage) -> Response:
     return response
 
 
-closed = APIRouter()
+closed = Router()
 
 
 @closed.get("/account-closed")

@@ -7,9 +7,10 @@ client.
 
 from __future__ import annotations
 
-from fastapi import APIRouter, HTTPException
+from fastapi import HTTPException
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import HERE, Owner
 from gateway.pages.auth.sign_in import Next, url_after_sign_in, with_next
 from gateway.problems import describe_error
@@ -18,7 +19,7 @@ from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, TooManyAttempts
 
-router = APIRouter(prefix=f"{HERE}/address")
+router = Router(prefix=f"{HERE}/address")
 
 KIND_OF = {"mail": "email", "sms": "phone"}
 MAX_ADDRESS, MAX_CODE, MAX_CHALLENGE = 300, 100, 200

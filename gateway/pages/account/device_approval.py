@@ -6,17 +6,18 @@ from __future__ import annotations
 from typing import Annotated
 from urllib.parse import quote, urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import SESSION
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.access_log import client_name
 from gateway.pages.auth.scope_descriptions import describe_scopes
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.actors import OWN_CLIENTS
 
-router = APIRouter(prefix="/device")
+router = Router(prefix="/device")
 
 MAX_CODE = 40
 DECISIONS = ("allow", "deny")

@@ -3,15 +3,15 @@ inbox. Opening the page changes nothing; only its button does."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyAttempts
 
-router = APIRouter()
+router = Router()
 
 MAX_CODE = 100
 

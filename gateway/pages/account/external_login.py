@@ -11,12 +11,13 @@ import hashlib
 from typing import Annotated, Any
 from urllib.parse import quote
 
-from fastapi import APIRouter, Path, Query
+from fastapi import Path, Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, UPSTREAM_SESSION, for_target
 from gateway.http.content_security_policy import policy_with_script
 from gateway.http.head_requests import is_head, only_headers
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.auth.oauth_client_flow import WEB_CLIENT, begin
 from gateway.pages.auth.reauthentication import ADD_PHONE, CONNECT
@@ -29,7 +30,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused
 
-router = APIRouter()
+router = Router()
 
 ARRIVAL, GONE = "onehall_arrival", "onehall_gone"
 """The cookies of a browser whose person came back from an upstream and must answer a question, and of one that is still

@@ -5,15 +5,16 @@ from __future__ import annotations
 import asyncio
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.push_notifications import are_offered
 from gateway.rpc_methods import cases, notify, rating
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ServiceError
 
-router = APIRouter(prefix="/inbox")
+router = Router(prefix="/inbox")
 
 PAGE_SIZE: Final = 20
 ANSWERED: Final = "message.answered"

@@ -6,11 +6,12 @@ from __future__ import annotations
 from functools import partial
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.catalogue_cache import ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.dates import last_day
@@ -19,7 +20,7 @@ from gateway.web.page import Page, PollingPage, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from onehall.contracts.filters import is_part
 
-router = APIRouter()
+router = Router()
 
 ASK: Final = "/account/mandates/ask"
 ASKED: Final = "/account/mandates/asked"

@@ -7,12 +7,13 @@ from datetime import timedelta
 from functools import partial
 from typing import Annotated
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway.auth.sessions import ACTING, CHOSE_COMPANY
 from gateway.catalogue_cache import ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
@@ -22,7 +23,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, NotFound
 
-router = APIRouter(prefix="/account/mandates")
+router = Router(prefix="/account/mandates")
 
 PAGE = "/account/mandates"
 CASES_SHOWN = 100

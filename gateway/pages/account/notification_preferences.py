@@ -5,11 +5,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import CHOSEN, CHOSEN_SECONDS, LANGUAGE, LANGUAGE_SECONDS
+from gateway.http.lazy_routes import Router
 from gateway.i18n import is_language
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity, notify
@@ -17,7 +17,7 @@ from gateway.web.language_preference import save_language
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter(prefix="/inbox/preferences")
+router = Router(prefix="/inbox/preferences")
 
 PAGE = "/inbox/preferences"
 ACTION, WORK = "action", "work"

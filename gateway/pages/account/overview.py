@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.halls import own_bookings
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/account")
+router = Router(prefix="/account")
 
 GROUPS: Final = {
     "account.papers": (

@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, checksum_of
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
@@ -17,7 +17,7 @@ from onehall.contracts.countries import MAINLAND, PLACES
 from onehall.contracts.doubts.words import is_address
 from onehall.contracts.errors import InvalidInput, NotPermitted
 
-router = APIRouter(prefix="/postal-address")
+router = Router(prefix="/postal-address")
 
 PARTS = ("addressee", "country", "region", "street", "postal_code")
 MAX_LENGTHS = {"addressee": 50, "street": 100, "region": 50, "postal_code": 12}

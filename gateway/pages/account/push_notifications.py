@@ -11,16 +11,16 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import PUSH, PUSH_SECONDS
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter(prefix="/inbox/browsers")
+router = Router(prefix="/inbox/browsers")
 
 NOTICES = "/inbox/browsers"
 MAX_SUBSCRIPTION = 5_000

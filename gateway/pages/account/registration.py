@@ -11,10 +11,11 @@ from dataclasses import replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import DEVICE, SESSION
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.account_management import ASSURANCE
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.session_cookies import set_session
@@ -29,7 +30,7 @@ from onehall.contracts import identity_documents
 from onehall.contracts.doubts.words import is_name
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts, UsernameTaken
 
-router = APIRouter(prefix="/register")
+router = Router(prefix="/register")
 
 REGISTRATION = "onehall_registration"
 REGISTRATION_SECONDS = 1_800

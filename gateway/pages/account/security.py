@@ -10,12 +10,12 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Concatenate
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import CEREMONY, SESSION
 from gateway.branding.authenticator_labels import named_totp_offer
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
 from gateway.problems import describe_error
 from gateway.rpc.calls import P, Result
@@ -24,8 +24,8 @@ from gateway.web.page import FreshSignInNeeded, Page, SignInNeeded, ThisPage, te
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAttempts
 from onehall.contracts.typed import without_blanks_around
 
-router = APIRouter(prefix="/account/security")
-well_known = APIRouter()
+router = Router(prefix="/account/security")
+well_known = Router()
 
 HERE = "/account/security"
 MAX_FIELD = 1_000

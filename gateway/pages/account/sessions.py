@@ -5,16 +5,17 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.auth import scope_descriptions
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.actors import OWN_CLIENTS
 
-router = APIRouter(prefix="/account/sessions")
+router = Router(prefix="/account/sessions")
 
 PAGE = "/account/sessions"
 MAX_NAME, MAX_MANDATES = 200, 100

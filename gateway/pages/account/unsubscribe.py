@@ -7,13 +7,13 @@ scanners also open it, so opening it changes nothing.
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import notify
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/unsubscribe")
+router = Router(prefix="/unsubscribe")
 
 MAX_TOKEN = 100
 

@@ -7,9 +7,10 @@ from contextlib import suppress
 from typing import Annotated, Any
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.input_limits import MAX_ANSWER
 from gateway.pages.account.access_log import client_name, describe_change
 from gateway.problems import describe_error
@@ -18,7 +19,7 @@ from gateway.rpc_methods import identity, rating
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
-router = APIRouter(prefix="/auditor")
+router = Router(prefix="/auditor")
 
 PAGE_SIZE = 20
 STATES = ("open", "answered")

@@ -9,13 +9,14 @@ from collections.abc import Awaitable, Callable
 from functools import wraps
 from typing import Annotated, Any, Literal
 
-from fastapi import APIRouter, Path, Query
+from fastapi import Path, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.client_templates import TEMPLATES
 from chassis.domain.responses.clients import ClientDetails, ClientWithSecret, NewClient
 from gateway import city
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import Choices, choices, unknown
 from gateway.problems import describe_error
@@ -25,7 +26,7 @@ from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 
-router = APIRouter()
+router = Router()
 
 CLIENTS = "/operator/clients"
 ClientId = Annotated[str, Path(pattern=r"^[A-Za-z0-9._~-]{1,100}$")]

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import notify
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/operator/messages")
+router = Router(prefix="/operator/messages")
 
 
 @router.get("")

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
 from gateway.problems import describe_error
 from gateway.rpc_methods import notify
@@ -16,7 +17,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput, NotFound, TextChanged
 
-router = APIRouter(prefix="/operator/texts")
+router = Router(prefix="/operator/texts")
 
 HERE: Final = "/operator/texts"
 CHANNELS: Final = ("", "inbox", "mail", "sms")

@@ -11,11 +11,12 @@ from contextlib import suppress
 from typing import Annotated, Any, Concatenate
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_invitations import invited_page
 from gateway.pages.admin.staff_workplaces import Choices, choices, office_hint, unknown
@@ -28,7 +29,7 @@ from onehall.contracts import typed
 from onehall.contracts.actors import STAFF_ROLES
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
 
-router = APIRouter(prefix="/operator")
+router = Router(prefix="/operator")
 
 STAFF = "/operator/staff"
 MAX_FIELD = 300

@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Annotated, Any
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
 from gateway.http.head_requests import is_head
+from gateway.http.lazy_routes import Router
 from gateway.invitation_slips import template_context
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import office_hint
@@ -20,7 +21,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound
 from onehall.contracts.responses.staff_invitations import MAX_SLIPS
 
-router = APIRouter(prefix="/operator/staff")
+router = Router(prefix="/operator/staff")
 
 HERE = "/operator/staff/invitations"
 

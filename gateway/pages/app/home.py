@@ -6,10 +6,11 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, HTTPException, Query, Request
+from fastapi import Depends, HTTPException, Query, Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import APP_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.oauth_client_flow import APP_CLIENT, begin, finish
 from gateway.pages.auth.sign_in import Level
 from gateway.pages.auth.sign_out_cleanup import sign_out_of
@@ -26,7 +27,7 @@ async def require_open(request: Request) -> None:
         raise HTTPException(404)
 
 
-router = APIRouter(prefix=APP_CHANNEL.base, dependencies=[Depends(require_open)])
+router = Router(prefix=APP_CHANNEL.base, dependencies=[Depends(require_open)])
 
 Next = Annotated[str, Query(max_length=MAX_URL_LENGTH)]
 

@@ -6,17 +6,18 @@ import hashlib
 import json
 from functools import lru_cache
 
-from fastapi import APIRouter, HTTPException, Request
+from fastapi import HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.auth.channels import APP_CHANNEL
 from gateway.branding.current import Branding, branding_of
+from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.pages.app.offline import OFFLINE
 from gateway.web.static_files import CACHE_FOR_A_DAY, NO_CACHE
 from gateway.web.templates import STATIC, built, static_url, style
 
-router = APIRouter(prefix=APP_CHANNEL.base)
+router = Router(prefix=APP_CHANNEL.base)
 
 WORKER = STATIC / "app" / "worker.js"
 _SCRIPTS = ("print.js", "older-browsers.js", "keyboard.js", "conditions.js", "numbers.js", "lengths.js")

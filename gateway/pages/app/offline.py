@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter, HTTPException, Request
+from fastapi import HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.auth.channels import APP_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.form_recovery import opener_of
 from gateway.web.page import Page, ThisPage
@@ -22,7 +23,7 @@ ALWAYS_KNOWN = ("name", "identity-document", "id-number", "phone", "mail", "birt
 """The facts (`x-known`) about a person that their account supplies. The form that the app shows without a network does
 not ask for them, because they are filled in as soon as there is a network."""
 
-router = APIRouter(prefix=APP_CHANNEL.base)
+router = Router(prefix=APP_CHANNEL.base)
 
 
 @router.get("/offline")

@@ -5,19 +5,20 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway.archive.download import Download
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter()
+router = Router()
 
 Parameter = Annotated[str, Query(max_length=200)]
 

@@ -6,12 +6,13 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import quote, urlencode, urlsplit
 
-from fastapi import APIRouter, HTTPException, Request
+from fastapi import HTTPException, Request
 from starlette.responses import JSONResponse, RedirectResponse, Response
 
 from gateway.auth.sessions import SESSION
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.http.head_requests import is_head
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth import end_session
 from gateway.pages.auth.scope_descriptions import describe_scopes
 from gateway.problems import CROSS_SITE
@@ -22,7 +23,7 @@ from gateway.web.error_handlers import error_response
 from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH
 
-router = APIRouter(include_in_schema=False)
+router = Router(include_in_schema=False)
 router.add_api_route(end_session.PATH, end_session.ask_to_sign_out, methods=["GET"])
 router.add_api_route(end_session.PATH, end_session.sign_out_by_post, methods=["POST"])
 

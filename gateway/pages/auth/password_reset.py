@@ -12,11 +12,11 @@ from contextlib import suppress
 from typing import Any
 from urllib.parse import quote, unquote
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import DEVICE, DEVICE_SECONDS
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.sign_in import sign_in_url, sign_in_with_password
 from gateway.problems import describe_error
@@ -26,8 +26,8 @@ from gateway.web.redirects import local_path
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts
 from onehall.contracts.typed import without_blanks_around
 
-router = APIRouter(prefix="/recover")
-invitations = APIRouter(prefix="/join")
+router = Router(prefix="/recover")
+invitations = Router(prefix="/join")
 """The invitation of new staff is a recovery link. These are its short URLs, and its own words."""
 
 RECOVERY, RECOVERY_SECONDS = "onehall_recovery", 1_800

@@ -6,12 +6,13 @@ from __future__ import annotations
 from typing import Annotated, Any
 from urllib.parse import parse_qs, quote
 
-from fastapi import APIRouter, Query, Request
+from fastapi import Query, Request
 from starlette.responses import RedirectResponse, Response
 
 from chassis.config import demo_mode
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, for_target
 from gateway.http.content_security_policy import policy_for_redirect
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.demo_accounts import list_demo_accounts
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, begin, finish
 from gateway.pages.auth.oauth_endpoints import redirect_to_client
@@ -24,7 +25,7 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
 from onehall.contracts.errors import SignInRefused
 
-router = APIRouter()
+router = Router()
 
 CLIENT = "web"
 MAX_NAME, MAX_PASSWORD = 300, 1_000

@@ -9,14 +9,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import UPSTREAM_SESSION
 from gateway.http.head_requests import is_head, only_headers
+from gateway.http.lazy_routes import Router
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter()
+router = Router()
 
 HERE, THERE = "/signed-out", "/signed-out/upstream"
 BACK, BACK_SECONDS = "onehall_back", 600

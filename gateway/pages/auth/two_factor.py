@@ -6,12 +6,13 @@ from __future__ import annotations
 from typing import Annotated, Any
 from urllib.parse import quote
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
 from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.content_security_policy import policy_for_redirect
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name, read_pending
 from gateway.pages.auth.session_cookies import set_session
@@ -22,7 +23,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 
-router = APIRouter(prefix="/login/second")
+router = Router(prefix="/login/second")
 
 By = Annotated[str | None, Query(max_length=20)]
 MAX_CODE = 100

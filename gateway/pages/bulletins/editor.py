@@ -7,11 +7,12 @@ import uuid
 from typing import Annotated, Any
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
+from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
 from gateway.input_limits import MAX_TOTAL_UPLOAD_BYTES
 from gateway.pages.bulletins import form
@@ -28,7 +29,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import BulletinActionNotAllowed, BulletinChanged, InvalidInput, NotFound, ServiceError
 from onehall.contracts.files import BULLETIN_TYPES, MAX_BYTES, PICTURES, accepted
 
-router = APIRouter(prefix="/department/bulletins")
+router = Router(prefix="/department/bulletins")
 
 HERE = "/department/bulletins"
 _EDITED = re.compile(rf"{HERE}/([0-9a-f-]{{36}})/edit")

@@ -8,11 +8,12 @@ from typing import Annotated, Any
 from urllib.parse import urlencode
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.files.download import INLINE_TYPES, show
+from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import size
 from gateway.pages.home.index import Part
 from gateway.rpc.client import rpc_of
@@ -24,7 +25,7 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import NotFound
 
-router = APIRouter()
+router = Router()
 
 PAGE_SIZE = 20
 FEED_SIZE = 50

@@ -5,11 +5,11 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
+from gateway.http.lazy_routes import Router
 from gateway.pages.bulletins import form as bulletin_form
 from gateway.pages.bulletins.editor import HERE, draft_page
 from gateway.rpc_methods import notify
@@ -18,7 +18,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter(prefix="/department/bulletins/{bulletin:uuid}/files")
+router = Router(prefix="/department/bulletins/{bulletin:uuid}/files")
 
 
 @router.get("")

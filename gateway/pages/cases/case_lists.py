@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator, Callable
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
 from chassis.domain.responses.cases import CaseList, CaseRow
@@ -19,6 +19,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.exports import cases_csv, cases_xlsx
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx import workbooks
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases import search as person_search
 from gateway.problems import describe_error
@@ -29,7 +30,7 @@ from onehall.contracts import typed
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 PAGE_SIZE: Final = 20
 EMPTY: Final[CaseList] = {"items": [], "next": None}

@@ -8,13 +8,13 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import action_forms, corrected_licence
 from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page
 from gateway.pages.cases.move_or_delete_file import change_files
@@ -43,7 +43,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
 from onehall.contracts.questions import flatten
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 _MAX_UNFOLDED: Final = 20
 """With more answers, the page folds the sections in which staff have requested nothing."""

@@ -7,7 +7,6 @@ from functools import partial
 from types import MappingProxyType
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -15,6 +14,7 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.certificates.template_context import in_words
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import (
     action_forms,
     applicant_view,
@@ -46,7 +46,7 @@ from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 NOTHING_POSTED: Final = FormData()
 

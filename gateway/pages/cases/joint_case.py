@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.corrections import FROM_ROW, row_page
 from gateway.pages.documents.attachments import described, is_attached
 from gateway.pages.documents.declarations import declared
@@ -22,7 +22,7 @@ from gateway.web.dates import expected_on
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 
-router = APIRouter(prefix="/joint")
+router = Router(prefix="/joint")
 
 CORRECTING = "/parts/{part:code}/correct"
 

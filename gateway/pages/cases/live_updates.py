@@ -6,16 +6,17 @@ from __future__ import annotations
 from functools import partial
 from typing import Annotated, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.live_updates.listeners import Listeners, TooManyListeners
 from gateway.live_updates.streams import MEDIA_TYPE, SESSION_ENDED, EventStream, event_stream
 from gateway.rpc_methods import cases
 from gateway.web.page import MandateChanged, Page, PollingPage, get_polling_page
 from onehall.contracts.errors import ServiceError
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 CHANNELS: Final = ("web", "app", "visit")
 """The channels in which open pages learn of changes. The kiosk is left out: people do not stay there, and the next

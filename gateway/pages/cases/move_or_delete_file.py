@@ -5,13 +5,13 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.files.errors import FileRefused
 from gateway.files.move_between_documents import move
 from gateway.files.service import Files, refusal
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.action_forms import REASON, without_request_for
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.refusal_confirmation import note_of_page, reasons_in
@@ -20,7 +20,7 @@ from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 MOVE: Final = "_move"
 """The name of a button that moves a file. Its value is the id of the file and the code of the other document."""

@@ -6,13 +6,13 @@ from __future__ import annotations
 from itertools import groupby
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases, notify
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 
 @router.get("/{number:code}/messages")

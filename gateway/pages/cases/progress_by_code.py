@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import CaseView
 from chassis.util import readable_codes
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.ratings import rate_by_code
 from gateway.rpc_methods import cases
@@ -23,8 +23,8 @@ from gateway.web.qr_codes import svg_file
 from onehall.contracts.errors import NotFound, TooManyAttempts
 from onehall.contracts.typed import LONGEST_COPY
 
-router = APIRouter(prefix="/progress")
-codes = APIRouter(prefix="/cases")
+router = Router(prefix="/progress")
+codes = Router(prefix="/cases")
 """The routes for the progress code of a case, for the page of this case. They exist in every channel that has such a
 page."""
 

@@ -5,9 +5,10 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import APIRouter, Path
+from fastapi import Path
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
 from gateway.pages.documents.attachments import document_names
@@ -15,7 +16,7 @@ from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
 from gateway.web.templates import receipt_of
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 Sequence = Annotated[int, Path(ge=0, le=2**31 - 1)]
 

@@ -9,17 +9,17 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 from stdnum import luhn
 
 from chassis.domain.responses.cases import CasesOfPerson
+from gateway.http.lazy_routes import Router
 from gateway.usecases import case_search
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 
-router = APIRouter(prefix="/work/person")
+router = Router(prefix="/work/person")
 
 MAX_NUMBER = 100
 STAFF = ("officer", "clerk")

@@ -10,11 +10,12 @@ from types import MappingProxyType
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.cache import TimedCache
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import approval_fields, just_decided
 from gateway.pages.cases.action_forms import find_form
 from gateway.pages.cases.worklist_rows import rows_of
@@ -25,7 +26,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.regions import area_of
 
-router = APIRouter(prefix="/work")
+router = Router(prefix="/work")
 
 PAGE_SIZE = 50
 DONE = "done"

@@ -6,17 +6,17 @@ from __future__ import annotations
 from collections.abc import Awaitable
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 FIELD: Final = "call_note"
 _NOTED: Final = {"question": "call.noted-question", "decision": "call.noted-decision"}

@@ -5,10 +5,10 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import action_forms, refusal_confirmation
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.question_thread import REPLY
@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
 from onehall.contracts.files import ANSWER_PHOTO
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 ASK: Final = "ask_applicant"
 ASK_BUTTON: Final = "_ask"

@@ -6,11 +6,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
 from gateway.problems import describe_error
@@ -20,7 +20,7 @@ from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_c
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 KINDS: Final = ("inspection", "hearing", "expert-review", "appraisal")
 FIELDS: Final = ("reason", "on", "time", "where", "who", "note")

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import (
     approval_fields,
     approval_warnings,
@@ -44,7 +44,7 @@ from onehall.contracts.errors import (
     NotPermitted,
 )
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 NEXT: Final = "next"
 

@@ -3,17 +3,17 @@ answer is given and shown on the page of the case."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 _NOTHING = FormData()
 

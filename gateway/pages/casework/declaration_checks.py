@@ -3,10 +3,10 @@ result."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.detail import show_page
 from gateway.pages.casework import second_officer_confirmation
@@ -16,7 +16,7 @@ from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_c
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 NOTE = "check_note"
 """The name of the field for the note about a check. The field also has this as its id, so that an error can link to

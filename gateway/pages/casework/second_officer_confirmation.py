@@ -4,9 +4,9 @@ it on the page of the case."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.second_officer_panel import ANCHOR
 from gateway.pages.documents import evidence
@@ -14,7 +14,7 @@ from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 
 async def ask(

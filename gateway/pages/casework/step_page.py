@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
 from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import workflow_steps
 from gateway.pages.cases.step_records import Record, records_of
 from gateway.pages.documents.attachments import are_refused, save_uploads, upload_error_text
@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.files import MAX_BYTES, RESULT_TYPES, accepted
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 
 @router.get("/{number:code}/steps/{step:code}")

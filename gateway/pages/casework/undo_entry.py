@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
 from gateway.rpc_methods import cases
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import ThisPage
 from onehall.contracts.errors import ActionNotAllowed
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 ENTRY: Final = "_entry"
 """The name of a field with the sequence of an entry in the history of a case."""

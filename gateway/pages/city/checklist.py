@@ -7,11 +7,11 @@ import logging
 from dataclasses import dataclass
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
 from gateway.city import CurrentCity
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases, identity
 from gateway.web.layout.navigation import PLATFORM
 from gateway.web.page import Page, ThisPage, text_in
@@ -20,7 +20,7 @@ from onehall.contracts.responses.launch_readiness import CatalogueReadiness, Sta
 
 log = logging.getLogger(__name__)
 
-router = APIRouter(prefix="/operator")
+router = Router(prefix="/operator")
 
 CHECKLIST: Final = "/operator/checklist"
 _NEEDED: Final = ("name", "privacy_controller", "privacy_contact")

@@ -6,13 +6,13 @@ from contextlib import suppress
 from typing import Any, Final, cast
 from urllib.parse import quote, urlencode
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import directory_errors
 from gateway import city
 from gateway.city_workbook.impact_report import describe_bookings, describe_impact
+from gateway.http.lazy_routes import Router
 from gateway.pages.city.entry_directory import EditedDirectory
 from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
 from gateway.rpc_methods import cases, identity
@@ -23,7 +23,7 @@ from gateway.web.search_params import SearchText, matches
 from onehall.contracts.city import KINDS, Directory, DirectoryChange, EntryError, InUse, Kind, empty_directory
 from onehall.contracts.errors import NotFound, TextChanged
 
-router = APIRouter(prefix="/operator/city")
+router = Router(prefix="/operator/city")
 
 NEW: Final = "_new"
 """Stands for the code in the URL of a new entry. No code begins with an underscore."""

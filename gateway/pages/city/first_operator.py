@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.password_reset import require_repeated
 from gateway.pages.auth.sign_in import sign_in_with_password
 from gateway.problems import describe_error
@@ -15,7 +15,7 @@ from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, UsernameTaken
 
-router = APIRouter(prefix="/first-operator")
+router = Router(prefix="/first-operator")
 
 MAX_CODE: Final = 100
 MAX_FIELD: Final = 300

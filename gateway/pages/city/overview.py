@@ -9,7 +9,6 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final, cast
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -21,6 +20,7 @@ from gateway.branding.picture_uploads import LogoPreview
 from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.virus_scanner import ScannerUnavailable
+from gateway.http.lazy_routes import Router
 from gateway.pages.city import site_form
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
@@ -31,7 +31,7 @@ from onehall.contracts.city import KINDS, CitySource, Site
 from onehall.contracts.errors import InvalidInput, TextChanged
 
 HERE: Final = "/operator/city"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 
 @dataclass(slots=True)

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import opening_hours
 from gateway import city
 from gateway.catalogue_cache import ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
 from gateway.web.confirm_page import is_cancelled
@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, TextChanged
 
-router = APIRouter(prefix="/operator/city/halls/{code}/lines")
+router = Router(prefix="/operator/city/halls/{code}/lines")
 
 _NUMBERS: Final = ("minutes", "places", "bookable")
 _LANGUAGES: Final = ("zh-Hans", "en")

@@ -12,7 +12,7 @@ import zlib
 from dataclasses import dataclass
 from typing import Any, Final
 
-from fastapi import APIRouter, Request
+from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
@@ -24,6 +24,7 @@ from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import LIMITS, report_of
 from gateway.files.download_names import attachment
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.tables.upload import HELD, hold, read_upload
 from gateway.rpc_methods import cases, identity
@@ -37,7 +38,7 @@ HERE: Final = "/operator/city/workbook"
 PREVIEW_SECONDS: Final = 3_600
 _MAX_FIELDS: Final = 10
 
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 
 @dataclass(frozen=True)

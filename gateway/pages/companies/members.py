@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Annotated
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import ACTING_COOKIES
 from gateway.catalogue_cache import ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.access_log import PAGE_SIZE, client_name, merge_entries
 from gateway.pages.companies.memberships import PATH, after_change, errors_of
 from gateway.rpc_methods import identity
@@ -19,7 +20,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from onehall.contracts.responses.companies import HANDLER, MAX_ITEMS
 
-router = APIRouter(prefix=PATH + "/{membership:code}")
+router = Router(prefix=PATH + "/{membership:code}")
 
 
 @router.get("")

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos
 from gateway.problems import describe_error
 from gateway.rpc_methods import identity
@@ -16,7 +16,7 @@ from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, NotFound, StepUpRequired
 
 PATH: Final = "/account/companies"
-router = APIRouter(prefix=PATH)
+router = Router(prefix=PATH)
 
 
 def errors_of(page: Page, invalid: InvalidInput) -> dict[str, str]:

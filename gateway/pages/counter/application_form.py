@@ -16,13 +16,13 @@ from functools import partial
 from types import MappingProxyType
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.staff_view import answers_in_words
 from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.counter.visit import ACCEPT
@@ -65,7 +65,7 @@ from onehall.contracts.errors import (
 from onehall.contracts.questions import Form, conditional_documents, held_licence
 
 log = logging.getLogger(__name__)
-router = APIRouter()
+router = Router()
 
 OK: Final = 200
 SUBMIT: Final = "submit"

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.name_comparison import is_same_name
 from gateway import city
+from gateway.http.lazy_routes import Router
 from gateway.masking import mask_name
 from gateway.pages.counter import card_reader
 from gateway.pages.halls.bookings import render, time_text
@@ -23,7 +23,7 @@ from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, S
 from onehall.contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD, Caller, ExpectedVisit
 from onehall.contracts.responses.queue_tickets import TicketView
 
-router = APIRouter(prefix="/hall/bookings")
+router = Router(prefix="/hall/bookings")
 
 
 @router.get("")

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.http.lazy_routes import Router
 from gateway.pages.companies.memberships import errors_of
 from gateway.pages.counter import queue
 from gateway.pages.counter.act_as_clerk import clerk_of
@@ -18,7 +18,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.responses.companies import LicenceChange
 
-router = APIRouter(prefix="/companies")
+router = Router(prefix="/companies")
 
 _FIELDS: Final = ("credit_code", "name", "address")
 

@@ -3,14 +3,14 @@ the third level of assurance."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 
-router = APIRouter(prefix="/hall/assurance")
+router = Router(prefix="/hall/assurance")
 
 ROLE = "clerk"
 _WRONG_NUMBER = ("format", "id_number")

@@ -8,9 +8,9 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback.message_form import KINDS, departments_of, question_about
 from gateway.problems import describe_error
@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 
-router = APIRouter(prefix="/message")
+router = Router(prefix="/message")
 
 COMPLAINT: Final = "complaint"
 FIELDS: Final = ("kind", "text", "department", "case", "key", "item")

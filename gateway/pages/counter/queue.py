@@ -7,13 +7,13 @@ import uuid
 from typing import Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import TICKET, TICKET_NUMBER
+from gateway.http.lazy_routes import Router
 from gateway.pages.counter.visit import BOOKED, START, end_previous_visit, without_visit
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
@@ -35,7 +35,7 @@ from onehall.contracts.errors import (
 
 log = logging.getLogger(__name__)
 URL: Final = "/hall/queue"
-router = APIRouter(prefix=URL)
+router = Router(prefix=URL)
 
 _NOBODY: Final = "-"
 """The cookie `TICKET` of a counter at which nobody is called."""

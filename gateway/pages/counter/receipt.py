@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from chassis.domain.responses.case_file import CaseFile
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
@@ -18,7 +18,7 @@ from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
 from gateway.web.qr_codes import inline_svg
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 _TITLES: Final = {
     "submitted": "counter.submitted",

@@ -6,12 +6,13 @@ from __future__ import annotations
 from collections.abc import Awaitable
 from typing import Annotated
 
-from fastapi import APIRouter, HTTPException, Query
+from fastapi import HTTPException, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import CLERK, MESSENGER, SESSION, TICKET, VISIT, Visitor, delete_session_cookies
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, begin, finish
 from gateway.pages.auth.sign_out_cleanup import close_counter
 from gateway.pages.cases import search
@@ -34,7 +35,7 @@ from onehall.contracts.errors import (
     TooManyAttempts,
 )
 
-router = APIRouter(prefix="/hall")
+router = Router(prefix="/hall")
 
 ROLE = "clerk"
 Next = Annotated[str, Query(max_length=MAX_URL_LENGTH)]

@@ -7,12 +7,12 @@ import re
 from contextlib import suppress
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.catalogue_cache import Cards, ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.casework.undo_entry import entry_in
@@ -35,7 +35,7 @@ from onehall.contracts.filters import is_part
 
 log = logging.getLogger(__name__)
 
-router = APIRouter()
+router = Router()
 
 START: Final = f"{VISIT_CHANNEL.base}/"
 BOOKED: Final = "booked"

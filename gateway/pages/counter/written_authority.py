@@ -6,11 +6,11 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
+from gateway.http.lazy_routes import Router
 from gateway.pages.counter import queue
 from gateway.pages.counter.act_as_clerk import clerk_of
 from gateway.pages.counter.visit import START, without_visit
@@ -19,7 +19,7 @@ from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
 
-router = APIRouter(prefix="/authority")
+router = Router(prefix="/authority")
 
 MAX_NUMBER, MAX_NAME = 40, 100
 _FIELDS: Final = {"/id_number": "id_number", "/name": "name"}

@@ -5,16 +5,17 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
 
-router = APIRouter(prefix="/work/systems")
+router = Router(prefix="/work/systems")
 
 HERE: Final = "/work/systems"
 DONE: Final = ("chosen", "given", "back")

@@ -8,9 +8,10 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Depends, HTTPException
+from fastapi import Depends, HTTPException
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
@@ -20,7 +21,7 @@ from onehall.contracts.questions.form import HOLDERS
 from onehall.contracts.responses.document_links import LINK_STATES, MAX_TYPE_NAME, LinkState
 
 HERE: Final = "/department/document-links"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 
 @dataclass(frozen=True, slots=True)

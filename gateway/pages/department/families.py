@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
 from gateway.pages.department.document_links import Position, publish
 from gateway.pages.department.item_opening import Count, PageNumber
@@ -19,7 +20,7 @@ from onehall.contracts.responses.document_links import MAX_TYPE_NAME
 from onehall.contracts.responses.families import EFFECTS, FAMILY_STATES, FamilyChanges, FamilyMember, FamilyState
 
 HERE: Final = f"{document_links.HERE}/families"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 
 async def _read_position(tab: FamilyState = "proposed", q: SearchText = "", number: PageNumber = 1) -> Position:

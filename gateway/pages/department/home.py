@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.filters import ANY
 
-router = APIRouter(prefix="/department")
+router = Router(prefix="/department")
 
 PAGE_SIZE = 20
 

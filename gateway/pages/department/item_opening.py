@@ -6,9 +6,10 @@ import time
 from typing import Annotated, Any, Final, Literal, get_args
 from urllib.parse import quote, urlencode
 
-from fastapi import APIRouter, HTTPException, Query
+from fastapi import HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
@@ -18,7 +19,7 @@ from onehall.contracts.responses.item_editing import Status
 from onehall.contracts.responses.item_opening import Doubt, State
 
 HERE: Final = "/department/items"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 TABS: Final[dict[str, tuple[State | Status, ...]]] = {
     "submitted": ("submitted",),

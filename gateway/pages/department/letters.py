@@ -7,13 +7,13 @@ from pathlib import Path
 from typing import Final
 from uuid import UUID
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway import letters
 from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
+from gateway.http.lazy_routes import Router
 from gateway.letters import template_context
 from gateway.problems import describe_error
 from gateway.rpc_methods import notify
@@ -21,7 +21,7 @@ from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound
 
-router = APIRouter(prefix="/department/letters")
+router = Router(prefix="/department/letters")
 
 HERE: Final = "/department/letters"
 RETURN_REASONS: Final = ("moved", "unknown", "address", "refused", "unclaimed")

@@ -9,11 +9,12 @@ from functools import partial
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
@@ -24,7 +25,7 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
-router = APIRouter(prefix="/work/mend")
+router = Router(prefix="/work/mend")
 
 PAGE: Final = "/work/mend"
 MONTHS_PER_YEAR: Final = 12

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.web.layout.navigation import SETUP, list_setup_pages
 from gateway.web.page import ThisPage
 from onehall.contracts.errors import NotPermitted
 
-router = APIRouter(prefix=SETUP)
+router = Router(prefix=SETUP)
 
 
 @router.get("")

@@ -10,14 +10,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.web.layout.navigation import GUIDE
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter()
+router = Router()
 
 MAX_STEPS: Final = 3
 

@@ -10,11 +10,12 @@ from operator import itemgetter
 from typing import Annotated, Any, Final
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.catalogue_cache import ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
 from gateway.problems import describe_error, problem_of
 from gateway.rpc_methods import cases
@@ -25,7 +26,7 @@ from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 
-router = APIRouter(prefix="/department/texts")
+router = Router(prefix="/department/texts")
 
 HERE: Final = "/department/texts"
 USES: Final = ("correction", "approval", "refusal", "answer")

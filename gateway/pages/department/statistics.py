@@ -8,12 +8,13 @@ from functools import partial
 from typing import Annotated
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
 from gateway.exports.statistics import cases_xlsx, row_names
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.department import statistics_summary
 from gateway.problems import describe_error
@@ -23,7 +24,7 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
-router = APIRouter(prefix="/work/statistics")
+router = Router(prefix="/work/statistics")
 
 MINUTE, DAY = 60, 86_400
 

@@ -6,19 +6,20 @@ import gzip
 import json
 from functools import lru_cache
 
-from fastapi import APIRouter, FastAPI
+from fastapi import FastAPI
 from starlette.concurrency import run_in_threadpool
 from starlette.responses import Response
 
 from gateway import openapi
 from gateway.http.content_security_policy import API_REFERENCE_POLICY
+from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES, Catalogue
 from gateway.pages.auth.demo_accounts import list_demo_accounts
 from gateway.pages.developers.api_tasks import group_by_task
 from gateway.pages.developers.demo_tokens import PROGRAMS
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/developers/api")
+router = Router(prefix="/developers/api")
 
 
 @router.get("")

@@ -11,17 +11,17 @@ import secrets
 from typing import Any, Final
 from urllib.parse import parse_qs, urlencode, urlsplit
 
-from fastapi import APIRouter
 from starlette.responses import JSONResponse, Response
 
 from chassis.config import demo_mode
+from gateway.http.lazy_routes import Router
 from gateway.pages.auth.demo_accounts import DemoAccount, list_demo_accounts
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, challenge_of
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, SignInRefused
 
-router = APIRouter()
+router = Router()
 
 PROGRAMS: Final = {
     "dept-civil-affairs": "cases events",

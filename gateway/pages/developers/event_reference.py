@@ -7,16 +7,16 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.event_words import list_event_groups, list_outside_wildcard
+from gateway.http.lazy_routes import Router
 from gateway.pages.developers.markup import highlight, mark_code
 from gateway.web.page import ThisPage
 from onehall.contracts import asyncapi
 from onehall.contracts.release import VERSION
 
-router = APIRouter()
+router = Router()
 
 ENVELOPE = ("id", "type", "subject", "sequence", "time", "channel", "actor", "hall", "program")
 SHARED_DATA = ("number", "item", "department", "region", "kind", "applicant")

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from chassis.config import demo_mode
+from gateway.http.lazy_routes import Router
 from gateway.pages.developers.examples import make_examples
 from gateway.pages.developers.markup import highlight, mark_code
 from gateway.web.page import ThisPage
 
-router = APIRouter()
+router = Router()
 
 
 @router.get("/developers")

@@ -9,7 +9,6 @@ from types import MappingProxyType
 from typing import Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -20,6 +19,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents import absences, online_forms
 from gateway.pages.documents.missing_certificate_photo import printed_in
@@ -44,7 +44,7 @@ from onehall.contracts.files import (
 )
 from onehall.contracts.questions import Document, conditional_documents
 
-router = APIRouter()
+router = Router()
 
 OPEN = ("submitted", "accepted", "provisionally_accepted", "correction_requested", "suspended")
 """The statuses of a case in which the page offers to hand in documents. `cases` decides whether it is really

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter, Request
+from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.paper_forms import FormService, PaperFormRow
@@ -11,6 +11,7 @@ from gateway.files.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.client import rpc_of
@@ -20,7 +21,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.files import MAX_BYTES, accepted
 
-router = APIRouter()
+router = Router()
 
 
 @router.get("/items/{code:code}/forms/{document:code}/{kind:code}")

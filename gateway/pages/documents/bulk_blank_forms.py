@@ -11,7 +11,6 @@ from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.files import zip_extraction
@@ -20,6 +19,7 @@ from gateway.files.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
+from gateway.http.lazy_routes import Router
 from gateway.pages.documents.blank_form_matching import FormIndex, Match
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
@@ -27,7 +27,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_opening import ServiceForm
 
-router = APIRouter(prefix="/department/blank-forms")
+router = Router(prefix="/department/blank-forms")
 
 MAX_SECONDS: Final = 40
 """Proxies usually wait for a minute."""

@@ -8,13 +8,14 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from chassis.domain.responses.documents import ChoiceView, DocumentsView, Way
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier, mask
 from gateway.pages.documents import evidence_comparison
@@ -27,8 +28,8 @@ from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 
-on_case = APIRouter(prefix="/cases")
-own = APIRouter(prefix="/account/evidence")
+on_case = Router(prefix="/cases")
+own = Router(prefix="/account/evidence")
 
 OWN = "/account/evidence"
 PAGE_SIZE = 20

@@ -6,10 +6,11 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents.evidence import due_on, key_label
 from gateway.pages.forms.fields import Choice, Field, Section
@@ -18,7 +19,7 @@ from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 
-router = APIRouter(prefix="/work/evidence")
+router = Router(prefix="/work/evidence")
 
 PAGE = "/work/evidence"
 PAGE_SIZE = 20

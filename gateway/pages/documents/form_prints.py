@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.form_prints.printer import get_printer
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import ThisPage
 
-router = APIRouter()
+router = Router()
 
 
 @router.get("/drafts/{draft:code}/forms/{document:code}/print", dependencies=[MayBeSaved])

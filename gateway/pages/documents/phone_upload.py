@@ -12,12 +12,12 @@ from collections.abc import Callable, Mapping
 from types import MappingProxyType
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import JSONResponse, Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
+from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
 from gateway.pages.documents.correction_documents import views_of
 from gateway.problems import describe_error
@@ -28,7 +28,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded
 from onehall.contracts.files import ANSWER_PHOTO, PICTURES
 
-router = APIRouter(prefix="/bring")
+router = Router(prefix="/bring")
 
 TICKET: Final = "ticket"
 

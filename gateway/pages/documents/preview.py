@@ -5,7 +5,6 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.files import download
@@ -15,12 +14,13 @@ from gateway.files.images.certificate_photo import report_damage
 from gateway.files.images.preview_cache import PreviewCache
 from gateway.files.service import refusal
 from gateway.files.store import FileStore
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
-router = APIRouter(prefix="/documents")
+router = Router(prefix="/documents")
 
 WIDTH: Final = 1_400
 """The width of a PDF's page in pixels. The page stays sharp when it is enlarged."""

@@ -5,19 +5,19 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.documents import resumable_uploads
 from gateway.api.documents.resumable_uploads import Tus
 from gateway.files.service import Files
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted, SessionEnded
 from onehall.contracts.files import FAULTS
 
-router = APIRouter(prefix="/uploads")
+router = Router(prefix="/uploads")
 
 
 @router.post("")

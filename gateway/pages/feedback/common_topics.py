@@ -6,13 +6,14 @@ from __future__ import annotations
 from typing import Annotated, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import rating
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/work/said")
+router = Router(prefix="/work/said")
 
 PAGE_SIZE: Final = 20
 

@@ -7,12 +7,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
 from gateway.catalogue_cache import ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
 from gateway.problems import describe_error
 from gateway.usecases.message_routing import list_recipients, write_message
@@ -22,7 +22,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 
-router = APIRouter(prefix="/messages/new")
+router = Router(prefix="/messages/new")
 
 KINDS: Final = ("question", "help", "complaint", "report", "suggestion", "praise")
 FIELDS: Final = ("kind", "text", "department", "case", "address", "latitude", "longitude", "public", "key", "item")

@@ -7,10 +7,11 @@ from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.refusal_confirmation import with_standard_text
 from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
@@ -21,8 +22,8 @@ from gateway.web.edit_conflicts import LAST_READ, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
 
-own = APIRouter(prefix="/messages")
-work = APIRouter(prefix="/work/messages")
+own = Router(prefix="/messages")
+work = Router(prefix="/work/messages")
 
 PAGE_SIZE: Final = 20
 SHOWN: Final = ("all", "mine")

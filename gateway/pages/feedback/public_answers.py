@@ -5,16 +5,17 @@ from __future__ import annotations
 from typing import Annotated, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.feedback.message_form import KINDS, departments_of
 from gateway.pages.home.index import Part
 from gateway.rpc_methods import rating
 from gateway.web.page import ThisPage
 from gateway.web.search_params import SearchText
 
-router = APIRouter(prefix="/answers")
+router = Router(prefix="/answers")
 
 PAGE_SIZE: Final = 20
 

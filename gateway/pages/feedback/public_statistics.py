@@ -8,7 +8,7 @@ from functools import partial
 from typing import Annotated, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
@@ -16,6 +16,7 @@ from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_
 from gateway.exports.statistics.queries import TABLES, PublicStatistics, load, share
 from gateway.files.download_names import attachment, dated_attachment
 from gateway.files.xlsx import workbooks
+from gateway.http.lazy_routes import Router
 from gateway.pages.home.index import Part
 from gateway.problems import describe_error
 from gateway.web.download_fallback import require_saving
@@ -23,7 +24,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.region_code import RegionCode
 
-router = APIRouter()
+router = Router()
 
 _CACHE_SECONDS: Final = 60
 """How many seconds browsers and proxies may cache a file with statistics."""

@@ -7,9 +7,10 @@ import secrets
 from contextlib import suppress
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rating_form import (
     RATER,
     RATER_SECONDS,
@@ -26,7 +27,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
 
-router = APIRouter()
+router = Router()
 
 PAGE_SIZE: Final = 50
 DECISIONS: Final = ("count", "refuse")

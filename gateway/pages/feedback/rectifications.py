@@ -6,9 +6,10 @@ from __future__ import annotations
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.input_limits import MAX_TEXT
 from gateway.problems import describe_error
 from gateway.rpc_methods import rating
@@ -16,8 +17,8 @@ from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 
-router = APIRouter(prefix="/work/rectifications")
-of_case = APIRouter(prefix="/cases")
+router = Router(prefix="/work/rectifications")
+of_case = Router(prefix="/cases")
 """The routes of the pages for citizens. They open them from their case, or from a message about it."""
 
 PAGE: Final = "/work/rectifications"

@@ -10,18 +10,19 @@ from collections.abc import Awaitable, Callable
 from datetime import date, datetime
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.feedback import message_threads, rectifications
 from gateway.rpc_methods import rating
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter(dependencies=[MayBeSaved])
+router = Router(dependencies=[MayBeSaved])
 
 PAGE_SIZE: Final = 100
 MAX_CALLS: Final = 20

@@ -5,11 +5,11 @@ from __future__ import annotations
 import hashlib
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import JSONResponse, RedirectResponse, Response
 
 from chassis.domain.responses.drafts import SavedDraft
+from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.field_names import CHANGED, html_name, question_name
@@ -23,7 +23,7 @@ from gateway.web.form_recovery import OPENER
 from gateway.web.page import FormReplaced, Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyDrafts
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 MAX_FIELDS = 200
 _NONE = object()

@@ -11,10 +11,10 @@ from collections.abc import Mapping
 from typing import Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing import quick_filing
@@ -31,7 +31,7 @@ from gateway.web.dates import is_day
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import PERSONS_ONLY, NotFound, NotPermitted, StepUpRequired, TooManyDrafts
 
-router = APIRouter(prefix="/items")
+router = Router(prefix="/items")
 
 START_NEW: Final = "anew"
 """The parameter with which people begin another application, although they already have a draft."""

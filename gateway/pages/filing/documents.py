@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.move_or_delete_file import change_files
 from gateway.pages.documents import absences
 from gateway.pages.documents.attachments import (
@@ -23,7 +23,7 @@ from gateway.pages.filing.questions import BACK
 from gateway.pages.filing.review import show_again
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 
 @router.get("/{draft:code}/documents")

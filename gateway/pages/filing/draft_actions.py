@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import NotFound
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 Token = Annotated[str, Query(max_length=200)]
 

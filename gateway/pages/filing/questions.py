@@ -6,11 +6,11 @@ import uuid
 from collections.abc import Sequence
 from typing import Any, Final, cast
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftFile, SavedDraft
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import (
     ALL,
@@ -38,7 +38,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound, TooManyDrafts
 from onehall.contracts.questions import Form, conditional_documents
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 BACK: Final = "back"
 """The name of the button that saves the answers and leads to the previous page."""

@@ -13,11 +13,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import SavedDraft
+from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
 from gateway.pages.documents.online_forms import has_online_forms
@@ -37,7 +37,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
 from onehall.contracts.questions import Form, conditional_documents
 
-router = APIRouter()
+router = Router()
 
 BY_HAND: Final = "by-hand"
 """The parameter with which people choose to answer all questions themselves, without registers."""

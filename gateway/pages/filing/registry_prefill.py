@@ -8,11 +8,12 @@ from types import MappingProxyType
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftFile
+from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.evidence import CONSENT, contents_of, names_of, source_of, titles_of
@@ -23,7 +24,7 @@ from gateway.usecases.filing_context import id_number_of
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 POLL_SECONDS: Final = 2
 """After how many seconds the page reloads itself while it waits for a register's response."""

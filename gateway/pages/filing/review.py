@@ -12,12 +12,13 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.cases.staff_view import answers_in_words
 from gateway.pages.documents import online_forms
@@ -51,7 +52,7 @@ from gateway.web.edit_conflicts import is_unchanged
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 MAX_POLLS: Final = 20
 """How often the last page at a kiosk reloads itself to show pictures that a phone has taken. This is for browsers

@@ -8,12 +8,12 @@ import json
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util.spreadsheets.review import Choices, Review, is_settled, list_open_doubts
 from gateway.files.sheets import MAX_BYTES, read_tables
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.draft_context import IMPORTED, ORIGIN, DraftContext, open_draft, origin_query
 from gateway.pages.forms.sheet_rows import ReadRows, TooWide, list_typed_columns, read_rows
@@ -23,7 +23,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.questions import Form, Question, cell_key, decimals
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 _MAX_LINES: Final = 2_000
 """Far more than any group takes, because a template may have numbered lines that nobody has filled in."""

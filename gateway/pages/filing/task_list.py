@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftView
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.draft_context import DONE, OPTIONAL, DraftContext, Task, open_draft
 from gateway.pages.filing.earlier_answers import word_earlier_answers
 from gateway.pages.filing.quick_filing import is_confirmable
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.questions import Form
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 FLASH_CODES = ("saved", "outdated", "renewed")
 USED = "used"

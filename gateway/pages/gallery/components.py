@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.web.page import ThisPage
 from onehall.contracts.errors import NotFound
 
-router = APIRouter()
+router = Router()
 
 
 @router.get("/components")

@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
+from gateway.http.lazy_routes import Router
 from gateway.pages.halls import own_bookings
 from gateway.pages.halls.calendar_file import calendar_file
 from gateway.rpc_methods import cases, identity
@@ -21,7 +21,7 @@ from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from onehall.contracts.responses.bookings import DAYS_AHEAD, MAX_OPEN, BookingDetail, Caller, FreeTimes
 
-router = APIRouter()
+router = Router()
 
 
 @router.get("/halls/{hall}/book")

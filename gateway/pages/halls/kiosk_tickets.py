@@ -9,12 +9,12 @@ from contextlib import suppress
 from typing import Any, Final
 from uuid import uuid4
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway import city
 from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING, KIOSK_PAPER
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
@@ -22,7 +22,7 @@ from gateway.web.qr_codes import inline_svg
 from onehall.contracts.actors import TICKETS_SCOPE, Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, ServiceError
 
-router = APIRouter()
+router = Router()
 
 _SECONDS: Final = {"code": 10 * 60, "cookie": 365 * 24 * 3600}
 _PAPERS: Final = ("a4", "slip", "none")

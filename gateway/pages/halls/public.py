@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from chassis.domain.opening_hours import format_clauses
@@ -13,6 +12,7 @@ from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
 from gateway import city
 from gateway.cache import TimedCache
+from gateway.http.lazy_routes import Router
 from gateway.pages.halls.hours_text import days_text, status_text
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
@@ -22,7 +22,7 @@ from onehall.contracts.city import Hall, empty_directory
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.hall_board import HallWaits
 
-router = APIRouter(prefix="/halls")
+router = Router(prefix="/halls")
 
 DAYS_SHOWN: Final = 21
 SHORT_LIST: Final = 8

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.page import ThisPage
 
-router = APIRouter()
+router = Router()
 
 
 @router.get("/hall/figures")

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter()
+router = Router()
 
 HELP: Final = ("sign-in", "apply", "answer", "wait", "fetch", "without", "hall", "ask")
 PRIVACY: Final = ("what", "who", "fetch", "log", "cookies", "yours", "long")

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage, text_in
 
-router = APIRouter(prefix="/account/offers")
+router = Router(prefix="/account/offers")
 
 
 @router.get("")

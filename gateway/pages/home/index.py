@@ -8,13 +8,14 @@ from dataclasses import dataclass, replace
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Depends, HTTPException, Request
+from fastapi import Depends, HTTPException, Request
 from fastapi.exceptions import RequestValidationError
 from pydantic import Field, TypeAdapter, ValidationError
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import Overview
 from gateway.catalogue_cache import Cards, ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
@@ -27,7 +28,7 @@ from gateway.web.static_files import CACHE_FOR_A_YEAR
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.typed import case_number, is_case_number
 
-router = APIRouter()
+router = Router()
 
 PAGE_SIZE = 20
 VARIANTS_PAGE_SIZE = 100

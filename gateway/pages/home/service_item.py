@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.pages.home.guide_paragraphs import paragraphs
 from gateway.pages.home.procedure_diagram import draw
@@ -15,7 +15,7 @@ from gateway.pages.home.service_guide import ServiceGuide
 from gateway.web.page import Page, ThisPage
 from gateway.web.qr_codes import inline_svg
 
-router = APIRouter(prefix="/items")
+router = Router(prefix="/items")
 
 
 @router.get("/{code:code}")

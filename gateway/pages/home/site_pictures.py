@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter, HTTPException, Request
+from fastapi import HTTPException, Request
 from starlette.responses import Response
 
 from gateway.branding.current import PICTURES, branding_of
+from gateway.http.lazy_routes import Router
 from gateway.web.static_files import CACHE_FOR_A_YEAR, NO_CACHE
 
-router = APIRouter(prefix=PICTURES)
+router = Router(prefix=PICTURES)
 
 
 @router.get("/{name}")

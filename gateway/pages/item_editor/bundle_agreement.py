@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.review import Number
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
 from onehall.contracts.responses.item_review import MAX_REASON
 
-router = APIRouter(prefix="/department/items/{code:code}/agreement")
+router = Router(prefix="/department/items/{code:code}/agreement")
 
 
 @router.get("")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -17,6 +17,7 @@ from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.import_differences import describe_differences, write_workbook
 from gateway.pages.tables.upload import read_choices
 from gateway.problems import describe_error
@@ -28,7 +29,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.responses.guide_import import Kind
 
 HERE: Final = "/operator/imports"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 _PAGE_SIZE: Final = 200
 _MAX_FILES: Final = 10

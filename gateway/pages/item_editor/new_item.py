@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
@@ -14,7 +14,7 @@ from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_editing import BUNDLE
 
-router = APIRouter(prefix="/department/items/new")
+router = Router(prefix="/department/items/new")
 
 
 @router.get("")

@@ -6,13 +6,14 @@ import base64
 import re
 from typing import Any, Final
 
-from fastapi import APIRouter, HTTPException
+from fastapi import HTTPException
 from starlette.datastructures import FormData
 from starlette.responses import HTMLResponse, Response
 
 from gateway.certificates import download
 from gateway.certificates.template_context import template_data
 from gateway.http.content_security_policy import PREVIEW_POLICY
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
 from gateway.pages.forms.full_form_parser import ROW_CHANGES, passed_on, posted_over
 from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, with_lists
@@ -21,7 +22,7 @@ from gateway.pages.home.service_item import render_item
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter(prefix="/department/items")
+router = Router(prefix="/department/items")
 
 VIEWS: Final = ("service", "form", "officer", "result")
 _FROM_ROW: Final = "_from_row"

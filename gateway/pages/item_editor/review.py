@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.diff import Change, list_changes, list_dropped_checks, list_new_data
 from gateway.pages.item_editor.router_factory import url_of_field
 from gateway.rpc_methods import cases
@@ -16,7 +17,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
 from onehall.contracts.responses.item_review import MAX_REASON, Comparison, Names
 
-router = APIRouter(prefix="/department/items/{code:code}/review")
+router = Router(prefix="/department/items/{code:code}/review")
 
 Number = Annotated[int, Query(ge=0, lt=2**31)]
 

@@ -12,6 +12,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.fields import Card, Editing, chinese
 from gateway.pages.item_editor.form_binding import BoundForm, Outcome, apply_post
 from gateway.rpc_methods import cases
@@ -33,7 +34,7 @@ _PREVIEWS: Final = {"questions": "form", "parts": "form"}
 
 
 def router_of(tab: str, cards: Cards) -> APIRouter:
-    router = APIRouter()
+    router = Router()
     path = f"/department/items/{{code:code}}/{tab}"
     with_papers = tab in ("service", "documents", "procedure")
 

@@ -6,11 +6,11 @@ from base64 import b64encode
 from collections.abc import Sequence
 
 import yaml
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.files.download_names import attachment
 from gateway.files.multipart import FileForm
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor import router_factory
 from gateway.pages.item_editor.fields import chinese
 from gateway.rpc_methods import cases
@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, TextChanged
 from onehall.contracts.responses.item_editing import MAX_BYTES
 
-router = APIRouter(prefix="/department/items/{code:code}")
+router = Router(prefix="/department/items/{code:code}")
 
 
 @router.get("/file")

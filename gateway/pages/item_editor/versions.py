@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.diff import list_changes
 from gateway.pages.item_editor.review import Number
 from gateway.rpc_methods import cases
@@ -12,7 +12,7 @@ from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirma
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
 
-router = APIRouter(prefix="/department/items/{code:code}")
+router = Router(prefix="/department/items/{code:code}")
 
 
 @router.get("/versions")

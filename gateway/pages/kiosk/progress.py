@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import progress_by_code
 from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/kiosk/progress")
+router = Router(prefix="/kiosk/progress")
 
 FORM = "kiosk/progress_form.html"
 

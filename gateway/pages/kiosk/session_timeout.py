@@ -5,11 +5,12 @@ from __future__ import annotations
 import logging
 from typing import Final
 
-from fastapi import APIRouter, Request
+from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import KIOSK, KIOSK_COOKIES
 from gateway.http.head_requests import is_head
+from gateway.http.lazy_routes import Router
 from gateway.problems import CROSS_SITE
 from gateway.rpc.calls import InternalError
 from gateway.web.csrf_and_security_headers import is_cross_site
@@ -21,7 +22,7 @@ from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-router = APIRouter(prefix="/kiosk")
+router = Router(prefix="/kiosk")
 
 COUNTS: Final = "onehall_kiosk_counts"
 """The cookie that `kiosk.js` sets while it runs. It shows that the script itself measures how long nobody has touched

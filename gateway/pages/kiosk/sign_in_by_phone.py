@@ -9,17 +9,17 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import KIOSK, KIOSK_CODE
+from gateway.http.lazy_routes import Router
 from gateway.masking import mask
 from gateway.rpc_methods import identity
 from gateway.web.kiosk_redirects import Next, page_at_kiosk, sign_in_for
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 
-router = APIRouter(prefix="/kiosk/sign-in")
+router = Router(prefix="/kiosk/sign-in")
 
 SECONDS: Final = 600
 """How many seconds `identity` waits for the end of the ID number after the code from the phone was right."""

@@ -7,10 +7,10 @@ import json
 from typing import Any, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import KIOSK, KIOSK_WAIT
+from gateway.http.lazy_routes import Router
 from gateway.pages.kiosk.start import name_of
 from gateway.rpc_methods import identity
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
@@ -19,7 +19,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import ServiceUnavailable
 
-router = APIRouter(prefix="/kiosk")
+router = Router(prefix="/kiosk")
 
 CLIENT: Final = "kiosk"
 SCOPE: Final = "openid cases offline_access"

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from typing import Annotated, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
 from gateway.auth.sessions import KIOSK_HALL, KIOSK_NAME, LANGUAGE_SECONDS
+from gateway.http.lazy_routes import Router
 from gateway.pages.halls.kiosk_tickets import paired_kiosk
 from gateway.pages.home import index
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.page import Page, ThisPage
 
-router = APIRouter(prefix="/kiosk")
+router = Router(prefix="/kiosk")
 
 MAX_NAME: Final = 60
 CHOICES: Final = ("apply", "cases", "progress", "print")

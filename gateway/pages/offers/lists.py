@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import Annotated, Final
 
-from fastapi import APIRouter, Path, Query
+from fastapi import Path, Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.offers import ListReview, Ticks
+from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import PageNumber
 from gateway.pages.offers.export import Table, send_workbook
 from gateway.rpc.calls import UnknownMethod
@@ -19,7 +20,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, NotFound
 
 HERE: Final = "/department/offers"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 Line = Annotated[int, Path(ge=1, lt=10**9)]
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import uuid
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.offer_page import OfferForm, OfferPage
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.decision import FINGERPRINT, TO_OFFICER, changed_offer_url, deciding, with_account_warnings
 from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.filing.questions import autocomplete_for
@@ -32,7 +32,7 @@ from onehall.contracts.errors import (
     TooManyDrafts,
 )
 
-router = APIRouter(prefix="/offers")
+router = Router(prefix="/offers")
 
 
 @router.get("")

@@ -9,7 +9,6 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -17,6 +16,7 @@ from chassis.domain.responses.offers import MatchedRow, ReviewedList
 from chassis.util.spreadsheets.review import Review, is_settled, list_open_doubts
 from gateway.files.sheets import read_tables
 from gateway.files.xlsx import workbooks
+from gateway.http.lazy_routes import Router
 from gateway.pages.offers.export import send_workbook
 from gateway.pages.offers.lists import HERE
 from gateway.pages.offers.sheet import MAX_LINES, ListReader, ListRefused, ReadList
@@ -28,7 +28,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.offers import BATCH_SIZE, MAX_ROWS, MAX_TITLE, ListedItem, NewList, SheetRow
 
-router = APIRouter(prefix=f"{HERE}/new")
+router = Router(prefix=f"{HERE}/new")
 
 _MAX_MEGABYTES: Final = 20
 _MAX_BYTES: Final = _MAX_MEGABYTES * 2**20

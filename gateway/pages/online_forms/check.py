@@ -6,11 +6,11 @@ import json
 from contextlib import suppress
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.paper_forms import PaperFormView
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.form_binding import BoundForm, Outcome, apply_post
 from gateway.pages.online_forms.cards import find_open_place, list_cards
 from gateway.pages.online_forms.drawing import Drawing
@@ -21,7 +21,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
 from onehall.contracts.responses.item_editing import Problem
 
-router = APIRouter(prefix=PATH + "/{file:key}")
+router = Router(prefix=PATH + "/{file:key}")
 
 
 @router.get("")

@@ -5,10 +5,11 @@ from __future__ import annotations
 import time
 from typing import Annotated, Final, get_args
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.paper_forms import FormState
+from gateway.http.lazy_routes import Router
 from gateway.pages.online_forms.reading import read_form
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
@@ -19,7 +20,7 @@ _SCRIPT_SECONDS: Final = 3
 """The script asks again until all files are read, and shows the progress in between."""
 _BUTTON_SECONDS: Final = 25
 
-router = APIRouter(prefix=PATH)
+router = Router(prefix=PATH)
 
 
 @router.get("")

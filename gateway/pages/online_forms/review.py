@@ -5,13 +5,14 @@ from __future__ import annotations
 from base64 import b64encode
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.paper_forms import MAX_SERVICES, PaperFormView
 from gateway.form_prints.printer import get_printer
 from gateway.form_prints.sample import describe_sample
+from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.fields import chinese
 from gateway.pages.online_forms.cards import list_part_cards
 from gateway.pages.online_forms.file_list import PATH
@@ -24,7 +25,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
 from onehall.contracts.responses.item_review import MAX_REASON
 
-router = APIRouter(prefix=PATH + "/{file:key}")
+router = Router(prefix=PATH + "/{file:key}")
 
 _FINISHING: Final = ("submit", "approve", "return")
 """The actions after which the next file opens."""

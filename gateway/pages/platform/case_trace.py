@@ -12,11 +12,11 @@ from collections.abc import Awaitable
 from typing import Final, TypeVar
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.case_trace import MAX_EVENTS, QueueCount, read_counts, require_operator
 from chassis.domain.responses.case_trace import InboxProgress
+from gateway.http.lazy_routes import Router
 from gateway.pages.platform.access import get_statuses
 from gateway.pages.platform.case_trace_view import Replies, TraceView
 from gateway.rpc.calls import UnknownMethod
@@ -26,7 +26,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 from onehall.contracts.typed import is_case_number
 
-router = APIRouter(prefix="/operator/platform/case")
+router = Router(prefix="/operator/platform/case")
 
 TIMEOUT_SECONDS: Final = 4.0
 """A service that has stopped must not hold back what the others know."""

@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from urllib.parse import urlencode
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.messaging.dead_letter_responses import QueueDeadLetters
 from chassis.util import clock
+from gateway.http.lazy_routes import Router
 from gateway.monitoring.dead_letter_counts import ALL_SUBSCRIPTIONS, DeadLetterCount, count_dead_letters, find_publisher
 from gateway.pages.platform.access import get_statuses, require_operator
 from gateway.rpc.calls import UnknownMethod
@@ -24,7 +24,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 
 HERE = "/operator/platform/dead-letters"
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 _RELOAD_SECONDS = 2
 _RELOAD_LIMIT = timedelta(minutes=10)

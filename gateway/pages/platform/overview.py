@@ -11,7 +11,6 @@ from functools import partial
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from fastapi import APIRouter
 from markupsafe import Markup
 from starlette.responses import Response
 
@@ -19,6 +18,7 @@ from chassis.diagnostics import next_steps
 from chassis.diagnostics.findings import format_duration
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
+from gateway.http.lazy_routes import Router
 from gateway.live_updates.streams import CHECK_SECONDS, MEDIA_TYPE, SESSION_ENDED, EventStream
 from gateway.monitoring.snapshot import Snapshot
 from gateway.pages.auth.oauth_endpoints import external_url
@@ -31,7 +31,7 @@ from gateway.web.page import MandateChanged, Page, PollingPage, ThisPage, get_po
 from gateway.web.templates import TEMPLATES
 from onehall.contracts.errors import ServiceError
 
-router = APIRouter(prefix=PLATFORM)
+router = Router(prefix=PLATFORM)
 
 IDENTITY_DOWN: Final = b"event: identity\ndata: down\n\n"
 """The last event of a stream whose access token has expired while `identity` could not renew it."""

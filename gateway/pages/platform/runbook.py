@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import asyncio
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.monitoring import runbook, runbook_html
 from gateway.pages.platform.access import require_operator
 from gateway.web.page import ThisPage
 
-router = APIRouter()
+router = Router()
 
 
 @router.get(runbook.PATH)

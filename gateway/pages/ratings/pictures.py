@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import Any, Final, NamedTuple
 from uuid import UUID
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
+from gateway.http.lazy_routes import Router
 from gateway.input_limits import MAX_PICTURES
 from gateway.problems import describe_error
 from gateway.rpc_methods import rating
@@ -20,7 +20,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, TooManyAttempts
 
-router = APIRouter(prefix="/pictures")
+router = Router(prefix="/pictures")
 
 ACCEPTED: Final = "image/*"
 UPLOADED_FIELD: Final = "picture"

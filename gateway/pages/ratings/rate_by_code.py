@@ -9,9 +9,10 @@ from __future__ import annotations
 from typing import Annotated, Any
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rating_form import (
     SCORES,
     RatingInput,
@@ -28,7 +29,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, TooManyAttempts
 from onehall.contracts.typed import LONGEST_COPY
 
-router = APIRouter(prefix="/rate")
+router = Router(prefix="/rate")
 
 _MAX_LENGTH = 100
 

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Path, Query
+from fastapi import Path, Query
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rating_form import RatingInput, closing_in, form_page, origin_of, thanks, unavailable_page
 from gateway.rpc_methods import cases, rating
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, NotPermitted, RatingStands
 
-router = APIRouter(prefix="/cases/{number:code}")
+router = Router(prefix="/cases/{number:code}")
 
 Sequence = Annotated[int, Path(ge=1, le=2**31 - 1)]
 Score = Annotated[str, Query(max_length=1, description="the face that was pressed in a mail")]

@@ -8,7 +8,7 @@ from typing import Annotated, Final
 from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.exports.leader_report.content import name_report, write_content
@@ -17,6 +17,7 @@ from gateway.exports.leader_report.queries import Report, load_report
 from gateway.exports.leader_report.xlsx import to_xlsx
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx import workbooks
+from gateway.http.lazy_routes import Router
 from gateway.problems import describe_error
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.layout.navigation import REPORT
@@ -24,7 +25,7 @@ from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
 
-router = APIRouter(prefix=REPORT)
+router = Router(prefix=REPORT)
 
 Region = Annotated[str, Query(max_length=64)]
 

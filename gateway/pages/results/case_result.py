@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
@@ -12,6 +12,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
 from gateway.certificates.template_context import describe_checked, granted_in_words, stated_in_words
 from gateway.files.service import Files
+from gateway.http.lazy_routes import Router
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.held_licence import FOR_CASE
@@ -24,7 +25,7 @@ from gateway.web.qr_codes import inline_svg
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 
 @router.get("/{number:code}/result")

@@ -10,11 +10,12 @@ from functools import partial
 from typing import Annotated
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway.certificates.template_context import granted_in_words, stated_in_words
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
@@ -29,7 +30,7 @@ from onehall.contracts.errors import (
 )
 from onehall.contracts.responses.licences import LicenceDraft
 
-router = APIRouter(prefix="/certificates")
+router = Router(prefix="/certificates")
 
 PAGE_SIZE = 20
 _TONES = 5

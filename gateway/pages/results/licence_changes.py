@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 
-router = APIRouter(prefix="/certificates/changes")
+router = Router(prefix="/certificates/changes")
 
 
 @router.get("")

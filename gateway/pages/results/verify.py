@@ -3,17 +3,17 @@ it leads straight to the result."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.certificates.template_context import in_words
+from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyAttempts
 from onehall.contracts.typed import LONGEST_COPY
 
-router = APIRouter(prefix="/verify")
+router = Router(prefix="/verify")
 
 _NO_STORE = {"Cache-Control": "no-store"}
 

@@ -8,12 +8,12 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.clients import ClientWithSecret
 from gateway.api.authentication import WebhookEndpoints
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.details import Refusal, render_refusal, render_webhook_secret
@@ -27,7 +27,7 @@ from onehall.contracts import errors
 from onehall.contracts.dead_letters import DROP, RETRY
 from onehall.contracts.errors import InvalidInput, NotFound
 
-router = APIRouter(prefix="/department/subscriptions")
+router = Router(prefix="/department/subscriptions")
 
 _REFUSALS: Final = (
     errors.DeadLettersInHand,

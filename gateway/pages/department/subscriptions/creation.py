@@ -6,13 +6,14 @@ from dataclasses import dataclass, field
 from typing import Annotated, Final
 from urllib.parse import urlencode
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.subscriptions import SubscriptionChoices
 from gateway.api.authentication import WebhookEndpoints
 from gateway.event_words import list_event_groups
+from gateway.http.lazy_routes import Router
 from gateway.pages.department.subscriptions.details import render_webhook_secret
 from gateway.pages.department.subscriptions.fields import describe_refusal, read_day_start, subscription_url
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
@@ -26,7 +27,7 @@ from onehall.contracts.filters import ANY, MOST_VALUES
 
 HERE: Final = "/department/new-subscription"
 
-router = APIRouter(prefix=HERE)
+router = Router(prefix=HERE)
 
 Agreement = Annotated[str | None, Query(max_length=200)]
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from starlette.responses import Response
 
 from chassis.domain.responses.clients import ClientView
 from chassis.domain.responses.subscriptions import SubscriptionDetails
+from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.fields import subscription_url
@@ -20,7 +21,7 @@ from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from onehall.contracts.events import SubscriptionTested
 
-router = APIRouter(prefix="/department/subscriptions")
+router = Router(prefix="/department/subscriptions")
 
 MAX_RELOADS: Final = 5
 """How often the page reloads itself while a test event is on its way."""

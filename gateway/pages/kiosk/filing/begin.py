@@ -7,12 +7,12 @@ import uuid
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftSummary
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.schema_form import FilledForm
@@ -23,8 +23,8 @@ from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import StepUpRequired, TooManyDrafts
 
-router = APIRouter(prefix="/apply")
-from_item = APIRouter(prefix="/items")
+router = Router(prefix="/apply")
+from_item = Router(prefix="/items")
 """The route of the button "Apply" on the page of an item."""
 
 START_NEW, DESPITE = "anew", "despite"

@@ -3,16 +3,16 @@ and offers the receipt."""
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.detail import documents_context
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/sent")
+router = Router(prefix="/sent")
 
 
 @router.get("/{number:code}")

@@ -5,11 +5,11 @@ from __future__ import annotations
 
 from typing import Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases.corrections import corrected_form, correction_page, show_over
 from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import Field
@@ -20,7 +20,7 @@ from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
-router = APIRouter(prefix="/cases")
+router = Router(prefix="/cases")
 
 ANSWERED: Final = "_answered"
 """The name of the field with the question that the person has answered on the previous page."""

@@ -3,14 +3,14 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from gateway.http.lazy_routes import Router
 from gateway.pages.filing.draft_context import draft_url
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage, text_in
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 
 @router.post("/{draft:code}/remove-document")

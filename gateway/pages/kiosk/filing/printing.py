@@ -8,7 +8,6 @@ from collections.abc import Collection
 from datetime import date, datetime
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
@@ -17,6 +16,7 @@ from chassis.domain.responses.form_prints import FormPrint
 from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
 from gateway.certificates.template_context import qr, script_of
 from gateway.form_prints.printer import get_document, get_printer
+from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
@@ -24,8 +24,8 @@ from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ActionNotAllowed
 
-router = APIRouter(prefix="/print")
-forms = APIRouter()
+router = Router(prefix="/print")
+forms = Router()
 
 MAX_LISTED: Final = 20
 SECONDS: Final = 20

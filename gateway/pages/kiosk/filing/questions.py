@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftFile
+from gateway.http.lazy_routes import Router
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
@@ -24,7 +24,7 @@ from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import Form
 
-router = APIRouter(prefix="/drafts")
+router = Router(prefix="/drafts")
 
 MAX_PROPOSALS: Final = 6
 CHANGED: Final = "_change"

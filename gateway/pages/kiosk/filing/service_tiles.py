@@ -6,15 +6,16 @@ from __future__ import annotations
 import string
 from typing import Annotated, Final
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from pydantic import AfterValidator
 from starlette.responses import Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.catalogue_cache import Cards, ItemSearch
+from gateway.http.lazy_routes import Router
 from gateway.web.page import ThisPage
 
-router = APIRouter(prefix="/apply")
+router = Router(prefix="/apply")
 
 MAX_TILES: Final = 8
 LETTERS: Final = string.ascii_uppercase
