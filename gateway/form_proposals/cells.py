@@ -65,20 +65,28 @@ class TableReader:
                 label = labels.get(node.left)
             if label is None:
                 heading = node.above.text if node.above and node.above.role is Role.HEADING else ""
-                for field in TextReader(heading=heading).read(self._lines[node]):
-                    below = field.paragraph - node.lines[0].paragraph + 1
-                    room = [line.text.strip() for line in node.lines[below : below + 2]]
-                    field.is_roomy = room == ["", ""] and node.text.startswith(f"{field.label}：")
-                    yield field
+                yield from self._read_narrative(node, heading) or self._read_unlabelled(node, heading)
                 continue
             labels[node] = label
-            is_only_signed = node.role is Role.ENTRY and not any(line.text.strip() for line in self._lines[node])
-            if is_only_signed and _NARRATIVE.search(make_title(label.text)):
-                yield Field(label.text, node.lines[0].paragraph, [Place(node.lines[0].span(0, 0))], kind="long-text")
-            elif node.role is Role.ENTRY:
-                yield from readers.setdefault(label, TextReader(label.text)).read(self._lines[node])
+            if node.role is Role.ENTRY:
+                reader = readers.setdefault(label, TextReader(label.text))
+                yield from self._read_narrative(node, label.text) or reader.read(self._lines[node])
             elif (label.right is node or node.text) and not _ROW_NUMBER.fullmatch(label.text):
                 yield from self._read_cell(node, label.text)
+
+    def _read_unlabelled(self, node: GridCell, heading: str) -> Iterator[Field]:
+        for field in TextReader(heading=heading).read(self._lines[node]):
+            below = field.paragraph - node.lines[0].paragraph + 1
+            room = [line.text.strip() for line in node.lines[below : below + 2]]
+            field.is_roomy = room == ["", ""] and node.text.startswith(f"{field.label}：")
+            yield field
+
+    def _read_narrative(self, node: GridCell, label: str) -> list[Field]:
+        """Read a cell for reasons or a description, in which nothing is printed but signatures."""
+        is_only_signed = node.role is Role.ENTRY and not any(line.text.strip() for line in self._lines[node])
+        if not is_only_signed or not _NARRATIVE.search(make_title(label)):
+            return []
+        return [Field(label, node.lines[0].paragraph, [Place(node.lines[0].span(0, 0))], kind="long-text")]
 
     def _read_cell(self, node: GridCell, label: str) -> list[Field]:
         lines = self._lines.pop(node, None)
@@ -107,7 +115,7 @@ class TableReader:
 
     def _read_columns(self, headers: list[GridCell]) -> Iterator[Field]:
         rows = list(_iter_rows(headers))
-        if len(headers) == 1:
+        if len(headers) == 1 and not (len(rows) > 1 and all(_is_numbered(row[0]) for row in rows)):
             if rows and not _find_row_label(rows[0][0], headers[0]):
                 yield from self._read_cell(rows[0][0], headers[0].text)
             return
@@ -126,12 +134,20 @@ class TableReader:
                 unnamed.append(row)
         if ticked.places:
             yield ticked
-        if len(unnamed) > 1 and len(headers) <= _MAX_COLUMNS:
-            yield from self._read_list(unnamed, titles)
-            return
-        for row in unnamed:
-            for node, title in zip(row, titles, strict=True):
-                yield from self._read_cell(node, title)
+        if unnamed:
+            yield from self._read_unnamed_rows(unnamed, titles)
+
+    def _read_unnamed_rows(self, rows: list[list[GridCell]], titles: list[str]) -> Iterator[Field]:
+        if all(BOX in node.text for row in rows for node in row) and rows[0][0].text != rows[-1][0].text:
+            # each column is one list of choices
+            for title, column in zip(titles, zip(*rows, strict=True), strict=True):
+                yield from TextReader(title).read([line for node in column for line in self._lines.pop(node, ())])
+        elif (len(rows) > 1 or "序号" in titles or _is_numbered(rows[0][0])) and len(titles) <= _MAX_COLUMNS:
+            yield from self._read_list(rows, titles)
+        else:
+            for row in rows:
+                for node, title in zip(row, titles, strict=True):
+                    yield from self._read_cell(node, title)
 
     def _read_named_row(
         self, label: GridCell, row: list[GridCell], titles: list[str], ticked: Field
@@ -143,6 +159,11 @@ class TableReader:
             ticked.places.append(_place_tick(label, name))
             condition = Condition(ticked, name)
         for node, title in zip(row, titles, strict=True):
+            if title == titles[0] and node.left and node.left not in (label, *row):
+                # the table goes on in its right half, whose rows have their own names
+                name = make_title(node.left.text)
+            if not name:
+                return
             for field in self._read_cell(node, _title_crossing(name, title)):
                 field.matter = name if _PERSON.fullmatch(title) or _OLD_OR_NEW.search(title) else title
                 field.condition = field.condition or condition
@@ -187,6 +208,10 @@ def _iter_rows(headers: list[GridCell]) -> Iterator[list[GridCell]]:
             return
         yield below
         row = below
+
+
+def _is_numbered(first: GridCell) -> bool:
+    return bool(first.left and first.left.text and _ROW_NUMBER.fullmatch(first.left.text))
 
 
 def _find_row_label(first: GridCell, header: GridCell) -> GridCell | None:

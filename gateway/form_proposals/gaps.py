@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Final
 
 from gateway.form_proposals.fields import Field, Line, Place
-from gateway.form_proposals.words import MAX_LABEL, NOTE, UNIT, compact, make_title, split_choices
+from gateway.form_proposals.words import MAX_LABEL, NOTE, UNIT, compact, make_title, split_choices, strip_notes
 from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 
 SPACE: Final = r"[\s_]*+"
@@ -58,7 +58,8 @@ def _is_writable(gap: re.Match[str]) -> bool:
     if gap["unit"]:
         is_spread = re.search(r"(?:^|\s)[^\s共计第约长宽高深男女¥￥(（]$", before) and len(gap["unit"]) == 1
         is_caption = before.endswith("单位：")
-        return not is_spread and not is_caption and (is_wide or not after.strip(" )）") or before.endswith("："))
+        ends_clause = not after.strip(" )）") or (not before and after.lstrip().startswith(("，", ",")))
+        return not is_spread and not is_caption and (is_wide or ends_clause or before.endswith("："))
     if before.endswith("："):
         return (is_wide or not after or "：" in after) and not _INTRODUCTION.search(compact(before[:-1]))
     return is_wide and bool(before) and after.startswith(("，", ",", "。", "；"))
@@ -122,6 +123,8 @@ def _name_gap(field: Field, before: str, after: str, label: str) -> None:
         field.label = label
     elif field.kind and len(lead) <= 2 and (event := re.match(r"[^\W_]{2,12}", after)):
         field.label = f"{event[0]}时间"
+    elif lead == "编号":
+        field.label = strip_notes(label) + lead
     elif re.fullmatch("[(（]?[大小]写[)）]?|[长宽高深男女]|地[上下]", lead):
         field.label = f"{make_title(label)}（{lead.strip('()（）')}）" if label else lead
     else:

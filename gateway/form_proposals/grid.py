@@ -164,6 +164,8 @@ def list_printed_choices(node: GridCell) -> list[str]:
 def _is_prompt(node: GridCell) -> bool:
     if node.text in ("—", "-", "～", "~") and node.left and re.search("起止|期限", node.left.text):
         return True
+    if re.fullmatch("(?:[省市区县乡镇村][(（][市区县乡镇街道社居、]{1,5}[)）]){1,4}", node.text):
+        return not (node.below and not node.below.text and node.right)
     # one answer in several gaps, such as  室  厅, replaces them all
     if re.fullmatch("(?:年级|年_*+个月|学院|专业|单元|号楼|[_室厅卫班系栋幢区]){2,60}+|年个月|年级", node.text):
         return node.lines[0].text.startswith((" ", "_", "\u3000"))

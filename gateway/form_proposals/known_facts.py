@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from chassis.domain.paper_forms.layout import Signature
 from gateway.form_proposals.fields import Field
 from gateway.form_proposals.outline import Outline
 from gateway.form_proposals.titles import list_subjects
@@ -28,7 +29,7 @@ _OF_COMPANY: Final = {
     "company-name": "(?:申[请报])?(?:企业|公司|单位|机构)(?:名称|全称)|申[请报](?:单位|企业)",
     "credit-code": "(?:企业|公司|单位)?(?:注册号/)?(?:统一)?社会信用代码",
     "company-address": "(?:企业|公司)?(?:住所|注册地址)",
-    "representative": "(?:法定代表人|法人代表)(?:姓名)?",
+    "representative": "(?:企业|公司|单位)?(?:法定代表人|法人代表)(?:姓名)?",
 }
 _SELF: Final = re.compile("^(?:申[请报领]人|本人|个人)")
 _OWN_SUBJECT: Final = re.compile("联系方式|申[请报领]人?|本人|个人|(?:申[请报])?(?:企业|公司|单位|机构)")
@@ -39,7 +40,7 @@ _LOOKALIKE: Final = re.compile("出生日期|出生年月|邮箱|电子邮件|(?
 _FOUNDING: Final = re.compile("设立|开办|开业|名称预先")
 
 
-def mark_known_facts(fields: Sequence[Field], outline: Outline) -> None:
+def mark_known_facts(fields: Sequence[Field], outline: Outline, signatures: Sequence[Signature]) -> None:
     own = [field for field in _skip_rows_of_others(fields, outline) if _is_own(field, outline)]
     # a form begins with whom it is about: on a person's form, 单位名称 is the employer
     first = next((field for field in own if re.search("姓名|名称|全称|^申[请报](?:人|单位|企业)$", field.title)), None)
@@ -51,7 +52,18 @@ def mark_known_facts(fields: Sequence[Field], outline: Outline) -> None:
         _mark_person(own, outline)
     elif first and not first.title.endswith("人") and not _may_be_about_other_company(fields, outline):
         _mark_once([(field, _find_fact(field.title, _OF_COMPANY)) for field in own])
+        _mark_builder(fields, signatures)
     _mark_lookalikes(fields, outline)
+
+
+def _mark_builder(fields: Sequence[Field], signatures: Sequence[Signature]) -> None:
+    """The 建设单位 applies if it is named first, no applicant is named, and no other company seals the form."""
+    sealing = {body[0] for signature in signatures if (body := re.match(r"\w{2,6}单位", signature.label))}
+    if sealing != {"建设单位"} or any(field.known == "company-name" or _SELF.match(field.title) for field in fields):
+        return
+    first = next((field for field in fields if "单位" in field.title), None)
+    if first and first.title in ("建设单位", "建设单位名称") and not first.columns:
+        _mark_once([(first, "company-name")])
 
 
 def _may_be_about_other_company(fields: Sequence[Field], outline: Outline) -> bool:
@@ -84,7 +96,11 @@ def _skip_rows_of_others(fields: Sequence[Field], outline: Outline) -> Iterator[
 
 
 def _is_own(field: Field, outline: Outline) -> bool:
-    if field.columns or field.condition or field.owner not in ("", "法定代表人", "法人代表"):
+    if (
+        field.columns
+        or field.condition
+        or (field.owner and not re.fullmatch(_OF_COMPANY["representative"], field.owner))
+    ):
         return False
     return all(map(_OWN_SUBJECT.fullmatch, list_subjects(outline.positions[field.paragraph], field)))
 

@@ -20,7 +20,7 @@ _NOTES: Final = re.compile(
     "|^(?:申[请报]|附件?)[材资]料$"
 )
 _SAMPLE: Final = re.compile("示范文本|样[表本例张]|范[本例]|示例")
-_OFFICE_FORM: Final = re.compile("审[核批查]表|意见表|归档|回执|通知书|存根|核发.{0,12}表")
+_OFFICE_FORM: Final = re.compile("审[核批查]表|意见表|归档|回执|通知书|决定书|存根|核发.{0,12}表")
 _APPLICANTS: Final = re.compile("申[请报]|本人|承诺|声明|银行|账|送达|方式|地址|收件人")
 
 
@@ -57,6 +57,8 @@ class Outline:
     """By paragraph."""
     passages: list[list[Line]] = field(default_factory=list)
     """The lines between tables and headings."""
+    further_forms: dict[int, str] = field(default_factory=dict)
+    """Their names, by the paragraph in which they begin."""
     grids: list[list[GridCell]] = field(default_factory=list)
 
 
@@ -134,6 +136,8 @@ class _OutlineReader:
             return True
         if any(iter_gaps(line.text)):
             return False
+        if words.ANNEX.match(text) and FORM_NAME.search(text) and self._tables:
+            return True
         if re.match("[一二三四五六七八九十]{1,2}、", text):
             return not self._section.is_notes
         is_prominent = paragraph.is_bold or paragraph.size >= 15 or paragraph.align == "center"
@@ -151,6 +155,8 @@ class _OutlineReader:
         if is_form or "以下" in text:
             is_office_form = is_later and title != self.outline.title and _OFFICE_FORM.search(title)
             self._is_office_below = bool(is_office_form or words.OFFICE_FILLS.search(text))
+        if is_later and re.search("(?:申[请报]|备案)[表书]$", title) and title != self.outline.title:
+            self.outline.further_forms[line.paragraph] = title
         self._headings.add(title)
         self._section = Section(text, is_notes=bool(_NOTES.search(text)), line=line)
         if is_later and _SAMPLE.search(text):
@@ -159,7 +165,7 @@ class _OutlineReader:
             self._section.use = "office"
 
     def _begin_table(self, table: Table) -> None:
-        if self._section.is_notes and "材料" not in self._section.heading:
+        if self._section.is_notes and not re.search("[材资]料|文件", self._section.heading):
             self._section = Section(self.outline.title)
         heading = words.strip_notes(self._section.heading)
         text = words.compact("".join(paragraph.text for paragraph in iter_paragraphs([table])))
@@ -222,7 +228,7 @@ class _OutlineReader:
         if len(caption) < 16 and _NOTES.search(caption):
             return Section(caption, is_notes=True)
         if node.is_group and node.cell.row_span > 1:
-            return Section(label, parent=self._section)
+            return Section(label, is_notes=self._section.is_notes and label.isdigit(), parent=self._section)
         if beside and beside.use != "office":
             return beside
         # opinions close a form, so that a 备注 below them is the office's
@@ -247,6 +253,8 @@ def _is_office_cell(node: GridCell) -> bool:
         # this is also the addressee of a posted result
         nearby = (node.right and node.right.right, node.below, node.above)
         return not any(cell and re.search("地址|电话|邮", cell.text) for cell in nearby)
+    if node.text == "经办人" and node.right and node.right.is_label:
+        return words.is_for_office(node.right.text)
     if re.match("经(?:审[核查]|核[实查]|调查|研究)|情况属实", node.text):
         return True
     return any(len(label) <= 40 and BOX not in label and words.is_for_office(label) for label in labels)

@@ -19,6 +19,7 @@ from gateway.form_proposals.running_text import TextReader
 from gateway.form_proposals.situations import add_situations
 from gateway.form_proposals.sources import is_exclusion_unclear, iter_slots, make_code, write_source
 from gateway.form_proposals.titles import make_distinct, name_fields
+from gateway.form_proposals.units import apply_table_units
 from gateway.form_proposals.words import MAX_LABEL, make_title
 from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 
@@ -33,7 +34,8 @@ def propose(blank: Blank) -> Proposal:
     contents = read_contents(outline, "applicant")
     fields = add_situations(list(merge_repeats(merge_cover(contents.fields, outline), outline)), outline)
     name_fields(fields, outline)
-    mark_known_facts(fields, outline)
+    mark_known_facts(fields, outline, contents.signatures)
+    apply_table_units(fields, outline)
     parts = _make_parts(outline, fields)
     codes = {paragraph: part.code for part in parts for paragraph in part.paragraphs}
     proposed = [*fields, *_list_office_fields(outline, fields)]

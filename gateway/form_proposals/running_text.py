@@ -75,7 +75,7 @@ class TextReader:
 def _is_continuation(line: Line, previous: Line) -> bool:
     if is_address(previous.text) and re.match(r"[\s_]*+[县区乡镇村路号街]", line.text) and "：" not in line.text:
         return True
-    return not line.text.replace("_", "").strip()
+    return not re.sub("[_、]", "", line.text).strip()
 
 
 def _add_option(field: Field, option: _Option) -> Iterator[Field]:

@@ -21,7 +21,7 @@ _ROLE: Final = (
 _DATE: Final = r"(?:申请|签[字名署]|填[表报写]|承诺)?(?:日\s{0,6}期|时\s{0,6}间)"
 _MARK: Final = re.compile(
     rf"(?:(?P<sign>{_SIGN})|(?P<role>{_ROLE})(?!{SPACE}[(（][^()（）]{{0,6}}{_VERB}))"
-    rf"|(?<![^\W_]){_DATE}(?:：|(?=_))(?P<labelled>{DAY}|{SPACE})|{RUN_START}(?P<day>{DAY})(?![^\W_])"
+    rf"|(?<![^\W_]){_DATE}(?:：|\s{{0,12}}(?=_))(?P<labelled>{DAY}|{SPACE})|{RUN_START}(?P<day>{DAY})(?![^\W_])"
 )
 _DAY: Final = re.compile(DAY)
 _ROOM: Final = re.compile(r"\s{0,2}_++|\s{0,12}(?=\s|$)|")

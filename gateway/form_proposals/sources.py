@@ -60,12 +60,14 @@ def is_exclusion_unclear(field: Field) -> bool:
 
 
 def _is_yes_no(field: Field) -> bool:
+    if set(field.choices) == {"有", "无"}:
+        return "是否" in field.label
     return len(field.choices) == 1 or set(field.choices) == {"是", "否"}
 
 
 def _map_choices(field: Field) -> dict[str, str | bool]:
     if _is_yes_no(field):
-        return {choice: choice != "否" for choice in field.choices}
+        return {choice: choice != "否" and (choice != "无" or len(field.choices) == 1) for choice in field.choices}
     return {choice: choice_code(choice) for choice in field.choices}
 
 
@@ -90,7 +92,7 @@ def _write_choices(field: Field) -> dict[str, Any]:
     is_situation = all(words.SITUATION.match(choice) and len(choice) < 7 for choice in field.choices)
     is_list = "多选" in field.label or (_SEVERAL.search(field.matter or field.title) and not is_situation)
     if field.kind == "several" or (
-        is_list and not field.kind and "单选" not in field.label and "同意" not in field.choices
+        is_list and not field.kind and "单选" not in field.label and {"同意", "有"}.isdisjoint(field.choices)
     ):
         source["several"] = True
     return source
@@ -115,5 +117,5 @@ def _guess_from_label(field: Field) -> dict[str, Any]:
         return {}
     if field.condition and field.title.endswith("）"):
         return {}
-    is_long = field.is_roomy and not re.search("[地住]址|[场住]所|名称|姓名|职务|号$", plain)
+    is_long = field.is_roomy and not re.search("[地住]址|[场住]所|名称|姓名|职务|(?:号|人|单位)$", plain)
     return guess_kind(plain) or ({"kind": "long-text"} if is_long and not field.known else {})

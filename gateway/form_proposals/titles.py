@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from itertools import groupby
 from typing import Final
 
 from gateway.form_proposals.fields import Field
@@ -21,6 +22,7 @@ _GENERAL: Final = re.compile(
     "|法定代表人.{0,4}|(?:项目)?负责人|联系人|代理.{1,4}|成员"
 )
 _NAME: Final = re.compile("(.{2,12}?)(?:姓名或名称|姓名|名称)|((?!工作).{2,6}(?:单位|机构))")
+_ROLE: Final = re.compile("(?:[人员者师]|经理|总监)$")
 _VAGUE: Final = re.compile(
     "名称|成员|负责人|日期|时间|编号|号码|类[型别]|数量|金额|事项|其[他它]|[合小]计|[大小]写|变更[前后]|."
 )
@@ -49,30 +51,66 @@ def name_fields(fields: Sequence[Field], outline: Outline) -> None:
         for column in field.columns:
             column.title = make_title(column.label) or "内容"
         _number_repeats(field.columns)
-    _qualify_repeats(fields, outline)
+    earlier: set[str] = set()
+    for form, group in groupby(fields, key=lambda field: _find_further_form(field, outline)):
+        of_form = list(group)
+        _qualify_repeats(of_form, outline)
+        for field in of_form:
+            if field.title in earlier:
+                field.title = _join(form, field.title)
+        earlier.update(field.title for field in of_form)
     _number_repeats(fields)
 
 
+def _find_further_form(field: Field, outline: Outline) -> str:
+    return next((name for start, name in reversed(outline.further_forms.items()) if start <= field.paragraph), "")
+
+
 def _qualify_repeats(fields: Sequence[Field], outline: Outline) -> None:
-    """Tell equal titles apart by their headings, or else by the last person or body that was named before them."""
+    """Tell equal titles apart by their headings, by the person or body that they describe, or by their neighbour."""
     subjects = {field: "".join(list_subjects(outline.positions[field.paragraph], field)[-1:]) for field in fields}
     counts = Counter(field.title for field in fields)
     under_heading = Counter((subjects[field], field.title) for field in fields)
-    named = ""
+    name = ""
+    named = previous = fields[0]
     given: set[str] = set()
-    previous = ""
     for field in fields:
         subject = subjects[field]
+        is_free = _join(name, field.title) not in given
         if counts[field.title] == 1:
-            if name := _NAME.fullmatch(strip_notes(field.title)):
-                named = name[1] or name[2]
+            if found := _NAME.fullmatch(strip_notes(field.title)):
+                named, name = field, found[1] or found[2]
         elif subject and under_heading[subject, field.title] == 1:
             field.title = _join(subject, field.title)
-        elif named and not field.condition and field.choices in ([], ["男", "女"]):
-            is_employers = "单位" in previous and _join(named, field.title) in given
-            field.title = _join("单位" if is_employers else named, field.title)
+        elif not field.condition and field.choices in ([], ["男", "女"]):
+            if name and is_free and _describes(named, field, outline):
+                field.title = _join(name, field.title)
+            elif re.search("工作单位|^单位地址", previous.title) and re.search("电话|地址|邮", field.title):
+                field.title = _join("单位", field.title)
+            elif counts[previous.title] == 1 and _ROLE.search(previous.title) and _is_beside(previous, field, outline):
+                field.title = _join(previous.title, field.title)
         given.add(field.title)
-        previous = field.title
+        previous = field
+
+
+def _describes(named: Field, field: Field, outline: Outline) -> bool:
+    if re.match("受托人|代[理办]|经办人|联系人|法定代表人", field.title) and not re.match("项目|工程", named.title):
+        # they act for the party that was named last
+        return True
+    plain = strip_notes(field.label)
+    is_attribute = _PERSONAL.fullmatch(plain) or _GENERAL.fullmatch(plain)
+    is_near = outline.positions[named.paragraph].section is outline.positions[field.paragraph].section
+    return bool(is_attribute and is_near) or _is_beside(named, field, outline)
+
+
+def _is_beside(earlier: Field, field: Field, outline: Outline) -> bool:
+    left = outline.positions[earlier.paragraph].cell
+    right = outline.positions[field.paragraph].cell
+    if left is right:
+        return earlier.paragraph == field.paragraph
+    while right and right is not left:
+        right = right.left
+    return right is not None
 
 
 def list_subjects(position: Position, field: Field) -> list[str]:

@@ -15,6 +15,7 @@ NOTE: Final = re.compile(r"[(（]([^()（）]{0,150})[)）]")
 NUMBERING: Final = re.compile(
     r"^(?:[(（][\d一二三四五六七八九十]{1,2}[)）]|[\d一二三四五六七八九十]{1,2}[.．、](?!\d)|[①-⑳])"
 )
+ANNEX: Final = re.compile(r"^附[件表][\d一二三四五六七八九十]{1,2}+(?=\w{4})")
 SITUATION: Final = re.compile(
     "设立|开业|新办|新增|首次|初次|变更|延续|延期|注销|撤销|补[办发领证]|换[发领证]|迁移|调整|备案"
 )
@@ -22,6 +23,9 @@ OPTIONAL: Final = re.compile("选填|不填|非必填|如有|若有|[无不]需�
 PASTED: Final = re.compile(r"[粘张]?贴[处栏页]|粘贴|^[(（]?\w{0,10}(?:[照相]片|[彩寸冠]照)处?[)）]?(?:[(（].{0,20})?$")
 OFFICE_FILLS: Final = re.compile(
     r"(?:机关|部门|经办机构|受理\w{0,2}|审[核批]\w{0,2}|工作人员|窗口|中心|民警|医[师生院]|银行|局)(?:填写|专用|使用)"
+)
+CHECKLIST: Final = re.compile(
+    "(?:[材资]料|文件|附件)(?:清单|目录|核对表?)$|^附件(?:名称)?$|(?:证明|申[请报])[材资]料(?:情况)?$"
 )
 PARTY: Final = re.compile(
     "法定代表人|法人代表|负责人|联[系络][人员]|代[理办表领]人|指定代表|经办人|[受委]托人|监护人|配偶|父亲|母亲|子女|家长|[男女甲乙]方"
@@ -40,6 +44,7 @@ _OFFICE_LABEL: Final = re.compile(
     r"^(?:受理|收件|审[核批查]|初审|复核|核[查验定实]|归档|承办|录入|打印|领[照证]|发照|调查)"
     r"(?:人员?|日期|时间|编?号|情况|结[果论]|记录|金额)?(?:签[字名章])?$|(?:部门|机关)经办人"
     "|(?:入户调查|评议|勘[查验察]|现场[核检]查)(?:情况|记录)$"
+    "|^考[试核]记录$|[证照][书件]?(?:发放|核发)(?:情况|记录)?$|^发[证照](?:情况|记录)$"
     "|^档案编?号|^(?:经办|受理|审核)(?:机构|单位|部门)$"
 )
 _INSTRUCTION: Final = re.compile("^章$|[填请√]|[多单勾]选|[盖公签]章|附后|如有|若有|^如|^[可限仅]|.{13}")
@@ -52,6 +57,7 @@ def compact(text: str) -> str:
 def make_title(label: str) -> str:
     """Remove numbering, punctuation and instructions. A short note such as （万元） stays."""
     text = NUMBERING.sub("", compact(label).replace("_", "").lstrip("□*＊★"))
+    text = ANNEX.sub("", text)
     text = NOTE.sub(lambda note: "" if _INSTRUCTION.search(note[1]) or not note[1] else note[0], text)
     text = re.sub("请在.{0,12}[打划画].{0,3}$", "", text)
     return text.strip(":：,，;；。.、*＊/").lstrip(")）").rstrip("(（")

@@ -278,3 +278,90 @@ def test_a_paragraph_of_endless_gaps_is_cut_short_with_a_doubt():
     proposal = propose(draw_blank("".join(f"指标{number}__" for number in range(500))))
     assert len(proposal.questions) == 201
     assert proposal.doubts[0].reason == "too-many-questions"
+
+
+@pytest.mark.parametrize(
+    ("drawing", "titles"),
+    [
+        ("|养护单位|\n|树种|\n|树种|", "养护单位 树种 树种（2）"),
+        ("|领队人员||证号|\n|教练员||证号|", "领队人员 领队人员证号 教练员 教练员证号"),
+        ("|卖方名称|\n|代办人|\n|买方名称|\n|代办人|", "卖方名称 卖方代办人 买方名称 买方代办人"),
+        ("#修剪申请表\n|树种|\n附表二 古树移植申请表\n|树种|", "树种 古树移植申请表：树种"),
+        ("|作物|产地|作物|产地\n|水稻||玉米|\n|小麦|||", "水稻：产地 玉米：产地 小麦：产地"),
+    ],
+)
+def test_a_repeated_title_is_prefixed_only_with_what_it_belongs_to(drawing, titles):
+    assert list(ask(drawing)) == titles.split()
+
+
+@pytest.mark.parametrize(
+    "drawing", ["|序号|船名|船籍港\n|||", "|编码|船舶\n|01|船名：__，船籍港：__\n|02|船名：__，船籍港：__"]
+)
+def test_numbered_rows_are_a_list(drawing):
+    (boats,) = ask(drawing).values()
+    assert [column["title"] for column in boats["rows"].values()] == ["船名", "船籍港"]
+
+
+def test_columns_of_different_boxes_are_choices():
+    questions = ask("|船体|动力\n|□木 □钢|□帆\n|□铝|□柴油")
+    assert {title: len(source["choices"]) for title, source in questions.items()} == {"船体": 3, "动力": 2}
+
+
+@pytest.mark.parametrize(
+    "area",
+    [
+        "填表日期：  年  月  日",
+        "|附件|□平面图 □租约",
+        "二、已有证明材料\n|租约|□有|□无",
+        "#应提交文件\n|序号|名称|份数\n|1|租约|",
+        "|考核记录|得分|\n|^|名次|",
+        "#准予设摊决定书\n摊位：____",
+        "|船主签字|船长签字\n|  年 月 日|  年 月 日",
+    ],
+)
+def test_checklists_filing_dates_and_the_offices_records_are_not_asked(area):
+    assert list(ask(f"#设摊经营许可申请表\n|姓名|\n{area}")) == ["姓名"]
+
+
+def test_nobody_signs_a_dropped_copy():
+    proposal = propose(draw_blank("#补贴申请表\n|姓名|\n|本人签字|\n" * 2))
+    assert len(proposal.layout.signatures) == 1
+
+
+@pytest.mark.parametrize(
+    ("label", "cell", "kind"),
+    [("养护单位", "（盖章）", None), ("苗圃地址", "县（区）", None), ("修缮概算", "", "amount")],
+)
+def test_a_cell_is_asked_despite_what_is_printed_in_it(label, cell, kind):
+    assert ask(f"|{label}|{cell}")[label].get("kind") == kind
+
+
+def test_having_or_not_answers_a_question_of_yes_or_no():
+    assert [slot.choice for slot in propose(draw_blank("是否有电梯：□有 □无")).layout.slots] == [True, False]
+
+
+@pytest.mark.parametrize("drawing", ["{}\n签名：\n请翻到背面", "|请用正楷¶声明¶{}", "____（姓名）申请设摊，{}"])
+def test_a_statement_has_none_of_the_text_around_it(drawing):
+    statement = "本人保证所填各项属实。"
+    assert propose(draw_blank(drawing.format(statement))).statement == statement
+
+
+@pytest.mark.parametrize(("sealing", "known"), [("建设单位", "company-name"), ("运输单位", None)])
+def test_the_builder_is_known_only_if_it_seals_the_form(sealing, known):
+    assert ask(f"|工程名称|\n|建设单位|\n{sealing}（公章）：")["建设单位"].get("known") == known
+
+
+@pytest.mark.parametrize(
+    ("note", "units", "doubts"),
+    [
+        ("单位：亩、万元", ["亩", "万元"], 0),
+        ("#苗圃情况（单位：万元）", [None, "万元"], 0),
+        ("|单位：亩、公顷、万元", [None, "万元"], 1),
+        ("|产值（单位：万元）|", [None, None], 0),
+    ],
+)
+def test_a_note_gives_its_table_a_unit_or_a_doubt(note, units, doubts):
+    drawing = f"#补贴申请表\n{note}\n|面积||租金|\n|工资（元）|\n另填\n|利润|"
+    questions = ask(drawing)
+    assert [questions[title].get("unit") for title in ("面积", "租金", "工资", "利润")] == [*units, None, None]
+    assert [doubt.reason for doubt in propose(draw_blank(drawing)).doubts] == ["unit"] * doubts
