@@ -83,3 +83,20 @@ def test_correction_offers_the_documents_of_its_unsent_answers(base: str) -> Non
     typed = Filled(before, "correction").fields | {"situation": "change", "_row_changes": "holders-p1-type=person"}
     after = client.post(url, data=typed, headers=EN).text
     assert [(name in before, name in after) for name in added] == [(False, True)] * 2
+
+
+@pytest.mark.parametrize("missing", [{"field": "situation"}, {"text": "A newer photo"}])
+def test_kiosk_does_not_fold_a_requested_answer_away(missing: dict[str, str]) -> None:
+    form = company_answers()
+    item = conditional_documents.resolve(ITEM, form)
+    file = FILE | {
+        "item": item,
+        "case": CASE | kiosk.OWN | {"form": form, "status": "correction_requested", "answer_by": "2026-11-20"},
+        "history": [FILE["history"][0] | {"event": "case.correction-requested", "details": {"missing": [missing]}}],
+        "actions": ["correct"],
+        "documents": documents_view(build(item, None, Facts())),
+    }
+    _, client = kiosk.signed_in(**{"cases.get_case_file": file})
+    page = client.get(f"/kiosk/cases/{kiosk.NUMBER}/correct", headers=EN).text
+    disclosure = page.partition("Change other answers too")[0].rpartition("<details")[2]
+    assert (" open" in disclosure) == ("field" in missing)
