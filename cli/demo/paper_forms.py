@@ -82,8 +82,4 @@ def _check_proposal(content: bytes) -> dict[str, Any]:
     proposal = propose(parse_blank(content)).model_dump(mode="json")
     for signature in proposal["layout"]["signatures"]:
         signature["signer"] = _SIGNERS[signature["label"]]
-    for question in proposal["questions"]:
-        # the service lets people without a phone apply
-        if question["source"].get("known") == "phone":
-            question["source"]["optional"] = True
     return proposal | {"questions": add_english(proposal["questions"])}

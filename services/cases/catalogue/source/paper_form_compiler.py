@@ -17,7 +17,15 @@ from chassis.domain.question_kinds import OPERATIONS
 from onehall.contracts.questions.conditional_documents import QUESTION
 from onehall.contracts.questions.conditions import ANY_OF
 from onehall.contracts.responses.item_editing import MAX_DOCUMENTS, MAX_QUESTIONS, Source
-from services.cases.catalogue.applicant_facts import BIRTH_DATE, DOCUMENT, ID_NUMBER, IDENTIFYING, NAME, SOMEBODY_ELSE
+from services.cases.catalogue.applicant_facts import (
+    BIRTH_DATE,
+    DOCUMENT,
+    ID_NUMBER,
+    IDENTIFYING,
+    NAME,
+    PHONE,
+    SOMEBODY_ELSE,
+)
 from services.cases.catalogue.links.model import normalize
 from services.cases.catalogue.paper_forms.layout_store import RenamedLayout
 from services.cases.catalogue.paper_forms.model import CheckedForm, ItemForms, Sections
@@ -28,6 +36,8 @@ from services.cases.catalogue.source.translations import translated
 
 _MAX_CODE: Final = 40
 _REFERENCES: Final = ("unlike", "not_after", *OPERATIONS)
+_ASKED_ONCE: Final = (*IDENTIFYING, DOCUMENT, PHONE)
+"""These have one answer, and the service decides whether it is optional. So people without a phone can still apply."""
 _ENCLOSURE: Final = re.compile("(?:委托|承诺|声明)[书函]|清单|名册")
 
 
@@ -186,8 +196,7 @@ def _is_same_fact(question: Mapping[str, Any], other: Mapping[str, Any]) -> bool
     """The boxes of a blank are ticked by the values of its own choices."""
     if question["known"] != other["known"] or question.get("other"):
         return False
-    # who the applicant is must have one answer, even where the service lets people leave it out
-    if other.get("optional") and not question.get("optional") and other["known"] not in (*IDENTIFYING, DOCUMENT):
+    if other.get("optional") and not question.get("optional") and other["known"] not in _ASKED_ONCE:
         return False
     return labels_of(question.get("choices", ())).keys() <= labels_of(other.get("choices", ())).keys()
 
