@@ -13,6 +13,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.form_prints.printer import PDF, get_printer
 from gateway.rpc_methods import cases
+from gateway.usecases.filing_context import account_of
 
 router = make_router("documents")
 
@@ -33,5 +34,6 @@ async def print_case_form(
 ) -> Response:
     """Download a document that is `filled_online`, with the current answers of a case. If they were confirmed, it says
     by whom and when."""
-    form = await services.by(actor).call(cases.get_case_print, number, document, purpose)
+    account = await account_of(services, actor) if actor.is_company else None
+    form = await services.by(actor).call(cases.get_case_print, number, document, purpose, account)
     return await get_printer(request).download(form)

@@ -96,6 +96,8 @@ def described(
         if not is_asked and not files and document.get("code") not in also:
             continue
         code, name = document["code"], page.translate.pick(document["name"])
+        # nobody lacks a print that needs only their own signature
+        is_at_hand = code in to_sign and not document.get("signed_on_paper") and code not in found.get("absent", ())
         shown.append(
             {
                 "code": code,
@@ -113,7 +115,7 @@ def described(
                 "may_follow": code in found["may_follow"],
                 "may_declare": code in found["declarable"],
                 "is_declared": code in declared_codes,
-                "may_be_absent": code in found.get("may_be_absent", ()),
+                "may_be_absent": code in found.get("may_be_absent", ()) and not is_at_hand,
                 "is_absent": code in found.get("absent", ()),
                 "absence": found.get("absent", {}).get(code, ""),
                 "max_absence": MAX_ABSENCE_REASON,

@@ -7,6 +7,7 @@ from starlette.responses import Response
 from gateway.form_prints.printer import get_printer
 from gateway.http.lazy_routes import Router
 from gateway.rpc_methods import cases
+from gateway.usecases.filing_context import account_of
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import ThisPage
 
@@ -20,4 +21,6 @@ async def download_draft_form(page: ThisPage, draft: str, document: str) -> Resp
 
 @router.get("/cases/{number:code}/forms/{document:code}/print", dependencies=[MayBeSaved])
 async def download_case_form(page: ThisPage, number: str, document: str) -> Response:
-    return await get_printer(page.request).download(await page.call(cases.get_case_print, number, document))
+    account = await account_of(page.rpc, page.actor) if page.actor.is_company else None
+    form = await page.call(cases.get_case_print, number, document, account=account)
+    return await get_printer(page.request).download(form)

@@ -48,7 +48,7 @@ def describe_forms(
                 statement=translate.pick(view["statement"]),
                 may_confirm=view["may_confirm"],
                 is_required=document.is_required,
-                is_due=document.code in (*found["missing"], *found["may_follow"]),
+                is_due=document.code in (*found["missing"], *found["may_follow"], *found.get("absent", ())),
                 check_code=view["check_code"],
                 confirmation=view["confirmation"],
                 fault=translate("online-form.tick") if view["may_confirm"] and document.code in (errors or ()) else "",

@@ -193,7 +193,7 @@ class Document:
     @property
     def may_be_absent(self) -> bool:
         """Whether applicants may say why they do not have it, and file without it."""
-        return bool(self.described.get("may_be_absent")) and self.source == "applicant" and not self.is_confirmable
+        return bool(self.described.get("may_be_absent")) and self.source == "applicant"
 
     @property
     def is_own_licence(self) -> bool:

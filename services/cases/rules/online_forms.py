@@ -10,6 +10,8 @@ from typing import Any, Final
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.questions import Condition, Document, Form
+from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.states import COUNTER
 
 KEYS: Final = ("filled_online", "statement", "questions", "signed_on_paper", "layout")
 _CLIENTS_OF_PAGES: Final = ("web", "app-pages", "kiosk", "hall")
@@ -17,6 +19,11 @@ _CLIENTS_OF_PAGES: Final = ("web", "app-pages", "kiosk", "hall")
 
 def is_on_pages(actor: Actor) -> bool:
     return actor.client in _CLIENTS_OF_PAGES
+
+
+def may_confirm(actor: Actor, assurance: int) -> bool:
+    """A press does not count if it is a clerk's or a partner's, or if their level is below the city's `assurance`."""
+    return actor.channel != COUNTER and not roles.is_partner(actor) and max(actor.acr, 1) >= assurance
 
 
 def list_questions(form: Form) -> set[str]:

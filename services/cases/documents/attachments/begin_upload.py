@@ -85,7 +85,7 @@ def begin_attachment(
     _require_quota(tx, upload_target, document_rules, size, uploading=uploading, unfiled=unfiled)
     attachment = replace(_new_attachment(tx, upload_target, document_rules.code, named, size), is_reused=is_reused)
     if member := tx.actor.member:
-        is_private = private_files.is_private_document(tx, upload_target.item, upload_target.item_version, document)
+        is_private = private_files.is_private_document(tx, upload_target, document)
         attachment = replace(attachment, uploaded_by=member, is_private=is_private)
     store.insert(tx.session, tx.ciphers.files, attachment, metadata, key_hash)
     return to_check_view(attachment, document_rules)

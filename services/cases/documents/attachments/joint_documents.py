@@ -155,8 +155,7 @@ def _as_upload(described: dict[str, Any]) -> dict[str, Any]:
     document = Document.of(described)
     if not document.is_filled_online:
         return described
-    plain = {key: value for key, value in described.items() if key not in online_forms.KEYS}
-    return plain | {"may_be_absent": document.may_be_absent}
+    return {key: value for key, value in described.items() if key not in online_forms.KEYS}
 
 
 def types_of(document: dict[str, Any]) -> list[str]:

@@ -84,7 +84,7 @@ def _require_movable(tx: Transaction, file: Attachment, document: str) -> _Move:
     others = [each for each in list_existing(tx, upload_target) if each.id != file.id]
     domain.require_quota(document_rules, others, file.length)
     if file.uploaded_by is not None:
-        is_private = private_files.is_private_document(tx, upload_target.item, upload_target.item_version, document)
+        is_private = private_files.is_private_document(tx, upload_target, document)
         file = replace(file, is_private=is_private)
     return _Move(file, document_rules, case, role)
 

@@ -10,16 +10,18 @@ from onehall.contracts.actors import Actor
 from services.cases.catalogue.applicant_facts import MARK, OF_AGENT
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.joint_parts import joint_code
+from services.cases.core.store import load_form
 from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments.access import UploadTarget
 from services.cases.documents.attachments.domain import Attachment
-from services.cases.rules.online_forms import is_on_pages
+from services.cases.rules.online_forms import is_left_blank, is_on_pages, may_confirm
 
 
-def is_private_document(tx: Transaction, item_code: str, version: int, code: object) -> bool:
+def is_private_document(tx: Transaction, target: UploadTarget, code: object) -> bool:
     """Return whether this document of an item or a bundle shows the agent's identity document or personal answers."""
-    item = tx.item(item_code, version)
+    item = tx.item(target.item, target.item_version)
     if not item.is_joint:
-        return code in _list_private_documents(item.description) or _is_personal_print(tx.actor, item, code)
+        return code in _list_private_documents(item.description) or _is_personal_print(tx, target, item, code)
     return any(
         code == joint_code(part.documents, document)
         for part in item.parts
@@ -33,11 +35,17 @@ def may_reuse(actor: Actor, file: Attachment) -> bool:
     return not actor.is_company or (file.uploaded_by is not None and file.uploaded_by == actor.member)
 
 
-def _is_personal_print(actor: Actor, item: ServiceItem, code: object) -> bool:
+def _is_personal_print(tx: Transaction, target: UploadTarget, item: ServiceItem, code: object) -> bool:
     """Each member has their own answers about the agent, so a colleague's print is not what they would file."""
-    if not (is_on_pages(actor) and any(form.code == code for form in item.online_forms)):
+    form = next((form for form in item.online_forms if form.code == code), None)
+    if form is None or not any(question.schema.get(MARK) in OF_AGENT for question in item.form.questions.values()):
         return False
-    return any(question.schema.get(MARK) in OF_AGENT for question in item.form.questions.values())
+    if is_on_pages(tx.actor):
+        return True
+    if target.number:
+        return not is_left_blank(form, item.form, load_form(tx.session, target.number))
+    # a client that could have confirmed the draft's form uploads the office's blank
+    return form.is_signed_on_paper or not may_confirm(tx.actor, tx.confirmation_assurance)
 
 
 def _list_private_documents(item: Mapping[str, Any]) -> list[str]:

@@ -45,9 +45,7 @@ def describe_case_print(
     tx: Transaction, case: Case, document: str, answers: Mapping[str, Any], confirmation: Confirmation | None
 ) -> FormPrint:
     item = tx.item(case.item, case.item_version)
-    printed = describe_print(
-        tx, item, document, answers, handler_id_masking.masked_fields(tx, item), applicant=case.applicant
-    )
+    printed = describe_print(tx, item, document, answers, _list_masked(tx, item, answers), applicant=case.applicant)
     printed["number"] = case.number
     if confirmation and confirmation.digest == hash_answers(case, answers):
         printed["confirmation"] = confirmation.view()
@@ -80,6 +78,14 @@ def describe_print(
     }
 
 
+def _list_masked(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> handler_id_masking.MaskedFields:
+    """A member may have to sign the print, so it has their own ID number. That does not prove whose address it has:
+    a colleague could correct only the number."""
+    own = [number for _, number in (tx.account or {}).get("documents", ())]
+    masked = handler_id_masking.masked_fields(tx, item)
+    return {name: shown for name, shown in masked.items() if answers.get(name) not in own}
+
+
 def _require_online_form(item: ServiceItem, code: str, answers: Mapping[str, Any]) -> Document:
     for applicable in item.form.documents_for(answers):
         if applicable.code == code and applicable.document.is_filled_online and not item.is_joint:
@@ -90,7 +96,7 @@ def _require_online_form(item: ServiceItem, code: str, answers: Mapping[str, Any
 def _is_by_applicant(item: ServiceItem, answers: Mapping[str, Any], confirmation: Confirmation) -> bool:
     """People also use their own account to file for a parent, or for a company whose name they type. The applicant's
     place on such a form is the parent's, or the legal representative's."""
-    if confirmation.capacity != "applicant" or not confirmation.name:
+    if confirmation.capacity != "applicant" or not confirmation.name or not confirmation.is_about_account:
         return False
     schema = item.description["form"]
     if item.description["audience"] == "organisation" or any(find_answer(schema, answers, fact) for fact in OF_COMPANY):

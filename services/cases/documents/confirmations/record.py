@@ -15,10 +15,8 @@ from onehall.contracts.actors import Actor, is_company
 from onehall.contracts.questions import Document
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import handler_id_masking
-from services.cases.rules import validation
-from services.cases.rules.workflow import roles
+from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow.case import Case
-from services.cases.rules.workflow.states import COUNTER
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +36,8 @@ class Confirmation:
     statement: dict[str, str]
     digest: str
     is_current: bool = True
+    is_about_account: bool = True
+    """False if the answers have another ID number than the account had, or else another name."""
 
     def view(self) -> ConfirmationView:
         return {
@@ -53,9 +53,8 @@ class Confirmation:
 
 
 def find_capacity(actor: Actor, assurance: int) -> Capacity | None:
-    """Return as what the actor confirms a form of their subject. Return None if their press does not count: it is a
-    clerk's or a partner's, or their level is below the city's `assurance`."""
-    if actor.channel == COUNTER or roles.is_partner(actor) or max(actor.acr, 1) < assurance:
+    """Return as what the actor confirms a form of their subject. Return None if their press does not count."""
+    if not online_forms.may_confirm(actor, assurance):
         return None
     if actor.is_company:
         return "member" if actor.member else None
@@ -63,11 +62,11 @@ def find_capacity(actor: Actor, assurance: int) -> Capacity | None:
 
 
 def describe_for_clients(described: dict[str, Any]) -> dict[str, Any]:
-    """Spell out what the mark implies: the default statement, and that the form cannot be stated as absent."""
+    """Spell out the default statement."""
     document = Document.of(described)
     if not document.is_filled_online:
         return described
-    return described | {"statement": document.statement, "may_be_absent": document.may_be_absent}
+    return described | {"statement": document.statement}
 
 
 def hash_answers(case: Case, answers: Mapping[str, Any]) -> str:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput, VersionNeeded
+from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.locking_and_history import require_own
@@ -14,7 +15,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.confirmations import store
 from services.cases.documents.confirmations.record import Confirmation, find_capacity, hash_answers
 from services.cases.documents.requirements import loaders
-from services.cases.documents.requirements.checklist import Checklist
+from services.cases.documents.requirements.checklist import Checklist, State
 from services.cases.documents.requirements.ways import Category
 from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import states
@@ -65,9 +66,12 @@ def confirm(tx: Transaction, case: Case, documents: Collection[str]) -> list[str
                 client=tx.actor.client,
                 statement=line.document.statement,
                 digest=hash_answers(case, answers),
+                is_about_account=_is_about_account(tx, item, answers),
             )
             store.add(tx, case.number, confirmation)
-    return [code for code in checklist.confirmable if code in checklist.due and code not in documents]
+    # whoever has filled a form in does not lack it, whatever their draft said before
+    due = checklist.due + checklist.list_in(State.STATED_ABSENT)
+    return [code for code in checklist.confirmable if code in due and code not in documents]
 
 
 def lacks_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
@@ -86,6 +90,11 @@ def _load_checklist(tx: Transaction, case: Case, answers: Mapping[str, Any], tic
     facts = loaders.add_online_forms(tx, case, answers, checklist.facts)
     # all questions of a form may be optional
     return replace(checklist, facts=replace(facts, fillable={*facts.fillable, *ticked}))
+
+
+def _is_about_account(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> bool:
+    stated = applicant_facts.of_answers(applicant_facts.CASE, item.description["form"], answers)
+    return applicant_facts.is_about(stated, list(applicant_facts.of_account(tx.account or {})))
 
 
 def _require_answered(item: ServiceItem, answers: Mapping[str, Any], document: str) -> None:

@@ -4,14 +4,21 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.domain.responses.form_prints import FormPrint
 from chassis.runtime.rpc import rpc
-from services.cases.core.base import CasesBase, rpc_of_filer
+from services.cases.core.base import CasesBase
 from services.cases.documents.confirmations import prints
 from services.cases.documents.requirements import confirming
 
 
 class ConfirmationEntrypoints(CasesBase):
-    get_case_print = rpc_of_filer(prints.get_case_print)
+    @rpc
+    def get_case_print(
+        self, number: str, document: str, purpose: str | None = None, account: dict[str, Any] | None = None
+    ) -> FormPrint:
+        """With their `account`, a company's member gets their own ID number unmasked."""
+        with self.transaction_of_filer(account) as tx:
+            return prints.get_case_print(tx, number, document, purpose)
 
     @rpc
     def confirm_forms(

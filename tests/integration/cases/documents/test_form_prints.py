@@ -20,6 +20,7 @@ from tests.support.gateway.form_prints import LAYOUT, join_letters, print_text, 
 REDRAWN = {"layout": hash_layout(LAYOUT)}
 EMPTY_PLACES = "申请人签字：年月日房东签字：年月日机关盖章："
 ID_NUMBER = "11010519491231002X"
+OTHER_NUMBER = "440524188001010014"
 
 
 class PrintDriver(FormDriver, Archive):
@@ -78,6 +79,22 @@ def test_anybody_else_confirms_at_the_foot_in_their_own_name(city, *, prefix, ag
 
     assert EMPTY_PLACES in text
     assert f"{STATEMENT}在线确认：{expected}（以其本人名义）" in text
+
+
+@pytest.mark.parametrize("own_number", [ID_NUMBER, OTHER_NUMBER])
+def test_who_files_for_a_namesake_leaves_their_place_empty(city, own_number):
+    city.account["documents"] = [["id_number", own_number]]
+    text = city.print_case(city.file_confirmed(full_name="王芳"))
+    assert (EMPTY_PLACES in text) == (own_number != ID_NUMBER)
+
+
+@pytest.mark.no_retry
+@pytest.mark.parametrize("own_number", [ID_NUMBER, OTHER_NUMBER])
+def test_a_member_prints_a_cases_id_number_only_if_it_is_their_own(city, own_number):
+    member = replace(city.citizen, subject=f"company:{uuid.uuid4()}", act="li", scopes=("cases",))
+    number = city.file_confirmed("anybody", member)
+    city.account["documents"] = [["id_number", own_number]]
+    assert (ID_NUMBER in city.print_case(number, member)) == (own_number == ID_NUMBER)
 
 
 def test_drafts_paper_for_signing_and_other_answers_have_no_confirmation(city):

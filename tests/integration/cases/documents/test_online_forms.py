@@ -83,8 +83,28 @@ def test_nobody_files_with_neither_confirmed_answers_nor_an_upload(city):
         city.file_confirmed(**UNANSWERED)
     with pytest.raises(InvalidInput, match="unconfirmed"):
         city.call("submit_case", "later", city.example(), confirmations=[])
-    with pytest.raises(InvalidInput, match="mayBeAbsent"):
-        city.call("save_absent_documents", city.begin(**city.example()), {FORM: "没有"})
+
+
+def test_a_client_from_before_the_mark_states_that_the_form_is_absent(city):
+    client = replace(city.citizen, client="portal")
+    draft = city.begin("online", client, **city.example(**UNANSWERED))
+    city.call("save_absent_documents", draft, {FORM: "没有"}, actor=client)
+    number = city.call("submit_draft", draft, actor=client)["number"]
+    assert (list_missing(city, number), city.read_case(number)["documents"]["absent"]) == ([], {FORM: "没有"})
+    city.request_answer(number)
+    city.correct(number, city.example())
+    assert 'name="_confirm"' in city.client.get(f"/cases/{number}").text
+
+
+def test_pages_take_no_statement_of_absence_instead_of_the_tick(city):
+    draft = city.begin(**city.example())
+    for level in (3, 1):
+        city.needed_assurance = level
+        assert "_absent" not in city.client.get(f"/drafts/{draft}/check").text
+    assert "不是人人都有" not in city.client.get("/items/online").text
+    city.call("save_absent_documents", draft, {FORM: "没有"})
+    with pytest.raises(InvalidInput, match="unconfirmed"):
+        city.call("submit_draft", draft, confirmations=[])
 
 
 def test_the_api_confirms_only_the_revision_of_a_draft_that_was_read(city):

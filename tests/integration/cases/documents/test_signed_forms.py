@@ -26,6 +26,7 @@ class SigningDriver(FormDriver):
             make_item("signed", SIGNED),
             make_item("optional", SIGNED, asks={"情况": OPTIONAL}),
             make_item("company", SIGNED, audience="organisation"),
+            make_item("anybody", audience="any"),
             make_item("if-fired", IF_FIRED | {"questions": []}, asks={"情况": CAUSE}),
             make_item("circular", IF_FIRED | {"questions": ["cause"]}, asks={"情况": CAUSE}),
         ]
@@ -40,8 +41,9 @@ def city(cases_database):
     return SigningDriver(cases_database)
 
 
-def test_a_colleague_neither_reads_nor_files_the_print_with_another_members_details(city):
-    first = replace(city.citizen, subject=f"company:{uuid.uuid4()}", act="li")
+@pytest.mark.parametrize("client", ["web", "portal"])
+def test_a_colleague_neither_reads_nor_files_the_print_with_another_members_details(city, client):
+    first = replace(city.citizen, subject=f"company:{uuid.uuid4()}", act="li", client=client)
     second = replace(first, act="zhao")
     draft = city.begin("company", first, **city.example("company"))
     file = city.upload({"draft": draft}, FORM, first)
@@ -49,6 +51,19 @@ def test_a_colleague_neither_reads_nor_files_the_print_with_another_members_deta
     assert city.listed({"draft": draft}, second)["missing"] == [FORM]
     with pytest.raises(NotFound):
         city.call("get_attachment", file, actor=second)
+
+
+def test_colleagues_share_a_clients_blank_but_not_the_print_of_a_case(city):
+    first = replace(city.citizen, subject=f"company:{uuid.uuid4()}", act="li", client="portal")
+    second = replace(first, act="zhao")
+    draft = city.begin("anybody", first, **city.example("anybody", **UNANSWERED))
+    city.upload({"draft": draft}, FORM, first)
+    assert city.listed({"draft": draft}, second)["missing"] == []
+    blank = city.upload({"number": city.call("submit_draft", draft, actor=first)["number"]}, FORM, first)
+    assert city.call("get_attachment", blank, actor=second)
+    printed = city.upload({"number": city.file_confirmed("anybody", first)}, FORM, first)
+    with pytest.raises(NotFound):
+        city.call("get_attachment", printed, actor=second)
 
 
 def test_who_files_for_a_parent_is_not_called_the_applicant(city):

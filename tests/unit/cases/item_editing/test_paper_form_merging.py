@@ -159,4 +159,9 @@ def test_an_optional_question_does_not_stand_for_a_required_one(fact):
 def test_nobody_must_answer_a_form_that_they_may_not_need(form, other, is_online):
     item = compile_with(make_guide({"may_be_absent": True} | form, other, situations=SITUATIONS), make_proposal())
     assert bool(item.online_forms) is is_online
-    assert item.documents[0].may_be_absent is not is_online
+    assert item.documents[0].may_be_absent is form.get("may_be_absent", True)
+
+
+def test_the_phone_is_asked_once_although_the_service_lets_people_leave_it_out():
+    written = make_proposal({"phone": {"title": "联系电话", "kind": "phone", "known": "phone"}})
+    assert compile_with(make_guide(), written).online_forms[0].questions == ()
