@@ -88,7 +88,11 @@ def _approve_on_page(journey: Journey) -> None:
         journey.city.desk.submit(page.form("/actions")).require_ok()
         _require_status(journey, "closed")
         return
-    if journey.doubt:
+    if len(journey.forms) > 1 and journey.forms[-1].confirmer is None:
+        # nobody has signed the corrected answers
+        is_warned = translate("approval-warning.form-missing") in page.text
+        journey.record("print.unsigned", is_warned and not is_approved, page)
+    elif journey.doubt:
         journey.record("identity.confirmation", not is_approved, f"one press approves, although {journey.doubt}")
     elif not is_approved:
         raise DeadEnd(f"one press does not approve: {page}")
