@@ -36,6 +36,8 @@ def file_case(people: People, documents: tuple[str, ...] = DOCUMENTS, pages: int
 def clear(people: People) -> None:
     """Refuse all cases that wait in the department. After that, the button "next" only leads to the cases of this
     test."""
+    # A token names the officer's companies. One from an earlier test would find cases that a new one may not refuse.
+    people.forget(OFFICER)
     officer = people.sign_in(OFFICER)
     while number := officer.post("/api/v1/cases/next").raise_for_status().json()["number"]:
         people.act(OFFICER, number, "accept_and_refuse", note="It is no case of this test.").raise_for_status()
