@@ -65,9 +65,9 @@ def test_an_answer_by_phone_is_not_shown_as_a_visit_to_the_counter(office):
     office.call(
         "answer_question", office.number, "12号", actor=Actor("carol", "hall", channel="hall", roles=("clerk",))
     )
-    for reader in (office.citizen, office.dan):
+    for reader, label in ((office.citizen, ">工作人员代录</span>"), (office.dan, "· 工作人员代录")):
         shown = office.page(reader).text
-        assert "· 工作人员代录" in shown
+        assert label in shown
         assert "大厅窗口" not in shown
 
 
