@@ -159,7 +159,7 @@ def press(page: Page, words: str) -> None:
 @pytest.mark.slow
 def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path: Path) -> None:
     tour = (ROOT / "README.md").read_text("utf-8").split("## Two minutes with it")[1].split("\n## ")[0]
-    first_page, sign_in_page, automatic_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
+    first_page, sign_in_page, automatic_page, form_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
     apply, as_citizen, as_officer, approve, as_operator = re.findall('"([^"]+)"', " ".join(tour.split()))
 
     with english_window(browser, base) as citizen, english_window(browser, base) as officer:
@@ -205,6 +205,11 @@ def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path
         send(citizen)
         require_english(citizen)
         expect(citizen.get_by_text(translate("automatic.decided"))).to_be_visible()
+
+        citizen.goto(form_page)
+        require_english(citizen)
+        press(citizen, apply)
+        expect(citizen.locator("[type=file]")).to_have_count(0)
 
     with english_window(browser, base) as anybody:
         anybody.goto("/verify")
