@@ -118,8 +118,9 @@ def require_one_mail_each(platform, ledger, cases):
 def require_no_alert(prometheus):
     """No alert has fired, and none is about to. The dead letters of the old subscriber are pending until the relay has
     counted again."""
-    scraped = prometheus.query('count(max_over_time(up{process="gateway"}[1d]) == 1)')
-    assert int(scraped[0]["value"][1]) == 2 * REPLICAS, "Prometheus has not seen all gateways of both releases"
+    # the last gateway may be younger than the scrape interval
+    scraped = f'count(max_over_time(up{{process="gateway"}}[1d]) == 1) == {2 * REPLICAS}'
+    wait_until("Prometheus has seen all gateways of both releases", lambda: prometheus.query(scraped))
     pending = f'ALERTS{{alertstate="pending", alertname!~"{"|".join(OF_THE_MACHINE)}"}}'
     wait_until("no alert is pending", lambda: not prometheus.query(pending))
     assert prometheus.list_ever_fired() - OF_THE_MACHINE == {"AlertingWorks"}
