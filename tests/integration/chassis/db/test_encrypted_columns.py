@@ -251,11 +251,6 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
         )
         caller = cipher_for(encryption.CALLERS, COOKIE_KEY).encrypt(b"{}", file.encode())
         tickets.add(session, tickets.Ticket(id=file, hall="h", line="A", day=NOW.date(), state="lapsed", caller=caller))
-        confirmation = cipher_for(encryption.FILERS, COOKIE_KEY).encrypt(b"{}", file.encode())
-        session.execute(
-            text("INSERT INTO form_confirmations VALUES (:id, :number, 'd', 1, now(), true, :content)"),
-            {"id": file, "number": owner, "content": confirmation},
-        )
         absent = {"id": file, "draft": draft.id, "reason": name}
         session.execute(text("INSERT INTO absent_documents VALUES (:id, :draft, NULL, 'd', :reason)"), absent)
         result = str(uuid.uuid4())
@@ -275,6 +270,11 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
                 " 'p', 'certificate', 'approved', 'a', 'i', 1, 'd', :now, :now, 'valid', CAST(:id AS bytea), :content)"
             ),
             {"id": result, "now": NOW, "content": content},
+        )
+        confirmation = cipher_for(encryption.FILERS, COOKIE_KEY).encrypt(b"{}", file.encode())
+        session.execute(
+            text("INSERT INTO form_confirmations VALUES (:id, :number, 'd', 1, now(), true, :content)"),
+            {"id": file, "number": result, "content": confirmation},
         )
         grounds.save(session, cipher_for(encryption.RESULTS, COOKIE_KEY), result, Grounds())
         address = cipher_for(encryption.ADDRESSES, COOKIE_KEY).encrypt(b"{}", result.encode())
