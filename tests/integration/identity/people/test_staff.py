@@ -100,6 +100,7 @@ def test_a_role_is_in_the_next_token_and_in_the_log(driver, signed_in, manage, l
 def test_a_leaders_region_is_in_the_token_and_ends_with_the_role(driver, signed_in, manage, log):
     tokens = driver.tokens("app")
     manage(staff.grant, driver.account, ["leader"], region="511600")
+    driver.after(seconds=1)
     assert manage(staff.grant, driver.account, [], region="511602") == Post(("leader",), region="511602")
     claims = claims_of(driver.refresh("app", tokens["refresh_token"]).json["access_token"])
     assert (claims["roles"], claims["region"], claims["department"]) == (["leader"], "511602", None)
