@@ -29,8 +29,8 @@ endif
 unexport PYTHONDONTWRITEBYTECODE
 MAKEFLAGS += --no-print-directory
 .DEFAULT_GOAL := help
-.PHONY: help run up down status demo test test-long chaos check bench lock pin
-.PHONY: setup setup-check setup-tests setup-long setup-chaos
+.PHONY: help run up down status demo test test-long chaos check docs bench lock pin
+.PHONY: setup setup-check setup-tests setup-long setup-chaos setup-docs
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -72,6 +72,9 @@ check: setup-check ## format, lint, types, import contracts, undeclared imports,
 	@$(BIN)/python -m deploy.check.templates
 	@$(BIN)/python -m deploy.check
 
+docs: setup-docs ## build the manual as a site with search, into build/docs/site; fails on a broken link
+	@$(BIN)/python -m deploy.docs_site
+
 bench: setup ## measure, and print a table of ratios (ARGS=figures: those of the README; start: the start and the idle platform over those of 0.6; rules, platform, scale, guides, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the released ones)
 	@$(BIN)/python -m bench $(ARGS)
 
@@ -81,6 +84,7 @@ lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/requirements.lock deploy/setup/requirements.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/database.lock deploy/setup/database.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/node.lock deploy/setup/node.in
+	@$(LOCK) $(ARGS) --output-file=deploy/setup/docs.lock deploy/setup/docs.in
 
 pin: setup ## pin the images of others by their present digests; needs docker and a way to the registries
 	@$(BIN)/python -m deploy.pin_images
@@ -99,3 +103,6 @@ setup-long:
 
 setup-chaos:
 	@sh deploy/setup/setup.sh for-chaos
+
+setup-docs:
+	@sh deploy/setup/setup.sh for-docs

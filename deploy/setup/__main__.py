@@ -1,5 +1,5 @@
-"""`python -m deploy.setup [for-check|for-tests|for-long|for-chaos]` installs and creates everything that a checkout
-needs and does not have yet.
+"""`python -m deploy.setup [for-docs|for-check|for-tests|for-long|for-chaos]` installs and creates everything that a
+checkout needs and does not have yet.
 
 Steps that do not need each other run at the same time. `for-check` includes the npm modules that the linter of the
 scripts and the quick tests use. The other purposes also include Debian packages that only tests need, such as Chromium
@@ -27,6 +27,7 @@ from deploy.setup.environment import PYTHON
 from deploy.setup.setup_lock import setup_lock
 from deploy.setup.steps import StepFailed, Steps
 
+FOR_DOCS = "for-docs"
 NO_VENV = "Python's venv is missing; install it: apt-get install python3-venv"
 
 
@@ -94,6 +95,8 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
         tasks.create_task(provide_packages(steps, with_npm=bool(purpose)))
     if debian.lacks_database(data):
         await binaries.provide_database(steps, version_of_data(data))
+    if purpose in (FOR_DOCS, *debian.PURPOSES):
+        await environment.provide_site_generator(steps)
     if purpose == FOR_CHAOS:
         await binaries.provide_geckodriver(steps)
 

@@ -71,6 +71,13 @@ async def install_locked(steps: Steps, name: str, text: str) -> None:
     await _install(steps, name, text, "--require-hashes", "--no-deps", "-r", f"deploy/setup/{name}.lock")
 
 
+async def provide_site_generator(steps: Steps) -> None:
+    stamp = BuildStamp(FOLDER / "docs-set-up-from", ("deploy/setup/docs.lock",))
+    if not stamp.is_current():
+        await install_locked(steps, "docs", "installing Zensical, which builds the manual's site")
+        stamp.save()
+
+
 def _works() -> bool:
     """Return whether the environment works. It does not if its Python was removed, or if its creation was
     interrupted."""

@@ -1,14 +1,10 @@
-"""Finds the repository's files, and the links and code blocks in Markdown."""
+"""Finds the repository's files."""
 
 from __future__ import annotations
 
-import re
 import subprocess
 
 from tests.support.repository import ROOT
-
-FENCED = re.compile(r"^( *)```.*?^\1```", re.DOTALL | re.MULTILINE)
-LINK = re.compile(r"\]\(([^)\s]+)\)")
 
 
 def files(*patterns: str) -> list[str]:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 
-from tests.support.checks.markdown import FENCED, files
+from deploy.check.markdown import FENCED
+from tests.support.checks.markdown import files
 from tests.support.repository import ROOT
 
 GLOSSARY = "docs/glossary.md"

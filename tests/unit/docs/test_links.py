@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from deploy.check.markdown import anchors
-from tests.support.checks.markdown import FENCED, LINK, files
+from deploy.check.markdown import FENCED, LINK, anchors
+from tests.support.checks.markdown import files
 from tests.support.repository import ROOT
 
 COPIED = {"deploy/offline/README.md"}

@@ -5,8 +5,9 @@ from __future__ import annotations
 
 import pytest
 
+from deploy.check.markdown import linked_files
 from gateway.i18n import CATALOGUES
-from tests.support.checks.markdown import FENCED, LINK, files
+from tests.support.checks.markdown import files
 from tests.support.repository import ROOT
 
 BUTTONS = ("item.apply", "action.accept_and_approve")
@@ -14,10 +15,7 @@ BUTTONS = ("item.apply", "action.accept_and_approve")
 
 def linked_from(name: str) -> set[str]:
     """Return the pages to which a page of the documentation links, as names in the repository."""
-    folder = (ROOT / name).parent
-    targets = (target.partition("#")[0] for target in LINK.findall(FENCED.sub("", (ROOT / name).read_text())))
-    found = ((folder / target).resolve() for target in targets if target.endswith(".md"))
-    return {str(page.relative_to(ROOT)) for page in found}
+    return {str(page.relative_to(ROOT)) for page in linked_files(ROOT / name) if page.suffix == ".md"}
 
 
 def original(page: str) -> str:
