@@ -51,7 +51,8 @@ def seed(is_meant: bool) -> None:
 
 @demo.command()
 @_yes_option
-def year(is_meant: bool) -> None:
+@click.option("--first-run", "is_first_run", is_flag=True, hidden=True, help="Only if nobody has filed a case.")
+def year(is_meant: bool, is_first_run: bool) -> None:
     """Invent a year of cases and messages on the running platform, and count them.
 
     In its last month, a step takes nine days, a photo is never accepted, and twelve people miss parking. A supervisor
@@ -60,13 +61,20 @@ def year(is_meant: bool) -> None:
     """
     if not is_meant:
         production_guard.require_test_platform(
-            production_guard.BASE, production_guard.IDENTITY, production_guard.CASES, production_guard.RATING
+            production_guard.BASE,
+            production_guard.IDENTITY,
+            production_guard.CASES,
+            production_guard.RATING,
+            production_guard.NOTIFY,
         )
     if operator_settings().environment != "local":
         raise click.ClickException("the cases of the demo are invented, so they are created on local platforms only")
     from cli.demo import sample_year  # this also loads slowly
 
-    sample_year.invent()
+    if is_first_run:
+        sample_year.fill_unused()
+    else:
+        sample_year.invent()
 
 
 @demo.command()

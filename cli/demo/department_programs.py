@@ -1,52 +1,106 @@
 """Stands in for the programs of the demo's departments, which read the events of their cases.
 
-Nothing else reads the demo's subscriptions. After a quarter of an hour, `onehall doctor` and the alerts would rightly
-report the events that the stories have left there. No process reads them all the time, because it would take the events
-away from a developer's own subscriber.
+Each department has the subscription `cases` for developers to try. Nothing reads it all the time, because that would
+take the events away from a developer's own subscriber. But after a quarter of an hour, `onehall doctor` and the alerts
+would rightly report what waits there. So the demo's commands read their own events, and `make run` reads old ones.
 """
 
 from __future__ import annotations
 
 import os
 import threading
+from collections.abc import Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from dataclasses import dataclass
+from datetime import datetime
 from urllib.parse import urlsplit
 
+from onehall.contracts.envelope import Envelope
 from onehall.contracts.topology import subscription_queue
+from onehall.departments.api import Api
 from onehall.departments.credentials import ClientCredentials
-from onehall.departments.feed import Feed
+from onehall.departments.errors import QueueNotFound
+from onehall.departments.feed import Delivery, Feed
+from onehall.departments.subscriber import Subscriber
 from services.identity.demo import DEPARTMENTS
+
+BROKER_VARIABLE = "ONEHALL_SUBSCRIBER_AMQP_URI"
 
 _IDLE_SECONDS = 2.0
 """How long a queue must stay empty, because the last story's events may still be in the outbox."""
 _PREFETCH = 50
 
 
+@dataclass(frozen=True, slots=True)
+class Program:
+    """The client of one department."""
+
+    department: str
+    base: str
+    amqp_uri: str
+    secret: str
+
+    def subscribe(self, name: str) -> Subscriber:
+        """Create a subscription to the department's events, unless it exists, and return a subscriber for it."""
+        Api(self._credentials).create_subscription({"name": name})
+        queue = subscription_queue(self.department, name).name
+        return Subscriber(self.amqp_uri, queue, credentials=self._broker_credentials)
+
+    def read_events_before(self, limit: datetime) -> int:
+        return self.read_while(lambda delivery: Envelope.from_json(delivery.body).time < limit)
+
+    def read_while(self, is_wanted: Callable[[Delivery], bool]) -> int:
+        """Read the subscription `cases` up to the first event that is not wanted. Return how many were read. The broker
+        gives us none while a developer's subscriber is connected."""
+        queue = subscription_queue(self.department, "cases").name
+        feed = Feed(self.amqp_uri, queue, _PREFETCH, self._broker_credentials)
+        try:
+            feed.open()
+        except QueueNotFound:
+            # a developer has ended the subscription
+            return 0
+        received = 0
+        with closing(feed):
+            while True:
+                idle = threading.Timer(_IDLE_SECONDS, feed.wake)
+                idle.start()
+                delivery = feed.get()
+                idle.cancel()
+                if delivery is None or not is_wanted(delivery):
+                    return received
+                feed.acknowledge(delivery)
+                received += 1
+
+    @property
+    def _credentials(self) -> ClientCredentials:
+        return ClientCredentials(self.base, f"dept-{self.department}", self.secret)
+
+    @property
+    def _broker_credentials(self) -> ClientCredentials | None:
+        # a developer's own broker may have one account for all clients, and may not accept tokens
+        return None if urlsplit(self.amqp_uri).username else self._credentials
+
+
 def read_waiting_events(base: str, secret: str) -> dict[str, int]:
     """Read the subscription of each department until it is empty. Return how many events each has received."""
-    with ThreadPoolExecutor(len(DEPARTMENTS)) as pool:
-        readers = {department: pool.submit(_read, base, department, secret) for department in DEPARTMENTS}
+    return _read_all(base, secret, lambda _: True)
+
+
+def read_events_about(base: str, secret: str, applicants: Collection[str]) -> None:
+    """Read the events of these people's cases, so that a developer's subscriber does not begin with a thousand."""
+
+    def is_theirs(delivery: Delivery) -> bool:
+        return getattr(Envelope.from_json(delivery.body).data, "applicant", None) in applicants
+
+    _read_all(base, secret, is_theirs)
+
+
+def _read_all(base: str, secret: str, is_wanted: Callable[[Delivery], bool]) -> dict[str, int]:
+    programs = [Program(department, base, os.environ[BROKER_VARIABLE], secret) for department in DEPARTMENTS]
+    with ThreadPoolExecutor(len(programs)) as pool:
+        readers = {program.department: pool.submit(program.read_while, is_wanted) for program in programs}
         return {department: reader.result() for department, reader in readers.items()}
-
-
-def _read(base: str, department: str, secret: str) -> int:
-    uri = os.environ["ONEHALL_SUBSCRIBER_AMQP_URI"]
-    # a developer's own broker may have one account for all clients, and may not accept tokens
-    credentials = None if urlsplit(uri).username else ClientCredentials(base, f"dept-{department}", secret)
-    feed = Feed(uri, subscription_queue(department, "cases").name, _PREFETCH, credentials)
-    feed.open()
-    received = 0
-    with closing(feed):
-        while True:
-            idle = threading.Timer(_IDLE_SECONDS, feed.wake)
-            idle.start()
-            delivery = feed.get()
-            idle.cancel()
-            if delivery is None:
-                return received
-            feed.acknowledge(delivery)
-            received += 1
 
 
 def print_story(received: dict[str, int]) -> None:

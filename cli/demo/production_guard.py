@@ -13,9 +13,9 @@ from chassis.config import demo_mode
 from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
 
-BASE, IDENTITY, CASES, RATING = (
+BASE, IDENTITY, CASES, RATING, NOTIFY = (
     "ONEHALL_BASE_URL",
-    *(f"ONEHALL_{service}_DATABASE_URL" for service in ("IDENTITY", "CASES", "RATING")),
+    *(f"ONEHALL_{service}_DATABASE_URL" for service in ("IDENTITY", "CASES", "RATING", "NOTIFY")),
 )
 
 IS_REAL: Final = {

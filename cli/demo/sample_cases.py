@@ -1,5 +1,4 @@
-"""Generates a year of sample cases for `onehall demo year`. In its last month two things go wrong: a step takes nine
-days, and a photo is never accepted.
+"""Files and handles the sample cases of `onehall demo year`. `sample_stories` says what happens to them.
 
 The commands of `cases` do everything, in the order in which it would have happened. So the data is stored like that of
 real cases, but with times in the past.
@@ -10,39 +9,34 @@ from __future__ import annotations
 import heapq
 import io
 import uuid
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import cache
 from hashlib import sha256
 from itertools import count
-from typing import Any, Final
+from typing import Final
 
 from PIL import Image, ImageDraw, ImageFilter
 from sqlalchemy import text
 
-from chassis.domain.working_days import WEEKDAYS, add_days, start_of
+from chassis.db.job_scheduler import Due
+from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
-from onehall.contracts.actors import Actor
-from onehall.contracts.correction_reasons import UNREADABLE
+from onehall.contracts.actors import IN_PERSON, Actor
 from services.cases.casework import case_actions
+from services.cases.casework.rating_event_handler import enter_rating
+from services.cases.core.handling import deadline_timers
+from services.cases.core.locking_and_history import lock_with_clock
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 
-MONTHS: Final = 13
-"""A year, and before it the month with which its last one is compared."""
-ORDINARY: Final = 6
-SLOW: Final = {0: 14, 1: 4, 12: 2}
-UNREADABLE_PHOTOS: Final = {0: 13, 1: 3, 12: 1}
-"""How many cases go wrong. The keys say how many months before the last one they are filed."""
-
 DEPARTMENT: Final = "civil-affairs"
-PERMIT, CARD = "residence-permit", "elderly-card"
-SLOW_DAYS: Final = 9
 PHOTO: Final = "photo"
+_CLIENTS: Final = {"web": "web", "app": "app-pages", "kiosk": "kiosk", "hall": "hall"}
 _PART: Final = "000000000000-0000000000000000"
 
 # the relay has not published these events yet, since the transaction that adds them is still open
@@ -69,104 +63,112 @@ class Person:
     name: str
     id_number: str
 
-    @property
-    def actor(self) -> Actor:
-        return Actor(self.account, "web", acr=2)
+    def on(self, channel: str) -> Actor:
+        return Actor(self.account, _CLIENTS[channel], channel, acr=2)
 
 
 @dataclass(frozen=True, slots=True)
 class Staff:
-    """Who works on the invented cases."""
+    """Who works on the invented cases. `officers` has one for each department."""
 
     clerk: Actor
+    officers: Mapping[str, Actor]
+
+
+@dataclass(frozen=True, slots=True)
+class SampleCase:
+    """`documents` are those that the applicant shows at a counter."""
+
+    number: str
+    person: Person
     officer: Actor
+    documents: list[str]
 
 
-class Year:
-    """The cases of a year. `last` is the first day of its last month, in which things go wrong."""
+class Casework:
+    """What the people in a story can do. They do it at the time that the story has yielded last."""
 
-    def __init__(
-        self, tx: Transaction, people: Sequence[Person], staff: Staff, last: date, save_file: SaveFile
-    ) -> None:
+    def __init__(self, tx: Transaction, people: Sequence[Person], staff: Staff, save_file: SaveFile) -> None:
+        self.staff = staff
+        self.catalogue = tx.catalogue
         self._tx = tx
-        self._staff = staff
-        self._last = last
+        self._people = list(people)
         self._save_file = save_file
         self._numbers: list[str] = []
-        # nobody applies for the same thing twice
-        self._people = {item: iter(people) for item in (PERMIT, CARD)}
+        self._applications: set[tuple[Person, str]] = set()
 
-    def play(self) -> list[str]:
+    def play(self, stories: Iterable[Story]) -> list[str]:
         """Let everything happen in its order, and return the numbers of the cases."""
         tie_breaker = count()
-        stories = [story for ago in reversed(range(MONTHS)) for story in self._month(ago)]
         coming = [(next(story), next(tie_breaker), story) for story in stories]
         heapq.heapify(coming)
+        start = coming[0][0]
         while coming:
-            _, _, story = heapq.heappop(coming)
+            now, _, story = heapq.heappop(coming)
+            self._tx = replace(self._tx, now=now)
             if (then := next(story, None)) is not None:
                 heapq.heappush(coming, (then, next(tie_breaker), story))
-        self._date_events()
+        self._date_events(start)
         return self._numbers
 
-    def _month(self, ago: int) -> Iterator[Story]:
-        month = event_history.after(self._last, -ago)
-        for n in range(ORDINARY):
-            yield self._approved((PERMIT, CARD)[n % 2], add_days(WEEKDAYS, month, n), 1)
-        for n in range(SLOW.get(ago, 0)):
-            yield self._approved(PERMIT, add_days(WEEKDAYS, month, n % 10), SLOW_DAYS)
-        for n in range(UNREADABLE_PHOTOS.get(ago, 0)):
-            yield self._withdrawn(add_days(WEEKDAYS, month, n % 10))
-
-    def _approved(self, item: str, day: date, days: int) -> Story:
-        """Somebody applies online and shows the originals at a counter. After some days the application is approved."""
-        yield _at(day, 9)
-        number = self._file(item, next(self._people[item]), _at(day, 9))
-        yield _at(day, 14)
-        documents = self._tx.catalogue.get(item).description["documents"]
-        seen = [each["code"] for each in documents if each["required"] and each["source"] == "applicant"]
-        self._act(self._staff.clerk, _at(day, 14), number, "accept", details={"seen": seen})
-        decided_on = day + timedelta(days=days)
-        yield _at(decided_on, 16)
-        self._act(self._staff.officer, _at(decided_on, 16), number, "approve")
-        fetched_on = add_days(WEEKDAYS, decided_on, 2)
-        yield _at(fetched_on, 15)
-        self._act(self._staff.clerk, _at(fetched_on, 15), number, "deliver", details={"way": "counter"})
-
-    def _withdrawn(self, day: date) -> Story:
-        """Somebody sends a photo that nobody can recognise. They are asked for another one, and withdraw."""
-        yield _at(day, 10)
-        person = next(self._people[CARD])
-        number = self._file(CARD, person, _at(day, 10))
-        self._hand_in_photo(number, person, _at(day, 10))
-        asked_on = add_days(WEEKDAYS, day, 1)
-        yield _at(asked_on, 11)
-        missing = [{"document": PHOTO, "reason": UNREADABLE}]
-        self._act(self._staff.officer, _at(asked_on, 11), number, "request_correction", details={"missing": missing})
-        withdrawn_on = add_days(WEEKDAYS, asked_on, 3)
-        yield _at(withdrawn_on, 20)
-        self._act(person.actor, _at(withdrawn_on, 20), number, "withdraw")
-
-    def _file(self, item: str, person: Person, at: datetime) -> str:
-        tx = replace(self._tx, actor=person.actor, now=at)
-        example = tx.catalogue.get(item).description["example"]
-        known = {"full_name": person.name, "id_number": person.id_number, "birth_date": _born(person.id_number)}
-        form = example | {name: answer for name, answer in known.items() if name in example}
-        filing = application_checks.prepare_filing(tx.catalogue, person.actor, Application(item, form), tx.places)
-        number = str(submission.submit_case(tx, filing)["number"])
+    def file(self, code: str, channel: str, forgotten: Sequence[str] = ()) -> SampleCase:
+        """At the counter, the applicant shows the documents that they have not `forgotten`."""
+        person = self._choose_applicant(code)
+        item = self.catalogue.get(code)
+        own = [document.code for document in item.documents if document.is_required and document.source == "applicant"]
+        documents = [document for document in own if document not in forgotten]
+        actor = person.on(channel)
+        application = Application(code, self._fill_in(item.description["example"], person))
+        if channel == "hall":
+            actor = replace(actor, act=self.staff.clerk.subject, hall=self.staff.clerk.hall, acr=IN_PERSON)
+            application = replace(application, seen=documents)
+        filing = application_checks.prepare_filing(self.catalogue, actor, application, self._tx.places)
+        number = str(submission.submit_case(replace(self._tx, actor=actor), filing)["number"])
         self._numbers.append(number)
-        return number
+        return SampleCase(number, person, self.staff.officers[item.department], documents)
 
-    def _act(self, actor: Actor, at: datetime, number: str, action: str, **kwargs: Any) -> None:
-        case_actions.act_on_case(replace(self._tx, actor=actor, now=at), number, action, **kwargs)
+    def _fill_in(self, example: Mapping[str, object], person: Person) -> dict[str, object]:
+        today = day_of(self._tx.now)
+        known = {
+            **dict.fromkeys(("full_name", "operator_name", "insured_name"), person.name),
+            "id_number": person.id_number,
+            "birth_date": _born(person.id_number),
+            "trade_name": f"广安区{person.name}面馆",
+            "treated_on": str(today - timedelta(days=20)),
+            "discharged_on": str(today - timedelta(days=14)),
+            "invoice_number": f"{len(self._numbers):010}",
+        }
+        return {name: known.get(name, answer) for name, answer in example.items() if name != "remark"}
 
-    def _hand_in_photo(self, number: str, person: Person, at: datetime) -> None:
+    def _choose_applicant(self, item: str) -> Person:
+        """People take turns, and nobody applies for the same thing twice."""
+        person = next(person for person in self._people if (person, item) not in self._applications)
+        self._applications.add((person, item))
+        self._people.remove(person)
+        self._people.append(person)
+        return person
+
+    def act(self, actor: Actor, case: SampleCase, action: str, note: str | None = None, **details: object) -> None:
+        case_actions.act_on_case(replace(self._tx, actor=actor), case.number, action, note=note, details=details)
+
+    def run_clock(self, case: SampleCase) -> None:
+        """Do what the platform's timer would have done by now."""
+        _, data = lock_with_clock(self._tx.session, case.number)
+        due = Due(key=case.number, due_at=self._tx.now, data=data or {})
+        deadline_timers.pass_time(self._tx, due)
+
+    def rate(self, case: SampleCase, score: int, channel: str) -> None:
+        """Enter a rating into the history, where its event would date it today. `sample_ratings` then gives it."""
+        locked, _ = lock_with_clock(self._tx.session, case.number)
+        enter_rating(self._tx, locked, score, channel)
+
+    def hand_in_blurred_photo(self, case: SampleCase, channel: str) -> None:
         picture = _blurred()
         file = Attachment(
             id=str(uuid.uuid4()),
-            applicant=person.account,
+            applicant=case.person.account,
             draft=None,
-            number=number,
+            number=case.number,
             document=PHOTO,
             name="photo.jpg",
             length=len(picture),
@@ -176,25 +178,21 @@ class Year:
             fault=None,
             media_type="image/jpeg",
             sha256=sha256(picture).hexdigest(),
-            channel=person.actor.channel,
-            created_at=at,
-            expires_at=at,
+            channel=channel,
+            created_at=self._tx.now,
+            expires_at=self._tx.now,
         )
         store.insert(self._tx.session, self._tx.ciphers.files, file)
         self._save_file(file.id, _PART, picture)
 
-    def _date_events(self) -> None:
+    def _date_events(self, start: datetime) -> None:
         """Move the times of the invented events into the past, since the statistics count events by their time."""
         session = self._tx.session
-        for month in event_history.months(event_history.after(self._last, 1 - MONTHS), self._last):
+        for month in event_history.months(day_of(start), day_of(self._tx.now)):
             if not session.execute(_HAS_TABLE, {"name": event_history.partition(month)}).scalar_one():
                 for statement in event_history.make_partition(month):
                     session.execute(text(statement))
         session.execute(_DATE_EVENTS, {"numbers": self._numbers})
-
-
-def _at(day: date, hour: int) -> datetime:
-    return start_of(day) + timedelta(hours=hour)
 
 
 def _born(id_number: str) -> str:

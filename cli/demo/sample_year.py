@@ -1,16 +1,17 @@
-"""Creates a year of sample data (invented applications and messages) on the running platform, and counts them, for
+"""Creates a year of sample data (invented cases, ratings and messages) on the running platform, and counts them, for
 `onehall demo year`.
 
-With this data, people can try the page that shows a department what to improve. In the last month, three things go
-wrong. If the command was interrupted, running it again adds what is missing.
+Each step is one transaction, and is skipped if its data is there. So after an interruption, running the command again
+adds what is missing.
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import date
+from functools import cache
 from typing import Final
 
 import click
@@ -25,28 +26,39 @@ from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
 from chassis.util import clock
 from cli.commands.legacy_import import cases_transaction
-from cli.common.identity_context import call_directly, explaining_key_errors, identity_call
-from cli.common.settings_and_databases import cases_database, operator_settings
-from cli.demo import sample_messages
-from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
+from cli.common.i18n import current_language
+from cli.common.identity_context import call_directly, explaining_key_errors, identity_call, vault
+from cli.common.settings_and_databases import database_of, operator_settings
+from cli.demo import department_programs, sample_messages, sample_ratings
+from cli.demo.sample_cases import Casework, Person, Staff
+from cli.demo.sample_stories import MONTHS, Year
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.id_numbers import with_check_digit
-from services.cases.catalogue import cache
+from services.cases.catalogue import cache as catalogues
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import aggregation
+from services.identity.core import store as identity_store
 from services.identity.core.assurance import TAKE_OVER
+from services.identity.core.transaction import Transaction as IdentityTransaction
+from services.identity.demo import ACCOUNTS, CLIENT_SECRET
 from services.identity.people.persons.account_provisioning import find_or_open
 from services.identity.people.persons.id_documents import read_card
 from services.identity.people.staff.queries import find
+from services.notify.domain import DEFAULT_CHANNELS, INBOX
+from services.notify.preferences import commands as preferences
+from services.notify.preferences.topics import ACTION, PROGRESS
+from services.notify.settings import DEFAULT_ZONE
 from services.rating.settings import RatingSettings
 from services.rating.topics.nightly_job import group_month
 from services.rating.transaction import Transaction as RatingTransaction
 
 _SURNAMES: Final = "王李张刘陈杨赵黄周吴"
 _GIVEN: Final = ("秀英", "国强", "丽华", "建平", "晓燕", "志远", "玉兰")
-_COUNTED_SECONDS: Final = 60
+_OFFICERS: Final = ("officer", "officer2", "officer3", "officer4")
+_WAIT_SECONDS: Final = 120
 _IS_COUNTED: Final = text(
     """
     SELECT NOT EXISTS (SELECT FROM outbox WHERE position IS NULL)
@@ -54,58 +66,131 @@ _IS_COUNTED: Final = text(
     FROM counting_position AS f, findings_counted AS m
     """
 )
-
-
-_LAST_FILED: Final = text("SELECT max(submitted_at) FROM cases WHERE applicant = ANY (:accounts)")
+_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('demo year', 0))")
+_FIRST_FILED: Final = text("SELECT min(submitted_at) FROM cases WHERE applicant = ANY (:accounts)")
+_HAS_OTHER_CASES: Final = text("SELECT EXISTS (SELECT FROM cases WHERE applicant <> ALL (:accounts))")
 _FORGET_ISSUERS: Final = text("UPDATE results SET issuer_name = NULL WHERE holder = ANY (:accounts)")
 _HAVE_WRITTEN: Final = text("SELECT EXISTS (SELECT FROM matters WHERE kind = 'message' AND asker = ANY (:accounts))")
 
 
 def invent() -> None:
-    people, staff = _people()
+    with explaining_key_errors(), identity_call().transaction() as tx:
+        people = _open_accounts(tx)
+    _invent(people)
+
+
+def fill_unused() -> None:
+    """Prepare a new demo for its first visitor. Change nothing if it has other cases than invented ones."""
+    with explaining_key_errors(), identity_call().transaction() as tx:
+        people = _open_accounts(tx)
+        if _has_other_cases(people):
+            click.echo("This platform has cases already, so none were invented. `onehall demo year` adds them.")
+            # this also rolls the new accounts back
+            raise click.exceptions.Exit
+    _prepare_demo_accounts()
+    _invent(people)
+
+
+def _has_other_cases(people: list[Person]) -> bool:
+    with _database("cases").transaction() as session:
+        return bool(session.execute(_HAS_OTHER_CASES, {"accounts": [person.account for person in people]}).scalar_one())
+
+
+def _invent(people: list[Person]) -> None:
+    staff = _find_staff()
+    _use_inbox_only(people)
     last = _invent_cases(people, staff)
+    _invent_ratings(people, staff)
     _invent_messages(people, staff, last)
-    _wait_until_counted()
-    click.echo(f"Sign in as `supervisor`, and open {operator_settings().base_url}/work/mend")
+    _wait_for(_count_cases)
+    base = operator_settings().base_url
+    department_programs.read_events_about(base, CLIENT_SECRET, {person.account for person in people})
+    click.echo(f"Sign in as `supervisor`, and open {base}/work/mend")
 
 
-def _people() -> tuple[list[Person], Staff]:
+def _open_accounts(tx: IdentityTransaction) -> list[Person]:
     """Open accounts for the invented people, or find their existing accounts. Nobody can sign in to these accounts, and
     no living person has their ID numbers."""
     named = [
         (f"{surname}{given}", with_check_digit(f"11010118900102{n:03}"))
         for n, (surname, given) in enumerate((surname, given) for given in _GIVEN for surname in _SURNAMES)
     ]
-    with explaining_key_errors(), identity_call().transaction() as tx:
-        found = find_or_open(tx, [read_card(number, name) for name, number in named], TAKE_OVER)
-        clerk, officer = (find(tx.session, lambda: tx.keys.vault, username) for username in ("clerk", "officer"))
-    people = [
-        Person(each.subject, *name_and_number) for each, name_and_number in zip(found, named, strict=True) if each
-    ]
-    at_hall = Actor(clerk, "hall", "hall", ("clerk",), hall="civic-centre")
-    return people, Staff(at_hall, Actor(officer, "web", roles=("officer",), department=DEPARTMENT))
+    _lock(tx.session)
+    found = find_or_open(tx, [read_card(number, name) for name, number in named], TAKE_OVER)
+    return [Person(account.subject, *card) for account, card in zip(found, named, strict=True) if account]
+
+
+def _find_account(username: str) -> str:
+    with _database("identity").transaction() as session:
+        return find(session, vault, username)
+
+
+def _find_staff() -> Staff:
+    officers = {
+        account.department: Actor(
+            _find_account(account.username), "web", roles=account.roles, department=account.department
+        )
+        for account in ACCOUNTS
+        if account.username in _OFFICERS and account.department
+    }
+    return Staff(Actor(_find_account("clerk"), "hall", "hall", ("clerk",), hall="civic-centre"), officers)
+
+
+def _prepare_demo_accounts() -> None:
+    """Send their messages in the terminal's language, and text messages to `citizen`, unless they have chosen."""
+    citizen = _find_account("citizen")
+    with identity_call().transaction() as tx:
+        identity_store.set_default_language(tx.session, [account.username for account in ACCOUNTS], current_language())
+        locale = identity_store.list_locales(tx.session, [citizen]).get(citizen)
+    with _database("notify").transaction() as session:
+        current = preferences.get(session, citizen, DEFAULT_ZONE)
+        if locale and current["locale"] is None and "sms" in current["offered"]:
+            topics = {topic: [*DEFAULT_CHANNELS, "sms"] for topic in (ACTION, PROGRESS)}
+            chosen = {"locale": locale, "channels": list(DEFAULT_CHANNELS), "topics": topics}
+            preferences.save(session, citizen, chosen, DEFAULT_ZONE)
+
+
+def _use_inbox_only(people: list[Person]) -> None:
+    """Invented people have no address, so each email to them would fail."""
+    with _database("notify").transaction() as session:
+        for person in people:
+            preferences.save(session, person.account, {"locale": current_language(), "channels": [INBOX]}, DEFAULT_ZONE)
 
 
 def last_month(session: Session, people: list[Person]) -> date | None:
-    """Return the last month in which these people have applied for something."""
-    last = session.execute(_LAST_FILED, {"accounts": [person.account for person in people]}).scalar_one()
-    return None if last is None else day_of(last).replace(day=1)
+    """Return the last whole month of these people's year, or None if they have no cases."""
+    first = session.execute(_FIRST_FILED, {"accounts": [person.account for person in people]}).scalar_one()
+    return None if first is None else event_history.after(day_of(first).replace(day=1), MONTHS - 1)
 
 
 def _invent_cases(people: list[Person], staff: Staff) -> date:
-    """Invent the cases if there are none yet, and return their last month."""
-    database = cases_database()
-    catalogue = cache.published(database)
+    """Invent the cases if there are none yet, and return their last whole month."""
     files = settings.load(FileSettings)
     store = FileStore(files.files_url, files.files_options)
-    with database.transaction() as session:
-        if (last := last_month(session, people)) is None:
-            now = clock.now()
-            last = event_history.after(day_of(now).replace(day=1), -1)
-            Year(cases_transaction(session, catalogue, now), people, staff, last, store.write).play()
+    with _in_cases() as tx:
+        _lock(tx.session)
+        if (last := last_month(tx.session, people)) is None:
+            today = day_of(tx.now)
+            last = event_history.after(today.replace(day=1), -1)
+            Year(Casework(tx, people, staff, store.write), today).play()
             # this process has no directory, so `cases` names the authorities of these results (`issuer_backfill`)
-            session.execute(_FORGET_ISSUERS, {"accounts": [person.account for person in people]})
+            tx.session.execute(_FORGET_ISSUERS, {"accounts": [person.account for person in people]})
     return last
+
+
+def _invent_ratings(people: list[Person], staff: Staff) -> None:
+    with _in_cases() as cases:
+        ratings = sample_ratings.plan(cases, people)
+
+    def are_invited() -> bool:
+        with _database("rating").transaction() as session:
+            return sample_ratings.are_invited(session, ratings)
+
+    _wait_for(are_invited)
+    with _in_rating() as tx:
+        _lock(tx.session)
+        if not sample_ratings.have_rated(tx.session, people):
+            sample_ratings.give(tx, ratings, staff)
 
 
 def count(tx: Transaction) -> bool:
@@ -116,16 +201,9 @@ def count(tx: Transaction) -> bool:
     return bool(tx.session.execute(_IS_COUNTED).scalar_one())
 
 
-def _wait_until_counted() -> None:
-    """Wait until the platform has published the events of the invented cases, and count them for the statistics."""
-    database, deadline = cases_database(), time.monotonic() + _COUNTED_SECONDS
-    catalogue = cache.published(database)
-    while time.monotonic() < deadline:
-        with database.transaction() as session:
-            if count(cases_transaction(session, catalogue, clock.now())):
-                return
-        time.sleep(0.2)
-    raise click.ClickException("the platform does not count the cases. See `onehall status`")
+def _count_cases() -> bool:
+    with _in_cases() as tx:
+        return count(tx)
 
 
 def have_written(session: Session, people: list[Person]) -> bool:
@@ -137,17 +215,46 @@ def have_written(session: Session, people: list[Person]) -> bool:
 def _invent_messages(people: list[Person], staff: Staff, last: date) -> None:
     """Write the invented messages if there are none yet. Then group them by what they say, as the platform does at
     night."""
-    chosen = settings.load(RatingSettings)
-    calendars = published(chosen.calendar_file)
-    known = Places.of(places_file.read(chosen.places_file or places_file.SHIPPED_FILE))
-    database = Database(settings.database_url("rating"), pool_size=1)
-
-    @contextmanager
-    def transaction() -> Iterator[RatingTransaction]:
-        with database.transaction() as session:
-            yield RatingTransaction(session, SYSTEM, clock.now(), calendars, chosen, known)
-
-    with transaction() as tx:
+    with _in_rating() as tx:
+        _lock(tx.session)
         if not have_written(tx.session, people):
             sample_messages.write(tx, people, staff, last)
-    group_month(transaction, call_directly, last, day_of(clock.now()))
+    group_month(_in_rating, call_directly, last, day_of(clock.now()))
+
+
+def _wait_for(is_done: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + _WAIT_SECONDS
+    while not is_done():
+        if time.monotonic() > deadline:
+            raise click.ClickException("the platform does not count the cases. See `onehall status`")
+        time.sleep(0.2)
+
+
+def _lock(session: Session) -> None:
+    if not session.execute(_LOCK).scalar_one():
+        raise click.ClickException("another command is inventing the year already: wait for it")
+
+
+@cache
+def _database(service: str) -> Database:
+    return database_of(service)
+
+
+@cache
+def _load_catalogue() -> Catalogue:
+    return catalogues.published(_database("cases"))
+
+
+@contextmanager
+def _in_cases() -> Iterator[Transaction]:
+    catalogue = _load_catalogue()
+    with _database("cases").transaction() as session:
+        yield cases_transaction(session, catalogue, clock.now())
+
+
+@contextmanager
+def _in_rating() -> Iterator[RatingTransaction]:
+    chosen = settings.load(RatingSettings)
+    places = Places.of(places_file.read(chosen.places_file or places_file.SHIPPED_FILE))
+    with _database("rating").transaction() as session:
+        yield RatingTransaction(session, SYSTEM, clock.now(), published(chosen.calendar_file), chosen, places)

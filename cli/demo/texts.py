@@ -1,16 +1,14 @@
-"""What the people in the demo write to each other. The texts are Chinese, or English if the terminal's language is
-English."""
+"""What the people in the demo write to each other, in the language in which the command line speaks."""
 
 from __future__ import annotations
 
-import os
 from typing import Final
 
-_LANGUAGE: Final = next((os.environ[name] for name in ("LC_ALL", "LC_MESSAGES", "LANG") if os.environ.get(name)), "")
+from cli.common.i18n import ENGLISH, current_language
 
 
 def _localized(chinese: str, english: str) -> str:
-    return english if _LANGUAGE.startswith("en") else chinese
+    return english if current_language() == ENGLISH else chinese
 
 
 UNREADABLE: Final = _localized(
@@ -36,4 +34,45 @@ SORRY: Final = _localized(
 PUT_RIGHT: Final = _localized(
     "指示牌已经更正，每个窗口都有一份办事分工表。",
     "The sign is correct now, and every counter has a list of who does what.",
+)
+
+TOO_SHORT_A_STAY: Final = _localized(
+    "居住登记还不满半年，请满半年后再申请。",
+    "You registered your address less than six months ago. Please apply again after six months.",
+)
+HOME_VISIT: Final = _localized("我们将上门核实居住地址。", "We will visit you to confirm the address.")
+NO_PERMIT_NEEDED: Final = _localized(
+    "您的户口已迁入本市，不需要办理居住证。", "Your household is now registered in this city, so you need no permit."
+)
+BRING_PHOTO: Final = _localized("请补交一张近期照片。", "Please hand in a recent photo.")
+WELL_EXPLAINED: Final = _localized("工作人员很耐心，谢谢！", "The staff were very patient. Thank you!")
+
+PARKING: Final = (
+    _localized(
+        "大厅门口根本没有地方停车，转了三圈才找到位置。", "There is no parking at the hall. I drove round three times."
+    ),
+    _localized("开车来办事，车没处停，最后停到了两条街以外。", "I came by car, and parked two streets away."),
+    _localized("希望增加停车位，老人腿脚不好走不远。", "Please add parking spaces. Older people cannot walk far."),
+    _localized("停车场太小了，每次来都是满的。", "The car park is too small. It is always full."),
+    _localized("来办居住证，停车花的时间比办事还长。", "Parking took longer than my residence permit."),
+    _localized(
+        "停车位总被占着，能不能留几个给来办事的人？",
+        "The parking spaces are always taken. Could you keep some for visitors?",
+    ),
+    _localized("附近停车太贵，办个证要交二十块。", "Parking nearby is too expensive: 20 yuan for one visit."),
+    _localized(
+        "带着孩子来，停不了车，只好让家人在车里等。",
+        "I came with my child and found no parking, so my family waited in the car.",
+    ),
+    _localized(
+        "地下车库不开放，路边又不让停车。", "The underground car park is closed, and you may not stop in the street."
+    ),
+    _localized("停车难，建议和旁边商场商量一下。", "Parking is hard. Could you ask the shopping centre next door?"),
+    _localized("停车的地方连指示牌都没有，绕了半天。", "No sign leads to the car park, so I drove around for ages."),
+    _localized(
+        "残疾人车位被别的车停了，没人管。", "Somebody had parked in the disabled space, and nobody did anything."
+    ),
+)
+PASSED_ON: Final = _localized(
+    "谢谢您的意见，我们已经转给大厅的管理人员。", "Thank you. We have passed this on to the hall's manager."
 )

@@ -188,7 +188,10 @@ def run(platform: Platform) -> None:
     try:
         platform.up()
         print_line(f"{startup_summary(platform)}\n{translate('Ctrl-C stops it.')}")
-        watch(platform)
+        from cli.local.demo_activity import DemoActivity  # the first page does not wait for its libraries
+
+        with DemoActivity(platform):
+            watch(platform)
     except KeyboardInterrupt:
         print_line("stopping")
     finally:

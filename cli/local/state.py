@@ -63,6 +63,16 @@ class State:
         return self.folder / "seeded"
 
     @property
+    def filled(self) -> Path:
+        """An empty file. It exists if `make run` has invented the demo's cases, or has found somebody's own."""
+        return self.folder / "filled"
+
+    @property
+    def received_events(self) -> Path:
+        """The events that the demo's subscriber has received, one in each line."""
+        return self.folder / "received-events.jsonl"
+
+    @property
     def ports(self) -> Path:
         return self.folder / "ports.json"
 

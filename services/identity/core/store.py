@@ -137,6 +137,13 @@ def set_language(session: Session, subject: str, locale: str) -> None:
     session.execute(update(account).where(account.c.subject == subject).values(locale=locale, language_chosen=True))
 
 
+def set_default_language(session: Session, usernames: list[str], locale: str) -> None:
+    """Save the language of messages for those of these people who have chosen none."""
+    account = tables.accounts
+    undecided = update(account).where(account.c.username.in_(usernames), ~account.c.language_chosen)
+    session.execute(undecided.values(locale=locale))
+
+
 def set_large_text(session: Session, subject: str, *, is_large: bool) -> None:
     account = tables.accounts
     session.execute(update(account).where(account.c.subject == subject).values(large_text=is_large))

@@ -9,7 +9,8 @@ import pytest
 from sqlalchemy import text
 
 from cli.demo import sample_messages
-from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
+from cli.demo.sample_cases import DEPARTMENT, Casework, Person, Staff
+from cli.demo.sample_stories import Year
 from cli.demo.sample_year import count, have_written, last_month
 from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings, top_findings
@@ -17,6 +18,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.reports.findings import aggregation
 from services.cases.reports.findings.queries import get_findings
+from services.cases.rules.workflow.states import STATUSES
+from services.identity.demo import DEPARTMENTS
 from services.rating.topics import store as topic_store
 from services.rating.topics.grouping import group
 from services.rating.topics.queries import get_said
@@ -24,9 +27,10 @@ from tests.support.cases.transactions import transaction
 from tests.support.rating.transactions import rating_transaction
 
 LAST = date(2026, 3, 1)
-LATER = datetime(2026, 4, 1, 2, tzinfo=UTC)
+LATER = datetime(2026, 4, 30, 2, tzinfo=UTC)
 STAFF = Staff(
-    Actor("carol", "hall", "hall", ("clerk",)), Actor("dan", "web", roles=("officer",), department=DEPARTMENT)
+    Actor("carol", "hall", "hall", ("clerk",)),
+    {code: Actor(f"dan-{code}", "web", roles=("officer",), department=code) for code in DEPARTMENTS},
 )
 SUPERVISOR = Actor("sue", "web", roles=("officer", "supervisor"), department=DEPARTMENT)
 PEOPLE = [Person(str(uuid.uuid4()), f"王秀{n}", with_check_digit(f"11010118900103{n:03}")) for n in range(70)]
@@ -41,9 +45,8 @@ def session(cases_database):
     with cases_database.transaction() as session:
         start = session.execute(text("SELECT coalesce(max(position), 0) + 1000000 FROM outbox")).scalar_one()
         session.execute(text("UPDATE findings_counted SET position = :start, older = ''"), {"start": start})
-        numbers = Year(
-            transaction(session), PEOPLE, STAFF, LAST, lambda file, _, content: FILES.update({file: content})
-        ).play()
+        work = Casework(transaction(session), PEOPLE, STAFF, lambda file, _, content: FILES.update({file: content}))
+        numbers = Year(work, LATER.date()).play()
         session.execute(
             text(
                 "UPDATE outbox SET position = :start + place FROM (SELECT id, row_number() OVER (ORDER BY id) AS place"
@@ -82,7 +85,18 @@ def test_exactly_the_planted_problems_are_reported(session, rating_session):
         ("said-messages", "parking", 12, None, None),
     ]
     assert named("2026-02") == []
-    assert len(FILES) == 17
+    assert len(FILES) == 18
+
+
+def test_there_is_a_case_in_every_status_and_from_every_channel(session):
+    filed = text(
+        "SELECT cases.status, h.channel, updated_at FROM cases JOIN case_history AS h USING (number)"
+        " WHERE h.sequence = 1 AND applicant = ANY (:people)"
+    )
+    cases = session.execute(filed, {"people": [person.account for person in PEOPLE]}).all()
+    assert {case.status for case in cases} == set(STATUSES)
+    assert {case.channel for case in cases} == {"web", "app", "kiosk", "hall"}
+    assert max(case.updated_at for case in cases).date() < LATER.date()
 
 
 def test_an_interrupted_year_resumes_where_it_ended(session, rating_session):
@@ -102,7 +116,7 @@ def test_the_command_counts_what_the_platform_has_not_counted_yet(session):
 def test_event_timestamps_match_the_case_history(session):
     wrong = text(
         "SELECT count(*) FROM outbox JOIN case_history AS h ON h.number = subject AND h.sequence = outbox.sequence"
-        " WHERE h.at < '2026-04-01' AND outbox.created_at <> h.at AND subject IN"
+        " WHERE outbox.created_at <> h.at AND subject IN"
         " (SELECT number FROM cases WHERE applicant = ANY (:people))"
     )
     assert session.execute(wrong, {"people": [person.account for person in PEOPLE]}).scalar_one() == 0

@@ -1,0 +1,94 @@
+"""The ratings of the sample cases for `onehall demo year`: many good ones, and a bad one that is put right."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from itertools import cycle
+from typing import Final
+
+from sqlalchemy import text
+
+from chassis.db.database import Session
+from chassis.domain.responses.cases import CaseView
+from cli.demo import texts
+from cli.demo.sample_cases import Person, Staff
+from services.cases.core import store as cases
+from services.cases.core.transaction import Transaction as CasesTransaction
+from services.cases.core.views import case_view
+from services.rating.encounters.case_rating_commands import rate_case
+from services.rating.rectifications import commands as rectifications
+from services.rating.rectifications.store import find_of_opinion
+from services.rating.statistics.snapshots import make_snapshot
+from services.rating.transaction import Transaction
+
+BAD_SCORE: Final = 2
+
+_IN_HISTORY: Final = text(
+    """
+    SELECT h.number, h.at, h.channel, CAST(CAST(body AS jsonb) #>> '{data,score}' AS integer) AS score
+    FROM cases JOIN case_history AS h USING (number) JOIN outbox ON subject = h.number AND outbox.sequence = h.sequence
+    WHERE applicant = ANY (:accounts) AND h.event = 'case.rated' ORDER BY h.at, h.number
+    """
+)
+_LAST_APPROVED: Final = text(
+    "SELECT max(number) FROM cases WHERE applicant = ANY (:accounts) AND decision = 'approved'"
+)
+_KNOWN: Final = text("SELECT count(*) FROM ratings WHERE number = ANY (:numbers)")
+_HAVE_RATED: Final = text("SELECT EXISTS (SELECT FROM ratings WHERE applicant = ANY (:accounts) AND score IS NOT NULL)")
+
+
+@dataclass(frozen=True, slots=True)
+class Rating:
+    case: CaseView
+    person: Person
+    score: int
+    channel: str
+    at: datetime
+
+
+def plan(tx: CasesTransaction, people: Sequence[Person]) -> list[Rating]:
+    """Return the ratings that the histories of these people's cases name, and a bad one for the latest approval.
+
+    The bad one is of today, because `cases` dates each step of a rectification by the arrival of its event.
+    """
+    by_account = {person.account: person for person in people}
+    accounts = {"accounts": list(by_account)}
+    planned = {row.number: (row.score, row.channel, row.at) for row in tx.session.execute(_IN_HISTORY, accounts)}
+    planned.setdefault(tx.session.execute(_LAST_APPROVED, accounts).scalar_one(), (BAD_SCORE, "kiosk", tx.now))
+    return [
+        Rating(case_view(case, tx.catalogue), by_account[case.applicant], *planned[number])
+        for number, case in sorted(cases.load_cases(tx.session, planned).items())
+    ]
+
+
+def are_invited(session: Session, ratings: Sequence[Rating]) -> bool:
+    """Return whether `rating` has learnt that all these cases are closed."""
+    numbers = [rating.case["number"] for rating in ratings]
+    return bool(session.execute(_KNOWN, {"numbers": numbers}).scalar_one() == len(numbers))
+
+
+def have_rated(session: Session, people: Sequence[Person]) -> bool:
+    return bool(session.execute(_HAVE_RATED, {"accounts": [person.account for person in people]}).scalar_one())
+
+
+def give(tx: Transaction, ratings: Sequence[Rating], staff: Staff) -> None:
+    """Give the ratings, and publish their statistics, as the platform does at night."""
+    praise = cycle((texts.NO_QUEUE, None, None, texts.WELL_EXPLAINED, None))
+    for rating in ratings:
+        citizen = replace(tx, actor=rating.person.on(rating.channel), now=rating.at)
+        if rating.score == BAD_SCORE:
+            rate_case(citizen, rating.case, rating.score, texts.SENT_AROUND)
+            officer = replace(citizen, actor=staff.officers[rating.case["department"]])
+            _put_right(citizen, officer, rating.case["number"])
+        else:
+            rate_case(citizen, rating.case, rating.score, next(praise) if rating.score == 5 else None)
+    make_snapshot(tx)
+
+
+def _put_right(citizen: Transaction, officer: Transaction, number: str) -> None:
+    rectification = find_of_opinion(officer.session, number, is_open=True)
+    for action, note in (("verify", None), ("answer", texts.SORRY), ("settle", texts.PUT_RIGHT)):
+        rectifications.act(officer, rectification, action, note, None)
+    rectifications.act(citizen, rectification, "satisfied", None, None)
