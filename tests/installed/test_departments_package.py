@@ -49,7 +49,7 @@ def test_its_source_distribution_builds_a_wheel(tmp_path):
 
 def test_the_guides_example_calls_the_api_and_type_checks(environment, platform, people, tmp_path):
     number = people.file().json()["number"]
-    guide = (ROOT / "docs/integrate/events-python.md").read_text()
+    guide = (ROOT / "docs/integrate/api/clients.md").read_text()
     sample = re.findall(r"```python\n(.*?)```", guide.partition("## Call the API")[2], re.DOTALL)[0]
     script = tmp_path / "program.py"
     script.write_text(sample.replace("https://hall.example", platform.environment["ONEHALL_BASE_URL"]))

@@ -28,7 +28,7 @@ from tests.support.servers.processes import SLOW
 
 pytestmark = pytest.mark.long
 
-GUIDE = ROOT / "docs/integrate/events-python.md"
+GUIDE = ROOT / "docs/integrate/api/clients.md"
 
 
 def run(folder: Path, *command: str, **more: str) -> str:

@@ -81,7 +81,7 @@ def numbers_in(text: str) -> set[int]:
 
 
 def test_the_guide_has_the_limits_of_the_code() -> None:
-    guide = (ROOT / "docs/integrate/README.md").read_text()
+    guide = (ROOT / "docs/integrate/api/limits.md").read_text()
     table = dict(re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", guide, re.MULTILINE))
     expected = {row: {each.burst if isinstance(each, Rule) else each for each in ROWS[row]} for row in ROWS}
     assert input_limits.MAX_DEPTH == validation.MAX_DEPTH

@@ -92,7 +92,7 @@ def test_the_values_of_an_enum_have_one_type() -> None:
 
 
 def test_the_guides_generator_settings_make_every_response_readable() -> None:
-    guide = (ROOT / "docs/integrate/events-python.md").read_text()
+    guide = (ROOT / "docs/integrate/api/clients.md").read_text()
     overridden = re.findall(r'^  "?([\w*/+-]+)"?: application/octet-stream$', guide, re.MULTILINE)
     readable = {"application/json", "application/problem+json", "application/octet-stream", "text/csv", *overridden}
     for method, path, operation in api_operations():
