@@ -93,7 +93,9 @@ def read_events_about(base: str, secret: str, applicants: Collection[str]) -> No
     def is_theirs(delivery: Delivery) -> bool:
         return getattr(Envelope.from_json(delivery.body).data, "applicant", None) in applicants
 
-    _read_all(base, secret, is_theirs)
+    # only a platform on this machine has the variable
+    if BROKER_VARIABLE in os.environ:
+        _read_all(base, secret, is_theirs)
 
 
 def _read_all(base: str, secret: str, is_wanted: Callable[[Delivery], bool]) -> dict[str, int]:

@@ -11,7 +11,7 @@ import io
 import uuid
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import cache
 from hashlib import sha256
 from itertools import count
@@ -28,11 +28,14 @@ from services.cases.casework import case_actions
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.core.handling import deadline_timers
 from services.cases.core.locking_and_history import lock_with_clock
+from services.cases.core.store import save_change
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store
 from services.cases.documents.attachments.domain import Attachment
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
+from services.cases.rules.workflow import call_tasks, states, undelivered_request_hold
+from services.cases.rules.workflow.case import Change
 
 DEPARTMENT: Final = "civil-affairs"
 PHOTO: Final = "photo"
@@ -128,15 +131,12 @@ class Casework:
         return SampleCase(number, person, self.staff.officers[item.department], documents)
 
     def _fill_in(self, example: Mapping[str, object], person: Person) -> dict[str, object]:
-        today = day_of(self._tx.now)
         known = {
-            **dict.fromkeys(("full_name", "operator_name", "insured_name"), person.name),
+            "full_name": person.name,
+            "operator_name": person.name,
             "id_number": person.id_number,
             "birth_date": _born(person.id_number),
             "trade_name": f"广安区{person.name}面馆",
-            "treated_on": str(today - timedelta(days=20)),
-            "discharged_on": str(today - timedelta(days=14)),
-            "invoice_number": f"{len(self._numbers):010}",
         }
         return {name: known.get(name, answer) for name, answer in example.items() if name != "remark"}
 
@@ -150,6 +150,16 @@ class Casework:
 
     def act(self, actor: Actor, case: SampleCase, action: str, note: str | None = None, **details: object) -> None:
         case_actions.act_on_case(replace(self._tx, actor=actor), case.number, action, note=note, details=details)
+
+    def inform(self, case: SampleCase) -> None:
+        """Save that the applicant knows of the decision or the request. Invented people never read their inbox, so
+        staff would otherwise be asked to phone them."""
+        before, _ = lock_with_clock(self._tx.session, case.number)
+        if before.status in states.AWAITING:
+            after = replace(before, reach=undelivered_request_hold.INFORMED)
+        else:
+            after = replace(before, call_task=call_tasks.DONE)
+        save_change(self._tx.session, Change(after, (), case.officer, before=before))
 
     def run_clock(self, case: SampleCase) -> None:
         """Do what the platform's timer would have done by now."""

@@ -7,7 +7,7 @@ on the tour stands out.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from datetime import date, datetime, timedelta
 from itertools import cycle
 from typing import Final
@@ -30,9 +30,9 @@ SLOW_DAYS: Final = 9
 
 PERMIT: Final = "residence-permit"
 CARD: Final = "elderly-card"
-IMPORTED: Final = "g511603-e98bae66bc0d"
-"""A service of another district, from `guides.csv`. Demos of early releases lack it."""
-OTHER_ITEMS: Final = ("sole-trader", "medical-reimbursement", IMPORTED)
+IMPORTED: Final = ("g511602-94b24f74dc39", "g511603-e98bae66bc0d")
+"""Services of two districts, from `guides.csv`. Demos of early releases lack them."""
+OTHER_ITEMS: Final = ("sole-trader", *IMPORTED)
 """One for each other department."""
 
 _BLURRED: Final = [{"document": PHOTO, "reason": UNREADABLE}]
@@ -64,16 +64,16 @@ class Year:
             yield self._withdrawn(add_days(WEEKDAYS, month, n % 10))
         for n in range(OF_OTHER_ITEMS.get(ago, 0)):
             for item in self._other_items:
-                yield self._approved(item, add_days(WEEKDAYS, month, 1 + 2 * n), 0)
+                yield self._approved(item, add_days(WEEKDAYS, month, 1 + 2 * n), 1)
 
     def _last_days(self) -> Iterator[Story]:
         yield self._lapsed(self._days_ago(18))
         for days in range(4, 9):
-            yield self._approved((PERMIT, CARD)[days % 2], self._days_ago(days), 0)
-        yield self._reviewed(self._days_ago(9), "claim")
-        yield self._reviewed(self._days_ago(6), "refuse", texts.TOO_SHORT_A_STAY)
+            yield self._approved((PERMIT, CARD)[days % 2], self._days_ago(days), 1)
+        yield self._reviewed(self._days_ago(5), "claim")
+        yield self._decided(self._days_ago(6), "refuse", texts.TOO_SHORT_A_STAY)
         yield self._reviewed(self._days_ago(4), "suspend", texts.HOME_VISIT, reason="inspection")
-        yield self._reviewed(self._days_ago(3), "approve", texts.PERMIT_READY)
+        yield self._decided(self._days_ago(3), "approve", texts.PERMIT_READY)
         yield self._not_accepted(self._days_ago(5))
         yield self._photo_follows(self._days_ago(2))
         yield self._photo_requested(self._days_ago(1))
@@ -86,7 +86,7 @@ class Year:
 
     def _choose_channel(self, item: str) -> str:
         # an imported service cannot be filed without its documents, and our people have only paper
-        return "hall" if item == IMPORTED else next(self._channels)
+        return "hall" if item in IMPORTED else next(self._channels)
 
     def _approved(self, item: str, day: date, days: int) -> Story:
         """Somebody applies, and shows the originals at a counter. They fetch the result, and rate the service."""
@@ -120,7 +120,9 @@ class Year:
         yield _at(day, 17)
         self._work.file(item, self._choose_channel(item))
 
-    def _reviewed(self, day: date, action: str, note: str | None = None, **details: object) -> Story:
+    def _reviewed(
+        self, day: date, action: str, note: str | None = None, **details: object
+    ) -> Generator[datetime, None, SampleCase]:
         """An application for a permit is accepted, and on the next day the officer does `action`."""
         yield _at(day, 10)
         case = self._work.file(PERMIT, self._choose_channel(PERMIT))
@@ -128,12 +130,18 @@ class Year:
         self._work.act(self._clerk, case, "accept", seen=case.documents)
         yield _at(add_days(WEEKDAYS, day, 1), 10)
         self._work.act(case.officer, case, action, note, **details)
+        return case
+
+    def _decided(self, day: date, action: str, note: str) -> Story:
+        case = yield from self._reviewed(day, action, note)
+        self._work.inform(case)
 
     def _not_accepted(self, day: date) -> Story:
         yield _at(day, 11)
         case = self._work.file(PERMIT, "kiosk")
         yield _at(day, 15)
         self._work.act(case.officer, case, "not_accept", texts.NO_PERMIT_NEEDED)
+        self._work.inform(case)
 
     def _photo_requested(self, day: date) -> Story:
         yield _at(day, 9)
@@ -141,6 +149,7 @@ class Year:
         self._work.hand_in_blurred_photo(case, "app")
         yield _at(day, 16)
         self._work.act(case.officer, case, "request_correction", missing=_BLURRED)
+        self._work.inform(case)
 
     def _photo_follows(self, day: date) -> Story:
         yield _at(day, 10)

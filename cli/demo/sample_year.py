@@ -38,6 +38,7 @@ from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue import cache as catalogues
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.core.handling.assignable_officers import save_own_name
 from services.cases.core.transaction import Transaction
 from services.cases.reports.findings import aggregation
 from services.identity.core import store as identity_store
@@ -57,7 +58,9 @@ from services.rating.transaction import Transaction as RatingTransaction
 
 _SURNAMES: Final = "王李张刘陈杨赵黄周吴"
 _GIVEN: Final = ("秀英", "国强", "丽华", "建平", "晓燕", "志远", "玉兰")
-_OFFICERS: Final = ("officer", "officer2", "officer3", "officer4")
+_OFFICERS: Final = {
+    str(account.department): account for account in ACCOUNTS if account.roles == ("officer",) and not account.hall
+}
 _WAIT_SECONDS: Final = 120
 _IS_COUNTED: Final = text(
     """
@@ -127,11 +130,8 @@ def _find_account(username: str) -> str:
 
 def _find_staff() -> Staff:
     officers = {
-        account.department: Actor(
-            _find_account(account.username), "web", roles=account.roles, department=account.department
-        )
-        for account in ACCOUNTS
-        if account.username in _OFFICERS and account.department
+        department: Actor(_find_account(account.username), "web", roles=account.roles, department=department)
+        for department, account in _OFFICERS.items()
     }
     return Staff(Actor(_find_account("clerk"), "hall", "hall", ("clerk",), hall="civic-centre"), officers)
 
@@ -173,6 +173,8 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
             today = day_of(tx.now)
             last = event_history.after(today.replace(day=1), -1)
             Year(Casework(tx, people, staff, store.write), today).play()
+            for department, officer in staff.officers.items():
+                save_own_name(tx.acting_as(officer), _OFFICERS[department].name)
             # this process has no directory, so `cases` names the authorities of these results (`issuer_backfill`)
             tx.session.execute(_FORGET_ISSUERS, {"accounts": [person.account for person in people]})
     return last

@@ -10,6 +10,7 @@ import click
 from chassis.config import demo_mode
 from chassis.config.settings import database_url
 from chassis.db.database import Database
+from cli.common.i18n import current_language
 from cli.common.identity_context import identity_call
 from cli.common.settings_and_databases import OperatorSettings
 from cli.demo.guides import seed_guides
@@ -20,7 +21,8 @@ from services.cases.documents.evidence_sources.demo import seed_registers
 from services.cases.integrations.subscriptions import commands as subscriptions
 from services.identity import commands
 from services.identity.core.accounts.domain import DemoDataInProduction
-from services.identity.demo import DEPARTMENTS
+from services.identity.core.store import set_default_language
+from services.identity.demo import COMPANY_OWNER, DEPARTMENTS
 
 
 def create(settings: OperatorSettings) -> None:
@@ -38,6 +40,9 @@ def create(settings: OperatorSettings) -> None:
         from cli.demo.paper_forms import seed_paper_forms  # only a new demo needs the reader and the review
 
         seed_paper_forms(database)
+        with identity_call().transaction() as tx:
+            # the emails about the company and the offer leave as soon as the platform runs
+            set_default_language(tx.session, [COMPANY_OWNER], current_language())
     seed_offer(database)
     with database.transaction() as session:
         for department in DEPARTMENTS:
