@@ -35,6 +35,8 @@ TASKS = {
         "run": Entry(LOCAL, "Start the platform in this terminal."),
         "status": Entry(LOCAL, "Show each process, its port and its health."),
         "restart": Entry(LOCAL, "Restart the process NAME with all its replicas."),
+        "stop": Entry(LOCAL, "Stop the process NAME, to try an outage."),
+        "start": Entry(LOCAL, "Start the stopped process NAME."),
         "down": Entry(LOCAL, "Stop the platform and all its processes."),
         "backup": Entry(LOCAL, "Copy the running platform into a new folder."),
         "restore": Entry(LOCAL, "Replace this platform's data by a backup."),

@@ -12,6 +12,7 @@ from typing import Final
 
 VARIABLE: Final = "ONEHALL_DEMO"
 LIBRARY_VARIABLE: Final = "ONEHALL_DEMO_LIBRARY_URL"
+MESSAGES_VARIABLE: Final = "ONEHALL_DEMO_MESSAGES_URL"
 ON: Final = ("on", "true", "yes", "1")
 OFF: Final = ("off", "false", "no", "0")
 PASSWORD: Final = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
@@ -22,6 +23,11 @@ def is_demo(environment: Mapping[str, str] | None = None) -> bool:
     """Return whether the platform with these variables is the demo. The default is the environment of this process."""
     values = os.environ if environment is None else environment
     return values.get("ONEHALL_ENVIRONMENT") != "production" and values.get(VARIABLE, "").strip().lower() not in OFF
+
+
+def get_messages_url() -> str | None:
+    """Return the URL of the page with the demo's emails and text messages, which only `cli.local` serves."""
+    return os.environ.get(MESSAGES_VARIABLE) if is_demo() else None
 
 
 def get_library_url() -> str | None:

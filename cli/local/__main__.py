@@ -166,17 +166,45 @@ def restart(platform: Platform, name: str) -> None:
 
     `onehall status` shows the names. The other processes keep running. This returns when NAME is ready.
     """
+    process = _require_process(platform, name)
+    platform.restart(process)
+    print_line(translate("{name} is running again").format(name=process))
+
+
+@_of_platform
+@click.argument("name")
+def stop(platform: Platform, name: str) -> None:
+    """Stop the process NAME, to try an outage.
+
+    `onehall status` shows the names. The other processes keep running; `onehall down` stops them all.
+    """
+    process = _require_process(platform, name)
+    platform.stop(process)
+    print_line(translate("{name} is stopped; `onehall start {name}` starts it").format(name=process))
+
+
+@_of_platform
+@click.argument("name")
+def start(platform: Platform, name: str) -> None:
+    """Start the stopped process NAME.
+
+    This returns when NAME is ready. `onehall up` starts the whole platform.
+    """
+    process = _require_process(platform, name)
+    platform.start(process)
+    print_line(translate("{name} is running").format(name=process))
+
+
+def _require_process(platform: Platform, name: str) -> str:
+    """Return the process of the running platform that has this name, or a replica of this name."""
     if not platform.is_running():
         raise Failure("not running; `make up` or `onehall up` starts it")
-    process = process_of(name)
-    try:
-        platform.restart(process)
-    except LookupError:
-        known = list(dict.fromkeys(program.process for program in platform.programs))
-        if meant := find_meant(name, known):
-            raise Failure("there is no process {name}; did you mean {meant}?", name=name, meant=meant) from None
-        raise Failure("there is no process {name}; choose one of: {known}", name=name, known=", ".join(known)) from None
-    print_line(translate("{name} is running again").format(name=process))
+    known = list(dict.fromkeys(program.process for program in platform.programs))
+    if (process := process_of(name)) in known:
+        return process
+    if meant := find_meant(name, known):
+        raise Failure("there is no process {name}; did you mean {meant}?", name=name, meant=meant)
+    raise Failure("there is no process {name}; choose one of: {known}", name=name, known=", ".join(known))
 
 
 @_of_platform
@@ -274,7 +302,7 @@ def restore(platform: Platform, folder: Path) -> None:
 
 
 main = click.Group(
-    "cli.local", {str(each.name): each for each in (run, up, down, status, restart, demo, backup, restore)}
+    "cli.local", {str(each.name): each for each in (run, up, down, status, restart, stop, start, demo, backup, restore)}
 )
 
 if __name__ == "__main__":

@@ -198,6 +198,7 @@ def _of_demo(ports: Mapping[str, int]) -> dict[str, str]:
         # the URL of 浙里办 and 企业微信 on this machine, which `onehall demo play` connects
         "ONEHALL_DEMO_LOGINS_URL": f"http://{HOST}:{ports['logins']}",
         "ONEHALL_DEMO_LIBRARY_URL": f"http://{HOST}:{ports['library']}",
+        "ONEHALL_DEMO_MESSAGES_URL": f"http://{HOST}:{ports['messages']}",
         "ONEHALL_EVIDENCE_SECRETS": evidence_registries.SECRETS,
     }
 

@@ -120,7 +120,7 @@ class Platform:
     @cached_property
     def _declared(self) -> list[Program]:
         self.state.create()
-        return all_programs(self.state, self.ports, self.replicas, self._given)
+        return all_programs(self.state, self.ports, self.replicas, self._given, is_demo=self.is_demo)
 
     @property
     def _supervisor(self) -> Supervisor:

@@ -31,6 +31,7 @@ SLOTS = {
     "seals": 16,
     "logins": 17,
     "library": 18,
+    "messages": 19,
 }
 """A number for each server that the platform starts but that is not one of its own processes. Its port is calculated
 from this number and the gateway's port (`contracts.topology.port`). The platform's own processes have such numbers in

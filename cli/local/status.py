@@ -50,6 +50,8 @@ def startup_summary(platform: Platform) -> str:
     }
     if library := platform.environment.get("ONEHALL_DEMO_LIBRARY_URL"):
         lines["Second site"] = translate("{url}/  (the city library, with single sign-on)").format(url=library)
+    if messages := platform.environment.get("ONEHALL_DEMO_MESSAGES_URL"):
+        lines["Sent messages"] = f"{messages}/"
     if any(program.name == "prometheus" for program in platform.programs):
         lines["Alerts"] = monitoring.alerts_url(platform.ports["prometheus"])
     names = {name: translate(name) for name in lines}
@@ -62,7 +64,9 @@ def startup_summary(platform: Platform) -> str:
 
 def _of_demo(platform: Platform) -> str:
     demo = translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
-    return f"{demo}\n{for_departments(platform)}{for_case_systems()}"
+    # it comes last, because the first lines have scrolled out of a small terminal
+    tour = translate("New here? Take the tour: {base}/tour").format(base=platform.environment["ONEHALL_BASE_URL"])
+    return f"{demo}\n{for_departments(platform)}{for_case_systems()}\n{tour}\n"
 
 
 def _for_operators(platform: Platform) -> str:

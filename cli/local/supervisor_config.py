@@ -69,7 +69,9 @@ class Program:
         return replace(self, environment=needed | dict(self.environment))
 
 
-def all_programs(state: State, ports: Mapping[str, int], replicas: int, given: Mapping[str, str]) -> list[Program]:
+def all_programs(
+    state: State, ports: Mapping[str, int], replicas: int, given: Mapping[str, str], *, is_demo: bool = False
+) -> list[Program]:
     has_seals = given.get("ONEHALL_SEAL_URL") != ""
     # the Platform page must know which processes to expect, and their ports
     of_gateway = {"ONEHALL_STATE": str(state.folder), topology.HAS_SEALS: "true" if has_seals else ""}
@@ -80,7 +82,7 @@ def all_programs(state: State, ports: Mapping[str, int], replicas: int, given: M
         if not process.is_optional or has_seals
         for replica in range(replicas if stage_of(process) == SERVICES else 1)
     ]
-    return [*_servers(state, ports, given), *ours]
+    return [*_servers(state, ports, given, is_demo=is_demo), *ours]
 
 
 def stage_of(process: Process) -> int:
@@ -121,7 +123,7 @@ def _program(process: Process, replica: int, ports: Mapping[str, int], environme
     )
 
 
-def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -> Iterable[Program]:
+def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str], *, is_demo: bool) -> Iterable[Program]:
     def server(name: str, stage: int, command: list[str], **kwargs: object) -> Program:
         return Program(name, name, tuple(command), stage, ports[name], **kwargs)  # type: ignore[arg-type]
 
@@ -137,7 +139,7 @@ def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -
         yield server("epmd", EPMD, broker.epmd_command(ports), environment=environment)
         # a broker that is killed may forget where its newest queues are
         yield server("broker", BROKER, broker.command(), environment=environment, also=beside, seconds_to_stop=60)
-    if stand_ins := _stand_ins(state, ports, given):
+    if stand_ins := _stand_ins(state, ports, given, is_demo=is_demo):
         command = [sys.executable, "-m", "cli.local.fakes"]
         for name, arguments in stand_ins.items():
             command += [f"--{name}", str(ports[name]), *arguments]
@@ -169,7 +171,9 @@ _MAIL_SERVER = frozenset(
 too."""
 
 
-def _stand_ins(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -> dict[str, list[str]]:
+def _stand_ins(
+    state: State, ports: Mapping[str, int], given: Mapping[str, str], *, is_demo: bool
+) -> dict[str, list[str]]:
     """Return the fake servers that replace external ones, such as the mail server, in the order in which they start.
     Each name is mapped to the arguments that follow the port in the command of `cli.local.fakes.__main__`."""
     # the URL to which the provider reports delivered messages. With a real provider, an operator enters it in the
@@ -186,7 +190,11 @@ def _stand_ins(state: State, ports: Mapping[str, int], given: Mapping[str, str])
     enabled = {name: arguments for name, (is_enabled, arguments) in every.items() if is_enabled}
     # the external logins and the demo's second site cost no process of their own
     issuer = given.get("ONEHALL_BASE_URL", gateway).rstrip("/")
-    return {"logins": [gateway], "library": [issuer]} | enabled if enabled else {}
+    sites = {"logins": [gateway], "library": [issuer]}
+    # every user of this machine can open the page, so it must not show the sign-in codes of real people
+    if is_demo:
+        sites["messages"] = [str(state.folder)]
+    return sites | enabled if enabled else {}
 
 
 def supervisor_configuration(state: State, programs: Iterable[Program], password: str) -> str:

@@ -138,12 +138,12 @@ class Cookies:
         response.delete_cookie(self._prefix + name, path="/", secure=self._is_https, httponly=True, samesite="lax")
 
 
-def delete_session_cookies(request: Request, response: Response) -> None:
-    """Delete all cookies that belong to a session from the browser."""
+def delete_session_cookies(request: Request, response: Response, *, but: str | None = None) -> None:
+    """Delete all cookies that belong to a session from the browser, `but` for one that the response sets anew."""
     state = request.app.state
     for name in SESSION_COOKIES:
         value = state.cookies.read(request, name)
-        if value is not None:
+        if value is not None and name != but:
             state.web_sessions.forget(value)
             state.visits.forget(value)
             state.cookies.delete(response, name)

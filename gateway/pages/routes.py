@@ -154,6 +154,7 @@ from gateway.pages.platform.routes import ROUTERS as PLATFORM
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
 from gateway.pages.report import leader_report
 from gateway.pages.results import case_result, certificates, licence_changes, verify
+from gateway.pages.tour import page as tour
 from gateway.web import download_fallback
 
 ROUTERS: list[tuple[APIRouter, str]] = []
@@ -326,6 +327,7 @@ for part in (
 ):
     _add(part.router)
 _add(components.router)
+_add(tour.router)
 for part in (developers, api_reference, demo_tokens, event_reference):
     _add(part.router)
 _add(xlsx_exports.router)

@@ -39,6 +39,7 @@ SHEETS = (
     "online-forms",
     "item-editor",
     "developers",
+    "tour",
 )
 """The names of all style sheets. Every page loads the first one, and only some pages load the others."""
 STYLE_SHEET = BUILD / "onehall.css"

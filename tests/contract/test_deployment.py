@@ -357,7 +357,7 @@ def test_composes_broker_checks_tokens_as_the_local_one_does() -> None:
 def test_supervisor_gives_no_more_than_compose(process: Process) -> None:
     ours = {name for name in environment_of(process, "supervisor") if is_ours(name)}
     # only a local gateway needs a file to find the other processes, and has a fake mail server and a second site
-    of_gateway = {"ONEHALL_STATE", "ONEHALL_HAS_MAIL_SINK", "ONEHALL_DEMO_LIBRARY_URL"}
+    of_gateway = {"ONEHALL_STATE", "ONEHALL_HAS_MAIL_SINK", "ONEHALL_DEMO_LIBRARY_URL", "ONEHALL_DEMO_MESSAGES_URL"}
     local_only = of_gateway if process.name == "gateway" else set()
     assert ours - compose_environment(process.name).keys() == local_only
 

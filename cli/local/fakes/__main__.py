@@ -1,5 +1,5 @@
 """Runs the fake servers (the process `stand-ins`) that replace external systems: mail, text messages, registers, seals,
-logins and the virus scanner. The demo's second site runs with them.
+logins and the virus scanner. The demo's second site and its page of sent messages run with them.
 
 They share one process, because each alone would need as much memory as all of them together. Only the servers that are
 given a port are started.
@@ -16,6 +16,7 @@ from threading import Thread
 from cli.local.fakes import (
     external_logins,
     mail_sink,
+    message_page,
     population_registry,
     seal_service,
     sms_provider,
@@ -25,6 +26,7 @@ from cli.local.fakes.library_server import LibraryServer
 from cli.local.fakes.sms_receipts import Receipts
 from cli.local.fakes.wecom import Wecom
 from cli.local.fakes.zheliban import Zheliban
+from cli.local.state import State
 from services.identity.demo import CLIENT_SECRET, LIBRARY
 from services.identity.demo_external_logins import ZHELIBAN
 
@@ -49,6 +51,9 @@ async def serve(given: argparse.Namespace) -> None:
     if given.library:
         port, issuer = given.library
         _serve_in_a_thread(LibraryServer(HOST, int(port), issuer, LIBRARY, CLIENT_SECRET))
+    if given.messages:
+        port, folder = given.messages
+        _serve_in_a_thread(message_page.make_server(HOST, int(port), State(Path(folder))))
     servers = []
     if given.clamd:
         servers.append(await virus_scanner.serve(HOST, given.clamd))
@@ -69,6 +74,7 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument("--sms", nargs=3, metavar=("PORT", "FOLDER", "RECEIPTS"))
     parser.add_argument("--logins", nargs=2, metavar=("PORT", "GATEWAY"))
     parser.add_argument("--library", nargs=2, metavar=("PORT", "ISSUER"))
+    parser.add_argument("--messages", nargs=2, metavar=("PORT", "STATE"))
     parser.add_argument("--clamd", type=int, metavar="PORT")
     parser.add_argument("--smtp", nargs=2, metavar=("PORT", "FOLDER"))
     return parser.parse_args()

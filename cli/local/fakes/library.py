@@ -21,14 +21,25 @@ from werkzeug import Request, Response, run_simple
 from werkzeug.utils import redirect
 
 LOGOUT_EVENT = "http://schemas.openid.net/event/backchannel-logout"
-PAGE = """<!doctype html><html lang="zh-Hans"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>市图书馆 City library</title><style>
+PAGE = """<!doctype html><html lang="{language}"><meta charset="utf-8">
+<meta name="viewport" content="width=device-width"><title>{title}</title><style>
 body {{ font: 1.125rem/1.6 system-ui, sans-serif; margin: 0; padding: 12vh 1rem; background: #f4efe4; color: #2b2118 }}
 main {{ max-width: 28rem; margin: auto; padding: 1rem 2rem; background: #fff; border-top: 6px solid #7a3e1d }}
 button {{ font: inherit; padding: .6rem 1.2rem; border: 0; background: #7a3e1d; color: #fff; cursor: pointer }}
-</style><main><h1>市图书馆<br><small lang="en">City library</small></h1><p>{text}</p>
-<form method="post" action="{action}"><button>{button}</button></form>
-<p><a href="{issuer}/">返回政务服务网 Back to OneHall</a></p></main></html>"""
+</style><main><h1>{title}</h1><p>{text}</p>
+<form method="post" action="/{action}"><button>{button}</button></form>
+<p><a href="{issuer}/">{back}</a></p></main></html>"""
+WORDS = {
+    "language": ("zh-Hans", "en"),
+    "title": ("市图书馆", "City library"),
+    "back": ("返回政务服务网", "Back to OneHall"),
+    "sign-in": ("登录", "Sign in"),
+    "sign-out": ("退出登录", "Sign out"),
+    "hello": ("您好，<b>{name}</b>", "Hello, <b>{name}</b>"),
+    "stranger": ("您还没有登录。", "You are not signed in."),
+    "failed": ("登录未成功。", "The sign-in has failed."),
+    "down": ("暂时连不上政务服务网。", "OneHall does not respond."),
+}
 
 
 @dataclass(frozen=True)
@@ -55,16 +66,16 @@ class Library:
         try:
             return route(request) if route else Response("Not found", 404)
         except requests.RequestException:
-            return self.render("暂时连不上政务服务网。OneHall does not respond.", status=502)
+            return self.render(request, "down", status=502)
         except (OAuthError, JoseError, ValueError):
-            return self.render("登录未成功。The sign-in has failed.", status=400)
+            return self.render(request, "failed", status=400)
 
     def show_home(self, request: Request) -> Response:
         # browsers send a cookie to all ports of a host, so ours have names of their own
         reader = self.readers.get(request.cookies.get("library_session", ""))
         if reader is None:
-            return self.render("您还没有登录。You are not signed in.")
-        return self.render(f"您好 Hello, <b>{escape(reader.name)}</b>", "/sign-out", "退出登录 Sign out")
+            return self.render(request, "stranger")
+        return self.render(request, "hello", "sign-out", reader.name)
 
     def sign_in(self, request: Request) -> Response:
         state, verifier, endpoint = token_urlsafe(), token_urlsafe(48), self.discover("authorization_endpoint")
@@ -136,8 +147,13 @@ class Library:
         response.set_cookie(name, value, httponly=True, samesite="Lax", secure=self.url.startswith("https:"))
         return response
 
-    def render(self, text: str, action: str = "/sign-in", button: str = "登录 Sign in", status: int = 200) -> Response:
-        page = PAGE.format(text=text, action=action, button=button, issuer=escape(self.issuer))
+    def render(
+        self, request: Request, key: str, action: str = "sign-in", name: str = "", status: int = 200
+    ) -> Response:
+        is_chinese = (request.accept_languages.best or "zh").startswith("zh")
+        words = {word: chinese if is_chinese else english for word, (chinese, english) in WORDS.items()}
+        text = words[key].format(name=escape(name))
+        page = PAGE.format(text=text, action=action, button=words[action], issuer=escape(self.issuer), **words)
         return Response(page, status, {"Cache-Control": "no-store"}, mimetype="text/html")
 
 

@@ -15,8 +15,8 @@ from starlette.responses import JSONResponse, Response
 
 from chassis.config import demo_mode
 from gateway.http.lazy_routes import Router
-from gateway.pages.auth.demo_accounts import DemoAccount, list_demo_accounts
-from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, challenge_of
+from gateway.pages.auth.demo_accounts import list_demo_accounts
+from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, ChannelClient, challenge_of
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, SignInRefused
@@ -38,7 +38,8 @@ async def issue_demo_token(page: ThisPage) -> Response:
     accounts = {account.username: account for account in list_demo_accounts(page, "")}
     name = text_in(await page.form(), "demo")
     if name in accounts:
-        token = await _sign_in(page, accounts[name])
+        client = HALL_CLIENT if accounts[name].role == "clerk" else WEB_CLIENT
+        token = await request_access_token(page, await open_session(page, name), client)
     elif accounts and name in PROGRAMS:
         token = await _request_token(page, name, grant_type="client_credentials", scope=PROGRAMS[name])
     else:
@@ -46,10 +47,19 @@ async def issue_demo_token(page: ThisPage) -> Response:
     return JSONResponse({"access_token": token["access_token"], "expires_in": token["expires_in"]})
 
 
-async def _sign_in(page: Page, account: DemoAccount) -> dict[str, Any]:
-    """Go through the authorization code flow, as the pages of the account's channel do."""
+async def open_session(page: Page, username: str) -> str:
+    """Sign in with the demo's password, and return the secret of a session that no browser has."""
+    opened = await page.rpc.call(
+        identity.sign_in, username, demo_mode.PASSWORD, WEB_CLIENT.client, None, None, page.browser
+    )
+    if "session" not in opened:
+        raise SignInRefused
+    return str(opened["session"])
+
+
+async def request_access_token(page: Page, session: str, client: ChannelClient = WEB_CLIENT) -> dict[str, Any]:
+    """Go through the authorization code flow, as the pages of the client's channel do."""
     base_url = page.request.app.state.settings.base_url
-    client = HALL_CLIENT if account.role == "clerk" else WEB_CLIENT
     redirect_uri, verifier = base_url + client.callback, secrets.token_urlsafe(48)
     query = {
         "response_type": "code",
@@ -60,10 +70,7 @@ async def _sign_in(page: Page, account: DemoAccount) -> dict[str, Any]:
         "code_challenge_method": "S256",
     }
     request = f"/oauth/authorize?{urlencode(query)}"
-    session = await page.rpc.call(
-        identity.sign_in, account.username, demo_mode.PASSWORD, WEB_CLIENT.client, request, None, page.browser
-    )
-    outcome = await page.rpc.call(identity.answer_authorization, base_url + request, session.get("session"), None)
+    outcome = await page.rpc.call(identity.answer_authorization, base_url + request, session, None)
     codes = parse_qs(urlsplit(outcome.get("location", "")).query).get("code")
     if not codes:
         raise SignInRefused

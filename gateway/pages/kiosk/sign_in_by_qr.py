@@ -29,12 +29,21 @@ SLOWER_SECONDS: Final = 5
 
 @router.post("/start")
 async def start_waiting(page: ThisPage) -> Response:
-    onward, name = page_at_kiosk(text_in(await page.form(), "next")), name_of(page)
+    onward = page_at_kiosk(text_in(await page.form(), "next"))
+    return redirect_to_wait(page, await request_authorization(page), onward)
+
+
+async def request_authorization(page: Page) -> dict[str, Any]:
+    name = name_of(page)
     authorization = await _call_provider(
         page, "device_authorization", {"scope": SCOPE} | ({"device_name": name} if name else {})
     )
     if authorization is None or "user_code" not in authorization:
         raise ServiceUnavailable("identity")
+    return authorization
+
+
+def redirect_to_wait(page: Page, authorization: dict[str, Any], onward: str) -> Response:
     response = RedirectResponse("/kiosk/wait", 303)
     codes = {name: authorization[name] for name in ("device_code", "user_code", "verification_uri", "interval")}
     link = authorization["verification_uri_complete"]
