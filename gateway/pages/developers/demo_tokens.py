@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import json
 import secrets
+from dataclasses import dataclass
 from typing import Any, Final
 from urllib.parse import parse_qs, urlencode, urlsplit
 
 from starlette.responses import JSONResponse, Response
 
 from chassis.config import demo_mode
+from gateway.auth.sessions import DEVICE
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.demo_accounts import list_demo_accounts
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, ChannelClient, challenge_of
@@ -33,6 +35,14 @@ PROGRAMS: Final = {
 """The demo's clients that act in their own name, with their scopes."""
 
 
+@dataclass(frozen=True, slots=True)
+class DemoSession:
+    """A session that no browser has. `device` is the cookie by which the account knows this browser from now on."""
+
+    secret: str
+    device: str
+
+
 @router.post("/developers/api/token")
 async def issue_demo_token(page: ThisPage) -> Response:
     accounts = {account.username: account for account in list_demo_accounts(page, "")}
@@ -47,17 +57,17 @@ async def issue_demo_token(page: ThisPage) -> Response:
     return JSONResponse({"access_token": token["access_token"], "expires_in": token["expires_in"]})
 
 
-async def open_session(page: Page, username: str) -> str:
-    """Sign in with the demo's password, and return the secret of a session that no browser has."""
+async def open_session(page: Page, username: str) -> DemoSession:
+    device = page.cookies.read(page.request, DEVICE)
     opened = await page.rpc.call(
-        identity.sign_in, username, demo_mode.PASSWORD, WEB_CLIENT.client, None, None, page.browser
+        identity.sign_in, username, demo_mode.PASSWORD, WEB_CLIENT.client, None, None, page.browser, device
     )
     if "session" not in opened:
         raise SignInRefused
-    return str(opened["session"])
+    return DemoSession(opened["session"], opened["device"])
 
 
-async def request_access_token(page: Page, session: str, client: ChannelClient = WEB_CLIENT) -> dict[str, Any]:
+async def request_access_token(page: Page, session: DemoSession, client: ChannelClient = WEB_CLIENT) -> dict[str, Any]:
     """Go through the authorization code flow, as the pages of the client's channel do."""
     base_url = page.request.app.state.settings.base_url
     redirect_uri, verifier = base_url + client.callback, secrets.token_urlsafe(48)
@@ -70,7 +80,7 @@ async def request_access_token(page: Page, session: str, client: ChannelClient =
         "code_challenge_method": "S256",
     }
     request = f"/oauth/authorize?{urlencode(query)}"
-    outcome = await page.rpc.call(identity.answer_authorization, base_url + request, session, None)
+    outcome = await page.rpc.call(identity.answer_authorization, base_url + request, session.secret, None)
     codes = parse_qs(urlsplit(outcome.get("location", "")).query).get("code")
     if not codes:
         raise SignInRefused

@@ -38,7 +38,7 @@ STOPS: Final = {
     "follow": Stop("operator", "/operator/platform/case/rating?number={number}"),
     "rate": Stop(APPLICANT, "/kiosk/cases/{number}/rating"),
     "rectify": Stop("supervisor", "/work/rectifications"),
-    "history": Stop(APPLICANT, "/cases/{number}"),
+    "history": Stop(APPLICANT, "/cases/{number}#history"),
     "file": Stop(APPLICANT, "/items/volunteer/apply"),
     "platform": Stop("operator", "/operator/platform"),
 }
