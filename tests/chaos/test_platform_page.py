@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 import re
+import shlex
+import subprocess
 from collections.abc import Iterator
 
 import httpx2
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
+from cli.demo.mailbox import Mailbox
 from cli.local.platform import Platform
 from tests.chaos.support.faults import stopped
-from tests.support.e2e.pages import base, browser, open_signed_in, visiting
+from tests.support.e2e.pages import base, browser, open_signed_in, translate, visiting
+from tests.support.e2e.tour import taking_tour
 from tests.support.factories.demo_users import People
-from tests.support.servers.processes import SLOW
+from tests.support.repository import ROOT
+from tests.support.servers.processes import SLOW, wait_until
 
 __all__ = ("base", "browser")
 
@@ -56,6 +61,34 @@ def test_the_broker_stops_and_starts_under_the_open_page(platform: Platform, peo
     expect_health(page, "broker", "well")
     expect(backlog(page, "published-cases")).to_contain_text("→ 0 waiting")
     expect(page.locator(".oh-verdict")).to_have_attribute("data-health", "well")
+
+
+@pytest.mark.usefixtures("people")
+def test_the_tours_outage_goes_as_its_page_says(platform: Platform, browser: Browser, base: str) -> None:
+    def run(command: str) -> None:
+        arguments = [*shlex.split(command), "--state", str(platform.state.folder)]
+        subprocess.run(arguments, cwd=ROOT, check=True, timeout=3 * SLOW)
+
+    mailbox = Mailbox(platform.state.mail, only_new=True)
+    with taking_tour(browser, base) as newcomer:
+        try:
+            run(newcomer.copy("stop"))
+            web = newcomer.open("file")
+            newcomer.press("Continue")
+            newcomer.press("Submit application")
+            expect(web.get_by_text(translate("automatic.decided"))).to_be_visible()
+            number = re.findall(r"/cases/(\d+)", web.url)[0]
+
+            page = newcomer.open("platform")
+            expect_health(page, "broker", "down")
+            expect(backlog(page, "published-cases")).to_have_attribute("data-backlog", re.compile(r"^[1-9]"))
+            newcomer.read()
+            assert not any(number in mail.text for mail in mailbox.read())
+        finally:
+            run(newcomer.copy("start"))
+        expect(backlog(page, "published-cases")).to_contain_text("→ 0 waiting")
+        wait_until("the email arrives", lambda: any(number in mail.text for mail in mailbox.read()))
+    assert newcomer.untranslated == {}
 
 
 def test_a_service_stops_and_starts_under_the_open_page(platform: Platform, people: People, page: Page) -> None:

@@ -1,36 +1,33 @@
-"""A newcomer's first minutes with the demo, in their own language: the README's tour, and the home page's links."""
+"""A newcomer's first minutes with the demo, in their own language: the tour, and the home page's links."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
-from html.parser import HTMLParser
 from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin, urlsplit
 
 import httpx2
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from cli.local.demo_activity import DemoActivity
+from playwright.sync_api import Browser, Locator, expect
 
-from chassis.util.chinese_scripts import to_traditional
 from cli.local.platform import Platform
-from gateway.i18n import LANGUAGES
-from services.identity import demo
+from cli.local.status import startup_summary
 from tests.conftest import PORT, STATE
 from tests.support.browsers.page_client import send_password
-from tests.support.checks.accessibility import WIDE
+from tests.support.checks.accessibility import require_no_violations
+from tests.support.checks.untranslated import Reading, is_untranslated, untranslated_in_page
 from tests.support.e2e.filing import photo_of
-from tests.support.e2e.pages import QUICK, base, browser, follow, send, translate
-from tests.support.repository import ROOT
+from tests.support.e2e.pages import base, browser, translate
+from tests.support.e2e.tour import Newcomer, taking_tour
 from tests.support.servers.platforms import fresh
-from tests.support.servers.processes import SLOW
+from tests.support.servers.processes import wait_until
 
 __all__ = ("base", "browser")
 
-CHINESE = re.compile("[\u3001-\u303f\u3400-\u9fff\uff01-\uff5e]+")
-SWITCH = re.compile(r'<ul class="oh-languages">.*?</ul>', re.DOTALL)
+SUBSCRIBER = "dept.civil-affairs.demo"
 SAME_PAGE = re.compile(r"[?&](lang|text-size)=")
 
 
@@ -45,42 +42,6 @@ def platform() -> Iterator[Platform]:
 @pytest.fixture(scope="module", autouse=True)
 def new_citizens() -> None:
     """Keep the demo's own accounts."""
-
-
-class Reading(HTMLParser):
-    """What people see or hear of a page, without the switch of languages, and where its links lead."""
-
-    def __init__(self, html: str) -> None:
-        super().__init__()
-        self.texts: list[str] = []
-        self.links: list[str] = []
-        self.feed(SWITCH.sub("", html))
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        attributes = {name: value or "" for name, value in attrs}
-        self.texts += [attributes.get(name, "") for name in ("placeholder", "aria-label", "alt", "title")]
-        if attributes.get("type") == "search":
-            self.texts.append(attributes.get("value", ""))
-        if tag == "a" and "href" in attributes:
-            self.links.append(attributes["href"])
-
-    def handle_data(self, data: str) -> None:
-        self.texts.append(data.strip())
-
-
-def is_untranslated(text: str, language: str) -> bool:
-    for account in demo.ACCOUNTS:
-        text = text.replace(account.name, "").replace(f"{account.name[0]}**", "")
-    # A result can be downloaded in each language, which is named as in the switch.
-    for name in LANGUAGES.values():
-        text = text.replace(name, "")
-    if language == "en":
-        return bool(CHINESE.search(text))
-    return to_traditional(text) != text
-
-
-def untranslated_in_page(html: str, language: str) -> list[str]:
-    return [text for text in Reading(html).texts if is_untranslated(text, language)]
 
 
 def untranslated_in_item(value: Any, language: str) -> Iterator[str]:
@@ -107,7 +68,7 @@ def follow_links(client: httpx2.Client) -> Iterator[httpx2.Response]:
             link = urlsplit(urljoin(str(page.url), href))
             target = link._replace(scheme="", netloc="", fragment="").geturl()
             is_wanted = path == "/" or re.fullmatch(r"/(items|halls|bulletins)/[\w-]+|/\?q=&cursor=.*", target)
-            is_ours = link.hostname == page.url.host and not SAME_PAGE.search(target)
+            is_ours = link.netloc == page.url.netloc.decode() and not SAME_PAGE.search(target)
             if is_wanted and is_ours and target not in paths:
                 paths.append(target)
 
@@ -133,92 +94,108 @@ def test_all_that_the_home_page_links_to_is_translated(base: str, language: str)
     assert found == {}
 
 
-@contextmanager
-def english_window(browser: Browser, base: str) -> Iterator[Page]:
-    """Open a private window of an English browser, in which nobody has chosen a language."""
-    with closing(browser.new_context(base_url=base, viewport=WIDE, locale="en-GB", user_agent=QUICK)) as context:
-        context.set_default_timeout(SLOW * 1000)
-        yield context.new_page()
+def reload_until(newcomer: Newcomer, *wanted: Locator) -> None:
+    """Events take a moment, and these pages do not change by themselves."""
+
+    def is_shown() -> bool:
+        newcomer.tab.reload()
+        return all(locator.count() for locator in wanted)
+
+    wait_until(f"the page shows {wanted}", is_shown)
+    newcomer.read()
 
 
-def require_english(page: Page) -> None:
-    expect(page.locator("html")).to_have_attribute("lang", "en")
-    assert untranslated_in_page(page.content(), "en") == [], page.url
+def apply_and_correct(newcomer: Newcomer, folder: Path) -> str:
+    counter = newcomer.open("counter")
+    counter.get_by_label("Read the ID card").fill(newcomer.copy("counter"))
+    newcomer.follow(counter.get_by_role("button", name="Begin"))
+    newcomer.press("Elderly concession card")
+    counter.get_by_label("Current address").fill("5 Xingfu Road")
+    newcomer.choose("Collect it at the hall")
+    newcomer.press("Submit only")
+    number = counter.locator(".oh-receipt__number").first.inner_text()
+
+    newcomer.open("ask")
+    newcomer.press("Request a correction, next")
+
+    app = newcomer.open("correct")
+    newcomer.press("Add information")
+    for document in ("identity", "photo"):
+        box = app.locator(f"#document-{document}")
+        box.locator("[type=file]").first.set_input_files(photo_of(folder, document))
+        expect(box.locator("a[download]")).to_be_visible()
+    newcomer.press("Send")
+    return number
 
 
-def press(page: Page, words: str) -> None:
-    """Press a button or a link that begins with these words, and read the next page."""
-    name = re.compile(rf"^\s*{re.escape(words)}\b")
-    control = page.get_by_role("button", name=name).or_(page.get_by_role("link", name=name))
-    # A draft's first page changes its URL when it saves, which is no new page.
-    with page.expect_event("load"):
-        control.first.click()
-    require_english(page)
+def approve_and_follow(newcomer: Newcomer, number: str) -> None:
+    newcomer.open("approve")
+    newcomer.press("Accept and approve, next")
+
+    sent = newcomer.open("messages")
+    reload_until(
+        newcomer,
+        sent.locator("#emails details", has_text=number).locator("summary", has_text="approved"),
+        # the receipt is sent at once, even at night
+        sent.locator("#texts details", has_text="something you applied for"),
+        sent.locator("#events summary", has_text=number).filter(has_text="case.approved"),
+    )
+    assert sent.locator("#emails summary", has_text="new browser").count() == 0
+
+    def has_reached_all() -> bool:
+        way = newcomer.open("follow").locator(".oh-trace__way", has_text="case.approved").inner_text()
+        return all(re.search(rf"{name}\s+(handled|received)", way) for name in ("notify", "rating", SUBSCRIBER))
+
+    expect(newcomer.tour.locator("#stop-follow")).to_contain_text(SUBSCRIBER)
+    wait_until("the approval has reached everybody", has_reached_all)
+
+
+def rate_badly(newcomer: Newcomer, number: str) -> None:
+    kiosk = newcomer.open("rate")
+    newcomer.choose("Dissatisfied")
+    kiosk.get_by_role("checkbox", name="Too slow").check()
+    newcomer.press("Submit the rating")
+    expect(newcomer.open("rectify").locator("main li", has_text=number)).to_contain_text("Due by")
+
+
+def read_history_and_verify(newcomer: Newcomer) -> None:
+    web = newcomer.open("history")
+    reload_until(newcomer, web.get_by_text(translate("happened.case.rectification-opened")))
+    channels = web.locator("#history [data-channel] .oh-history__channel")
+    expect(channels).to_have_text(["at a kiosk", "in the app", "at the counter"])
+    expect(channels.first).to_be_in_viewport()
+
+    newcomer.follow(web.get_by_role("button", name="See your certificate"))
+    before, after = map(re.escape, translate("result.qr-alt", code="|").split("|"))
+    code = re.findall(f'aria-label="{before}([^"]+){after}"', web.content())[0]
+    web.goto("/verify")
+    web.get_by_label(translate("result.code")).fill(code)
+    newcomer.follow(web.get_by_role("button", name="Check").first)
+    expect(web.get_by_text(translate("verify.is-valid"))).to_be_visible()
 
 
 @pytest.mark.slow
-def test_the_readmes_tour_stays_in_english(browser: Browser, base: str, tmp_path: Path) -> None:
-    tour = (ROOT / "README.md").read_text("utf-8").split("## Two minutes with it")[1].split("\n## ")[0]
-    first_page, sign_in_page, automatic_page, form_page = re.findall(r"<http://127\.0\.0\.1:8000(/[^>]*)>", tour)
-    apply, as_citizen, as_officer, approve, as_operator = re.findall('"([^"]+)"', " ".join(tour.split()))
+def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platform: Platform, tmp_path: Path) -> None:
+    """The broker keeps running here: `tests/chaos/test_platform_page.py` takes step 6 with the outage."""
+    assert startup_summary(platform).rstrip().endswith(f"{base}/tour")
+    with DemoActivity(platform) as activity, taking_tour(browser, base) as newcomer:
+        require_no_violations(newcomer.tour, "en")
+        activity.wait()
+        expect(newcomer.open("ask").get_by_text(translate("tour.no-case"))).to_be_visible()
 
-    with english_window(browser, base) as citizen, english_window(browser, base) as officer:
-        citizen.goto(first_page)
-        require_english(citizen)
-        service = citizen.get_by_role("heading", level=1).inner_text()
-        press(citizen, apply)
-        press(citizen, as_citizen)
-        citizen.get_by_label("Current address").fill("5 Xingfu Road")
-        citizen.get_by_label("Collect it at the hall").check()
-        press(citizen, "Continue")
-        for document in ("identity", "photo"):
-            box = citizen.locator(f"#document-{document}")
-            box.locator("[type=file]").first.set_input_files(photo_of(tmp_path, document))
-            expect(box.locator("a[download]")).to_be_visible()
-        require_english(citizen)
-        send(citizen)
-        require_english(citizen)
-        application = urlsplit(citizen.url).path
+        number = apply_and_correct(newcomer, tmp_path)
+        approve_and_follow(newcomer, number)
+        rate_badly(newcomer, number)
+        read_history_and_verify(newcomer)
 
-        officer.goto(sign_in_page)
-        require_english(officer)
-        press(officer, as_officer)
-        follow(officer.locator(f'main a[href^="{application}"]').first)
-        require_english(officer)
-        press(officer, approve)
+        library = newcomer.open("library")
+        newcomer.press("Sign in")
+        expect(library.get_by_text("Hello, 陈晓明")).to_be_visible()
 
-        citizen.goto("/cases")
-        require_english(citizen)
-        follow(citizen.locator(f'main a[href^="{application}"]').first)
-        require_english(citizen)
-        expect(citizen.get_by_role("heading", level=1)).to_contain_text(service)
-        history = citizen.locator(".oh-timeline__event")
-        for event in ("case.submitted", "case.accepted"):
-            expect(history.filter(has_text=translate.word("happened", event))).to_be_visible()
-        press(citizen, "See your certificate")
-        before, after = map(re.escape, translate("result.qr-alt", code="|").split("|"))
-        code = re.findall(f'aria-label="{before}([^"]+){after}"', citizen.content())[0]
+        web = newcomer.open("file")
+        newcomer.press("Continue")
+        newcomer.press("Submit application")
+        expect(web.get_by_text(translate("automatic.decided"))).to_be_visible()
+        expect(newcomer.open("platform").get_by_role("heading", level=1)).to_have_text("Platform")
 
-        citizen.goto(automatic_page)
-        press(citizen, apply)
-        press(citizen, "Continue")
-        send(citizen)
-        require_english(citizen)
-        expect(citizen.get_by_text(translate("automatic.decided"))).to_be_visible()
-
-        citizen.goto(form_page)
-        require_english(citizen)
-        press(citizen, apply)
-        expect(citizen.locator("[type=file]")).to_have_count(0)
-
-    with english_window(browser, base) as anybody:
-        anybody.goto("/verify")
-        anybody.get_by_label(translate("result.code")).fill(code)
-        press(anybody, "Check")
-        expect(anybody.get_by_text(translate("verify.is-valid"))).to_be_visible()
-
-    with english_window(browser, base) as operator:
-        operator.goto(sign_in_page)
-        press(operator, as_operator)
-        expect(operator.get_by_role("heading", level=1)).to_have_text("Platform")
-        require_english(operator)
+    assert newcomer.untranslated == {}
