@@ -144,7 +144,7 @@ def approve_and_follow(newcomer: Newcomer, number: str) -> None:
 
     def has_reached_all() -> bool:
         way = newcomer.open("follow").locator(".oh-trace__way", has_text="case.approved").inner_text()
-        return all(re.search(rf"{name}\s+(handled|received)", way) for name in ("notify", "rating", SUBSCRIBER))
+        return all(re.search(rf"{name}\s+(handled|has left)", way) for name in ("notify", "rating", SUBSCRIBER))
 
     expect(newcomer.tour.locator("#stop-follow")).to_contain_text(SUBSCRIBER)
     wait_until("the approval has reached everybody", has_reached_all)

@@ -125,7 +125,7 @@ KEY_PREFIXES = (
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
     "api-section.", "api-task.", "demo-program.", "developers.way-",
-    "handover.", "demo-role.", "demo-does.",
+    "handover.", "demo-role.", "demo-does.", "tour-do.", "tour-open.", "tour-step.", "tour-topic.", "tour-why.",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
     "doubt.", "receipt.handed-", "collection.", "item-collection.", "result.on-paper-",
