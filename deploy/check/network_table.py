@@ -17,7 +17,7 @@ from deploy.check.network_diagram import draw
 from onehall.contracts.topology import SERVICES, processes
 
 ROOT: Final = Path(__file__).resolve().parents[2]
-PAGE: Final = Path("docs/operate/install/planning.md")
+PAGE: Final = Path("docs/operate/install/network.md")
 COMMAND: Final = f"python -m deploy.check.network_table {PAGE}"
 BEGIN, END = f"<!-- network: written by `{COMMAND}` -->", "<!-- end of network -->"
 

@@ -16,7 +16,8 @@ PAGE = (ROOT / network_table.PAGE).read_text()
 def test_the_planning_page_lists_every_paging_alert() -> None:
     groups = yaml.safe_load((ROOT / "deploy" / "prometheus" / "alerts.yml").read_text())["groups"]
     alerts = [rule for group in groups for rule in group["rules"] if "alert" in rule]
-    table = PAGE.partition("\n## On call")[2].partition("\n## ")[0]
+    planning = (ROOT / "docs/operate/install/planning.md").read_text()
+    table = planning.partition("\n## On call")[2].partition("\n## ")[0]
     named = {name for line in table.splitlines() if line.startswith("| `") for name in re.findall(r"`(\w+)`", line)}
     assert named - {"page"} == {rule["alert"] for rule in alerts if rule["labels"]["severity"] == "page"}
 

@@ -71,7 +71,7 @@ def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch
 
     (found,) = lines("--policies", "-").values()
     assert found["values"]["policies"] == "broker, broker-management, database, gateway-to-files, mail, registry, seals"
-    assert lines()["weak-policies"]["next"] in Path("docs/operate/install/planning.md").read_text()
+    assert lines()["weak-policies"]["next"] in Path("docs/operate/install/hardening.md").read_text()
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""A database behind Debian's PgBouncer. It works as `docs/operate/install/planning.md` says."""
+"""A database behind Debian's PgBouncer. It works as `docs/operate/install/replicas.md` says."""
 
 from __future__ import annotations
 
