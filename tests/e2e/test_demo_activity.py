@@ -49,7 +49,7 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
     base = platform.environment["ONEHALL_BASE_URL"]
     assert count(platform, "cases", "cases") == 0
     with DemoActivity(platform):
-        cases = wait_until("the cases are invented", lambda: count(platform, "cases", "cases"), 120)
+        cases = wait_until("the cases are invented", lambda: count(platform, "cases", "cases"))
     assert not platform.state.filled.exists()
 
     with DemoActivity(platform) as activity:
