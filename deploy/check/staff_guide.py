@@ -14,7 +14,7 @@ from gateway.i18n import CATALOGUES, Catalogue
 from gateway.pages.department.staff_guide import GROUPS, Group
 
 ROOT: Final = Path(__file__).resolve().parents[2]
-PAGES: Final = {"en": Path("docs/staff/README.md"), "zh-Hans": Path("docs/zh-Hans/staff/README.md")}
+PAGES: Final = {"en": Path("docs/staff/situations.md"), "zh-Hans": Path("docs/zh-Hans/staff/situations.md")}
 HEADS: Final = {"en": "| situation | what to do |", "zh-Hans": "| 情况 | 怎么办 |"}
 COMMAND: Final = "python -m deploy.check.staff_guide"
 BEGIN, END = f"<!-- guide: written by `{COMMAND}` -->", "<!-- end of guide -->"

@@ -1,4 +1,4 @@
-"""The schemas of a service item. `docs/editors/service-items.md` explains them to the authors of items."""
+"""The schemas of a service item. `docs/editors/long-form.md` explains them to the authors of items."""
 
 from __future__ import annotations
 

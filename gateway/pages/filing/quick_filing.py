@@ -1,7 +1,7 @@
 """Quick filing, the short way to file (`confirmation` in URLs and RPCs). The applicant types only what registers need
 to find the documents, checks the registers' answers, and files.
 
-An item offers this if it has `confirmation` (docs/editors/service-items.md). The result is a draft like any other.
+An item offers this if it has `confirmation` (docs/editors/answers.md). The result is a draft like any other.
 People who lack the number that registers need, or who have much to change, continue with the draft's questions.
 """
 

@@ -1,4 +1,4 @@
-# What one version of a service item looks like (docs/editors/service-items.md explains it). `form` is a schema of its own and is
+# What one version of a service item looks like (docs/editors/long-form.md explains it). `form` is a schema of its own and is
 # checked as one. That every text is said in every language is checked besides: which ones are needed depends on `online`.
 $schema: https://json-schema.org/draft/2020-12/schema
 type: object
@@ -678,7 +678,7 @@ $defs:
       x-public: {type: boolean}
       # the document that proves the answer: officers see both side by side
       x-shown-by: {type: string}
-      # which fact about the applicant is asked here: what is known of it is filled in (docs/editors/service-items.md)
+      # which fact about the applicant is asked here: what is known of it is filled in (docs/editors/answers.md)
       x-known:
         enum:
           - name

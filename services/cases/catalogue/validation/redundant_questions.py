@@ -1,5 +1,5 @@
 """Finds questions whose answer the platform knows already. They count as strange proofs
-(docs/editors/service-items.md).
+(docs/editors/answers.md).
 
 The rule is narrow, because a false positive would keep a valid item from being published. It checks only sections about
 the applicant, and only facts that no field of the form has as its `x-known`.
