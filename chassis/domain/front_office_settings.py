@@ -13,7 +13,7 @@ class FrontOfficeSettings(Settings):
         max_length=64,
         description=(
             "the department that gets a message if no service resembles its text, and passes it on. It also sees what "
-            "people [search for in vain](docs/staff/staff-work.md#what-to-improve). Without this setting, it is the "
+            "people [search for in vain](docs/staff/what-to-improve.md). Without this setting, it is the "
             "department with the most online services, or else the first of the directory"
         ),
     )
