@@ -69,6 +69,14 @@ def test_a_choice_works_in_a_browser_without_submit_event_submitter(browser, bas
         expect(kiosk.locator("#send")).to_be_visible()
 
 
+def test_the_button_that_files_needs_no_scrolling_on_a_wide_screen(browser, base, draft):  # noqa: F811
+    with at_kiosk(browser, base, "citizen2") as kiosk:
+        kiosk.set_viewport_size(WIDE)
+        kiosk.goto(f"{draft}/check")
+        button = kiosk.locator("#send button").bounding_box()
+        assert button["y"] + button["height"] <= kiosk.locator("footer").bounding_box()["y"]
+
+
 def test_switching_the_language_does_not_submit_the_question(browser, base, person):  # noqa: F811
     with at_kiosk(browser, base, person.username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
