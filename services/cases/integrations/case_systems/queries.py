@@ -32,7 +32,12 @@ def get_systems(tx: Transaction) -> dict[str, Any]:
             for row in systems
         ],
         "items": [
-            {"code": item.code, "name": item.name, "system": found.system if found and found.system in known else None}
+            {
+                "code": item.code,
+                "name": item.name,
+                "region": item.region,
+                "system": found.system if found and found.system in known else None,
+            }
             for item in own_items(tx)
             for found in (chosen.get(item.code),)
         ],

@@ -40,6 +40,14 @@ CLIENT = {
 WITH_SECRET = {"client": CLIENT, "secret": "the-new-secret"}
 
 
+def test_only_the_platform_s_own_clients_have_translated_names():
+    own = CLIENT | {"id": "kiosk", "name": "自助机", "kind": "platform"}
+    _, gateway = at("operator", list_clients={"items": [own, CLIENT | {"id": "app"}], "next": None})
+    page = gateway.get("/operator/clients", headers=PAGE).text
+    assert ">Hall kiosk</a>" in page
+    assert ">&lt;Museum&gt;</a>" in page
+
+
 def test_a_client_without_a_recorded_use_is_not_called_unused():
     _, gateway = at("operator", list_clients={"items": [CLIENT], "next": None})
     page = gateway.get("/operator/clients", headers=PAGE).text

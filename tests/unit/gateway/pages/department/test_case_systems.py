@@ -59,3 +59,11 @@ def test_worklist_shows_when_a_system_last_responded() -> None:
     page = gateway.get("/work?assigned=their-system&lang=en").text
     assert page.count("Last response") == 2
     assert "Return all cases to officers" in page
+
+
+def test_services_of_the_same_name_are_told_apart_by_their_regions() -> None:
+    items = [
+        {"code": region, "name": {"en": "Aid"}, "region": region, "system": None} for region in ("511602", "511603")
+    ]
+    _, gateway = signed_in({"cases.get_systems": FOUND | {"items": items}}, roles=SUPERVISOR)
+    assert "Aid · Qianfeng District" in gateway.get("/work/systems?lang=en").text
