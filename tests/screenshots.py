@@ -10,7 +10,9 @@ import os
 import re
 from collections.abc import Set
 from pathlib import Path
+from unittest.mock import patch
 
+from cli.local.demo_activity import DemoActivity
 from cli.local.platform import Platform
 from tests.pictures import four_channels, outage
 from tests.pictures.camera import FOLDERS, open_camera
@@ -18,7 +20,6 @@ from tests.pictures.pages import SCREENSHOTS
 from tests.pictures.sample_cases import file_cases
 from tests.support.factories.demo_users import People
 from tests.support.repository import ROOT
-from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh
 
 PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000
@@ -42,7 +43,6 @@ def take(platform: Platform, language: str, names: Set[str]) -> None:
             four_channels.take(camera, people)
         if screenshots := [screenshot for screenshot in SCREENSHOTS if screenshot.name in names]:
             numbers = file_cases(camera, people)
-            run_command(platform.environment | {"LC_ALL": camera.pick("C.UTF-8", "zh_CN.UTF-8")}, "demo", "year")
             for screenshot in screenshots:
                 screenshot.take(camera, numbers)
         if not names.isdisjoint(outage.NAMES):
@@ -61,7 +61,11 @@ def main() -> None:
             parser.error(f"no such picture: {', '.join(sorted(unknown))}; --help lists them")
         with fresh(Path(os.environ.get("ONEHALL_STATE", "var")) / "pictures", PORT) as platform:
             platform.up()
-            take(platform, language, names)
+            # the demo writes its sample data in the language of the terminal
+            locale = "C.UTF-8" if language == "en" else "zh_CN.UTF-8"
+            with patch.dict(os.environ, LC_ALL=locale), DemoActivity(platform) as activity:
+                activity.wait()
+                take(platform, language, names)
 
 
 if __name__ == "__main__":

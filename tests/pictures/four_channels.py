@@ -10,7 +10,7 @@ from playwright.sync_api import ViewportSize
 from tests.pictures.camera import Camera, capture
 from tests.support.browsers.kiosks import at_kiosk
 from tests.support.e2e.counter import CARD, Work
-from tests.support.e2e.pages import follow, press
+from tests.support.e2e.pages import follow, open_signed_in, press, speak
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until
 
@@ -31,16 +31,15 @@ def take(camera: Camera, people: People) -> None:
 
 
 def _file_at_counter(camera: Camera) -> tuple[str, bytes]:
-    with camera.open("/hall/", "clerk", ViewportSize(width=900, height=400)) as page:
+    with camera.open("/hall/", "clerk", ViewportSize(width=1060, height=450)) as page:
         clerk = Work(page)
         clerk.read(CARD)
+        screen = capture(page)
         clerk.open_form()
         page.locator("[name=address]").fill(camera.pick("North Street, Guang'an", "广安市广安区北街"))
         page.locator("[name=delivery][value=hall]").check()
         page.locator("#file-identity").check()
         clerk.take_photo()
-        page.evaluate("scrollTo(0, 0)")
-        screen = capture(page)
         follow(page.locator("[name=wish][value=submit]"))
         number = page.locator(".oh-receipt__number").first.inner_text()
         page.request.post("/hall/visit/end", headers={"Origin": camera.base})
@@ -48,7 +47,7 @@ def _file_at_counter(camera: Camera) -> tuple[str, bytes]:
 
 
 def _correct_in_app(camera: Camera, number: str) -> bytes:
-    with camera.open(f"/app/cases/{number}", CITIZEN, ViewportSize(width=360, height=600)) as page:
+    with camera.open("/app/", CITIZEN, ViewportSize(width=360, height=600)) as page:
         screen = capture(page)
         page.goto(f"/app/cases/{number}/correct")
         page.locator("[name=address]").fill(camera.pick("5 North Street, Guang'an", "广安市广安区北街5号"))
@@ -68,8 +67,14 @@ def _rate_at_kiosk(camera: Camera, number: str) -> bytes:
 
 
 def _show_history(camera: Camera, number: str) -> bytes:
-    with camera.open(f"/cases/{number}", CITIZEN, ViewportSize(width=500, height=2400)) as page:
-        return page.locator("#history").screenshot()
+    size = ViewportSize(width=550, height=2400)
+    with camera.browser.new_page(base_url=camera.base, viewport=size, device_scale_factor=2) as page:
+        speak(page.context, camera.base, camera.language)
+        open_signed_in(page, f"/cases/{number}", CITIZEN)
+        wait_until(
+            "the history has the rating", lambda: page.reload() and page.locator("li[data-channel=kiosk]").count()
+        )
+        return page.locator("#history ol").screenshot()
 
 
 def _save_collage(camera: Camera, screens: list[bytes]) -> None:
@@ -80,7 +85,8 @@ def _save_collage(camera: Camera, screens: list[bytes]) -> None:
         camera.pick("See one history on the <b>web</b>", "在<b>网站</b>查看全过程"),
     )
     figures = "".join(
-        f'<figure><figcaption>{caption}</figcaption><img src="data:image/png;base64,{b64encode(png).decode()}"></figure>'
+        f"<figure><figcaption>{caption}</figcaption>"
+        f'<img src="data:image/png;base64,{b64encode(png).decode()}"></figure>'
         for caption, png in zip(captions, screens, strict=True)
     )
     style = Path(__file__).with_suffix(".css").read_text()

@@ -57,6 +57,8 @@ def _hand_over_service(page: Page) -> None:
     page.reload()
     page.locator(f"[name=item][value={ITEM}]").check()
     press(page, "systems.save")
+    page.goto("/work/systems")
+    page.set_viewport_size({"width": LAPTOP["width"], "height": page.evaluate("document.body.scrollHeight")})
 
 
 def _review_change(page: Page) -> None:
@@ -84,7 +86,7 @@ SCREENSHOTS = (
     Screenshot("officers-case", "/cases/{open}", "officer"),
     Screenshot("what-to-mend", "/work/mend", "supervisor"),
     Screenshot("statistics", "/work/statistics", "supervisor"),
-    Screenshot("subscription", "/department/subscriptions/cases", "supervisor"),
+    Screenshot("subscription", "/department/subscriptions/demo", "supervisor"),
     Screenshot("manage-services", "/department/items", "supervisor"),
     Screenshot("document-links", "/department/document-links", "supervisor"),
     Screenshot("families", "/department/document-links/families", "supervisor"),
