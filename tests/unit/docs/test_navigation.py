@@ -1,16 +1,13 @@
 """From the README everybody reaches the page with their answer in two clicks, in their language if there is one, and
-its first steps name the buttons that are there."""
+the tour in one."""
 
 from __future__ import annotations
 
 import pytest
 
 from deploy.check.markdown import linked_files
-from gateway.i18n import CATALOGUES
 from tests.support.checks.markdown import files
 from tests.support.repository import ROOT
-
-BUTTONS = ("item.apply", "action.accept_and_approve")
 
 
 def linked_from(name: str) -> set[str]:
@@ -39,7 +36,6 @@ def test_a_chinese_page_leads_to_chinese_pages() -> None:
     }
 
 
-@pytest.mark.parametrize(("readme", "language"), [("README.md", "en"), ("README.zh-Hans.md", "zh-Hans")])
-def test_the_first_steps_name_the_buttons_of_the_pages(readme: str, language: str) -> None:
-    text = (ROOT / readme).read_text()
-    assert [CATALOGUES[language](button) for button in BUTTONS if CATALOGUES[language](button) not in text] == []
+@pytest.mark.parametrize("readme", ["README.md", "README.zh-Hans.md"])
+def test_the_readme_leads_to_the_tour(readme: str) -> None:
+    assert "<http://127.0.0.1:8000/tour>" in (ROOT / readme).read_text()
