@@ -15,6 +15,7 @@ from playwright.sync_api import Browser, Locator, expect
 
 from cli.local.platform import Platform
 from cli.local.status import startup_summary
+from gateway.pages.tour.stops import STOPS
 from tests.conftest import PORT, STATE
 from tests.support.browsers.page_client import send_password
 from tests.support.checks.accessibility import require_no_violations
@@ -142,8 +143,11 @@ def approve_and_follow(newcomer: Newcomer, number: str) -> None:
     )
     assert sent.locator("#emails summary", has_text="new browser").count() == 0
 
+    trace = newcomer.open("follow")
+
     def has_reached_all() -> bool:
-        way = newcomer.open("follow").locator(".oh-trace__way", has_text="case.approved").inner_text()
+        trace.goto(STOPS["follow"].path.format(number=number))
+        way = trace.locator(".oh-trace__way", has_text="case.approved").inner_text()
         return all(re.search(rf"{name}\s+(handled|has left)", way) for name in ("notify", "rating", SUBSCRIBER))
 
     expect(newcomer.tour.locator("#stop-follow")).to_contain_text(SUBSCRIBER)
@@ -160,10 +164,10 @@ def rate_badly(newcomer: Newcomer, number: str) -> None:
 
 def read_history_and_verify(newcomer: Newcomer) -> None:
     web = newcomer.open("history")
+    expect(web.locator("#history-title")).to_be_in_viewport()
     reload_until(newcomer, web.get_by_text(translate("happened.case.rectification-opened")))
     channels = web.locator("#history [data-channel] .oh-history__channel")
     expect(channels).to_have_text(["at a kiosk", "in the app", "at the counter"])
-    expect(channels.first).to_be_in_viewport()
 
     newcomer.follow(web.get_by_role("button", name="See your certificate"))
     before, after = map(re.escape, translate("result.qr-alt", code="|").split("|"))

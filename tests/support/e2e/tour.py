@@ -30,7 +30,8 @@ class Newcomer:
         with self.tour.context.expect_page() as opened:
             row.get_by_role("button").last.click()
         self.tab = opened.value
-        self.tab.wait_for_url("http://**")
+        self.tab.locator("main").wait_for()
+        self.tab.wait_for_load_state()
         self.read()
         return self.tab
 
