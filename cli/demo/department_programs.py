@@ -2,7 +2,7 @@
 
 Each department has the subscription `cases` for developers to try. Nothing reads it all the time, because that would
 take the events away from a developer's own subscriber. But after a quarter of an hour, `onehall doctor` and the alerts
-would rightly report what waits there. So the demo's commands read their own events, and `make run` reads old ones.
+would rightly report what waits there. So the demo's commands read their own events.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from collections.abc import Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass
-from datetime import datetime
 from urllib.parse import urlsplit
 
 from onehall.contracts.envelope import Envelope
@@ -46,9 +45,6 @@ class Program:
         Api(self._credentials).create_subscription({"name": name})
         queue = subscription_queue(self.department, name).name
         return Subscriber(self.amqp_uri, queue, credentials=self._broker_credentials)
-
-    def read_events_before(self, limit: datetime) -> int:
-        return self.read_while(lambda delivery: Envelope.from_json(delivery.body).time < limit)
 
     def read_while(self, is_wanted: Callable[[Delivery], bool]) -> int:
         """Read the subscription `cases` up to the first event that is not wanted. Return how many were read. The broker

@@ -10,7 +10,6 @@ import sys
 import threading
 from collections.abc import Callable
 from contextlib import ExitStack
-from datetime import UTC, datetime, timedelta
 from typing import Final, Self
 
 from cli.demo.department_programs import BROKER_VARIABLE, Program
@@ -20,14 +19,11 @@ from cli.local.state import ROOT
 from onehall.contracts.envelope import Envelope
 from onehall.departments.errors import BusError
 from onehall.departments.subscriber import Subscriber
-from services.identity.demo import CLIENT_SECRET, DEPARTMENTS
+from services.identity.demo import CLIENT_SECRET
 
 DEPARTMENT: Final = "civil-affairs"
 SUBSCRIPTION: Final = "demo"
 
-KEPT_FOR_DEVELOPERS: Final = timedelta(minutes=10)
-SWEEP_INTERVAL: Final = timedelta(minutes=3)
-"""Together, the two are less than the time after which `doctor` reports a queue."""
 _RETRY_SECONDS: Final = 3
 
 log = logging.getLogger("departments")
@@ -48,7 +44,6 @@ class DemoActivity:
         if self._platform.is_demo and self._platform.has_own_databases:
             self._log_to_file()
             _start_thread(self._subscribe)
-            _start_thread(self._sweep)
             if not self._state.filled.exists():
                 self._start_fill()
         return self
@@ -103,39 +98,21 @@ class DemoActivity:
         )
 
     def _subscribe(self) -> None:
+        environment = self._platform.environment
+        program = Program(DEPARTMENT, environment["ONEHALL_BASE_URL"], environment[BROKER_VARIABLE], CLIENT_SECRET)
         while not self._stopping.is_set():
             try:
-                self._subscriber = self._create_program(DEPARTMENT).subscribe(SUBSCRIPTION)
+                self._subscriber = program.subscribe(SUBSCRIPTION)
                 if not self._stopping.is_set():
                     self._subscriber.run(self._save_event)
             except BusError as error:
                 # the relay makes the queue a moment after the subscription
-                self._report(error)
+                log.warning("%s; trying again", error)
                 self._stopping.wait(_RETRY_SECONDS)
 
     def _save_event(self, event: Envelope) -> None:
         with self._state.received_events.open("a", encoding="utf-8") as file:
             print(event.to_json(), file=file)
-
-    def _sweep(self) -> None:
-        """Read the events that no developer has fetched from the subscriptions `cases`."""
-        while not self._stopping.is_set():
-            for department in DEPARTMENTS:
-                try:
-                    self._create_program(department).read_events_before(datetime.now(UTC) - KEPT_FOR_DEVELOPERS)
-                except BusError as error:
-                    self._report(error)
-                if self._stopping.is_set():
-                    return
-            self._stopping.wait(SWEEP_INTERVAL.total_seconds())
-
-    def _report(self, error: BusError) -> None:
-        if not self._stopping.is_set():
-            log.warning("%s; trying again", error)
-
-    def _create_program(self, department: str) -> Program:
-        environment = self._platform.environment
-        return Program(department, environment["ONEHALL_BASE_URL"], environment[BROKER_VARIABLE], CLIENT_SECRET)
 
 
 def _start_thread(work: Callable[[], None]) -> threading.Thread:

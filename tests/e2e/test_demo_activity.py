@@ -1,7 +1,6 @@
 """What `make run` does behind the demo's first page."""
 
 from collections.abc import Iterator
-from datetime import UTC, datetime
 from functools import cache
 
 import pytest
@@ -11,7 +10,7 @@ from chassis.db.database import Database
 from cli.demo.api_helpers import file_case
 from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.mailbox import Mailbox
-from cli.local.demo_activity import DEPARTMENT, KEPT_FOR_DEVELOPERS, DemoActivity
+from cli.local.demo_activity import DEPARTMENT, DemoActivity
 from cli.local.platform import Platform
 from services.identity.demo import CLIENT_SECRET
 from tests.conftest import PORT, STATE
@@ -67,7 +66,7 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
 
     # a developer's subscriber finds the new event, and none of the year
     program = Program(DEPARTMENT, base, platform.environment[BROKER_VARIABLE], CLIENT_SECRET)
-    assert program.read_events_before(datetime.now(UTC) - KEPT_FOR_DEVELOPERS) == 0
-    assert wait_until("the new event is read", lambda: program.read_events_before(datetime.now(UTC))) >= 1
+    assert program.read_while(lambda delivery: number.encode() not in delivery.body) == 0
+    assert wait_until("the new event is read", lambda: program.read_while(lambda _: True)) >= 1
 
     assert "has cases already" in run_command(platform.environment, "demo", "year", "--first-run")

@@ -4,8 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis.diagnostics.queue_checks import LATE
-from cli.local.demo_activity import KEPT_FOR_DEVELOPERS, SWEEP_INTERVAL, DemoActivity
+from cli.local.demo_activity import DemoActivity
 from cli.local.platform import Platform
 from tests.conftest import PORT
 
@@ -17,7 +16,3 @@ def test_nothing_runs_without_the_demo_or_on_other_databases(tmp_path: Path, set
     platform = Platform(tmp_path, PORT, settings=settings)
     with DemoActivity(platform):
         assert list(platform.state.log.glob("demo-*")) == []
-
-
-def test_old_events_are_read_before_doctor_reports_them() -> None:
-    assert KEPT_FOR_DEVELOPERS + SWEEP_INTERVAL < LATE
