@@ -24,7 +24,7 @@ from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import base, browser, translate
 from tests.support.e2e.tour import Newcomer, taking_tour
 from tests.support.servers.platforms import fresh
-from tests.support.servers.processes import wait_until
+from tests.support.servers.processes import SLOW, wait_until
 
 __all__ = ("base", "browser")
 
@@ -35,9 +35,11 @@ SAME_PAGE = re.compile(r"[?&](lang|text-size)=")
 @pytest.fixture(scope="module")
 def platform() -> Iterator[Platform]:
     """A demo as `make run` starts it. On the shared platform, other tests publish services that have no translation."""
-    with fresh(STATE / "test-newcomer", PORT + 136, poll_scale=0.2) as platform:
-        platform.up()
-        yield platform
+    with pytest.MonkeyPatch.context() as settings:
+        settings.setenv("ONEHALL_NIGHT_HOURS", "never")
+        with fresh(STATE / "test-newcomer", PORT + 136, poll_scale=0.2) as platform:
+            platform.up()
+            yield platform
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -137,7 +139,6 @@ def approve_and_follow(newcomer: Newcomer, number: str) -> None:
     reload_until(
         newcomer,
         sent.locator("#emails details", has_text=number).locator("summary", has_text="approved"),
-        # the receipt is sent at once, even at night
         sent.locator("#texts details", has_text="something you applied for"),
         sent.locator("#events summary", has_text=number).filter(has_text="case.approved"),
     )
@@ -202,4 +203,6 @@ def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platfo
         expect(web.get_by_text(translate("automatic.decided"))).to_be_visible()
         expect(newcomer.open("platform").get_by_role("heading", level=1)).to_have_text("Platform")
 
-    assert newcomer.untranslated == {}
+    # the officer's next case is a sample, whose applicant has given the example's addresses
+    answers = httpx2.get(f"{base}/api/v1/items/residence-permit", timeout=SLOW).json()["example"].values()
+    assert {text: url for text, url in newcomer.untranslated.items() if text not in answers} == {}

@@ -135,9 +135,9 @@ def _list_newest(folder: Path, *patterns: str) -> list[tuple[datetime, Path]]:
 def render_page(state: State, language: str) -> str:
     words = WORDS[language]
     sections = (
-        ("emails", words.emails, _render_messages(list_emails(state.mail), unfolded=1)),
-        ("texts", words.texts, _render_messages(list_text_messages(state.sms), unfolded=MAX_SHOWN)),
-        ("events", words.events, _render_messages(list_events(state.received_events), unfolded=1)),
+        ("emails", words.emails, _render_messages(list_emails(state.mail))),
+        ("texts", words.texts, _render_messages(list_text_messages(state.sms), is_open=True)),
+        ("events", words.events, _render_messages(list_events(state.received_events))),
     )
     main = "".join(
         f'<section id="{name}"><h2>{title}</h2>{messages or words.empty}</section>'
@@ -150,12 +150,12 @@ def render_page(state: State, language: str) -> str:
     )
 
 
-def _render_messages(messages: list[Message], unfolded: int) -> str:
+def _render_messages(messages: list[Message], *, is_open: bool = False) -> str:
     return "".join(
-        f"<details{' open' if position < unfolded else ''}><summary>{escape(message.title)}"
+        f"<details{' open' if is_open else ''}><summary>{escape(message.title)}"
         f"<small>{message.at.astimezone():%Y-%m-%d %H:%M:%S %Z}&emsp;{escape(message.about)}</small></summary>"
         f"<pre>{escape(message.text)}</pre></details>"
-        for position, message in enumerate(messages)
+        for message in messages
     )
 
 

@@ -64,7 +64,7 @@ def taking_tour(browser: Browser, base: str) -> Iterator[Newcomer]:
         context.set_default_timeout(SLOW * 1000)
         newcomer = Newcomer(context.new_page())
         newcomer.tour.goto("/")
-        newcomer.tour.get_by_role("link", name="Take the tour").click()
+        newcomer.tour.get_by_role("button", name="Take the tour").click()
         newcomer.tour.wait_for_url("**/tour")
         newcomer.read()
         yield newcomer
