@@ -10,9 +10,9 @@ from urllib.parse import urljoin, urlsplit
 
 import httpx2
 import pytest
-from cli.local.demo_activity import DemoActivity
 from playwright.sync_api import Browser, Locator, expect
 
+from cli.local.demo_activity import DemoActivity
 from cli.local.platform import Platform
 from cli.local.status import startup_summary
 from gateway.pages.tour.stops import STOPS

@@ -7,7 +7,7 @@ from contextlib import closing, contextmanager
 
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from tests.support.checks.accessibility import WIDE
+from tests.support.checks.accessibility import WIDE, require_no_violations
 from tests.support.checks.untranslated import untranslated_in_page
 from tests.support.e2e.pages import QUICK
 from tests.support.servers.processes import SLOW
@@ -64,7 +64,8 @@ def taking_tour(browser: Browser, base: str) -> Iterator[Newcomer]:
         context.set_default_timeout(SLOW * 1000)
         newcomer = Newcomer(context.new_page())
         newcomer.tour.goto("/")
-        newcomer.tour.get_by_role("button", name="Take the tour").click()
+        require_no_violations(newcomer.tour, "en")
+        newcomer.tour.get_by_role("link", name="Take the tour").click()
         newcomer.tour.wait_for_url("**/tour")
         newcomer.read()
         yield newcomer
