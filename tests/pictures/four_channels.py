@@ -31,7 +31,7 @@ def take(camera: Camera, people: People) -> None:
 
 
 def _file_at_counter(camera: Camera) -> tuple[str, bytes]:
-    with camera.open("/hall/", "clerk", ViewportSize(width=1060, height=450)) as page:
+    with camera.open("/hall/", "clerk", ViewportSize(width=1060, height=444)) as page:
         clerk = Work(page)
         clerk.read(CARD)
         screen = capture(page)
@@ -47,7 +47,7 @@ def _file_at_counter(camera: Camera) -> tuple[str, bytes]:
 
 
 def _correct_in_app(camera: Camera, number: str) -> bytes:
-    with camera.open("/app/", CITIZEN, ViewportSize(width=360, height=600)) as page:
+    with camera.open("/app/cases", CITIZEN, ViewportSize(width=360, height=600)) as page:
         screen = capture(page)
         page.goto(f"/app/cases/{number}/correct")
         page.locator("[name=address]").fill(camera.pick("5 North Street, Guang'an", "广安市广安区北街5号"))
@@ -74,7 +74,14 @@ def _show_history(camera: Camera, number: str) -> bytes:
         wait_until(
             "the history has the rating", lambda: page.reload() and page.locator("li[data-channel=kiosk]").count()
         )
-        return page.locator("#history ol").screenshot()
+        card = page.locator("#history").bounding_box()
+        assert card is not None
+        # without the card's round corners
+        card["x"] += 12
+        card["width"] -= 24
+        card["y"] += 4
+        card["height"] -= 8
+        return page.screenshot(clip=card)
 
 
 def _save_collage(camera: Camera, screens: list[bytes]) -> None:

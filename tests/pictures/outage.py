@@ -6,23 +6,27 @@ from collections.abc import Collection
 
 from cli.local.platform import Platform
 from tests.chaos.support.faults import stopped
-from tests.pictures.camera import Camera
+from tests.pictures.camera import LAPTOP, Camera
+from tests.support.e2e.pages import open_signed_in, visiting
 from tests.support.factories.demo_users import People
-from tests.support.servers.processes import SLOW
+from tests.support.servers.processes import wait_until
 
 NAMES = ("platform-well", "platform", "follow-a-case")
 
 
 def take(camera: Camera, platform: Platform, people: People, names: Collection[str]) -> None:
     pictures = {}
-    with camera.open("/operator/platform", "operator") as page:
-        page.set_default_timeout(SLOW * 1000)
+    people.sign_in("citizen")
+    with visiting(camera.browser, camera.base, camera.language, news=True) as page:
+        page.set_viewport_size(LAPTOP)
+        open_signed_in(page, "/operator/platform", "operator")
         # a rate is unknown until the second reading
         page.locator("[data-connection]", has_text="?").first.wait_for(state="detached")
         pictures["platform-well"] = page.screenshot()
         with stopped(platform, "broker"):
             numbers = [people.file_until_answered() for _ in range(4)]
-            page.locator('[data-connection="published-cases"] [data-backlog="4"]').wait_for()
+            backlog = page.locator("[data-connection=published-cases] .oh-backlog--waiting")
+            wait_until("the filings wait", lambda: int(backlog.get_attribute("data-backlog") or 0) >= len(numbers))
             pictures["platform"] = page.screenshot()
             page.goto(f"/operator/platform/case?number={numbers[0]}")
             pictures["follow-a-case"] = page.screenshot()

@@ -82,7 +82,7 @@ SCREENSHOTS = (
     Screenshot("case-and-rating", "/cases/{rated}"),
     Screenshot("result", "/cases/{rated}/result"),
     Screenshot("counter", "/hall/", "clerk", _read_card),
-    Screenshot("worklist", "/work", "officer"),
+    Screenshot("worklist", "/work", "officer", size=ViewportSize(width=1280, height=520)),
     Screenshot("officers-case", "/cases/{open}", "officer"),
     Screenshot("what-to-mend", "/work/mend", "supervisor"),
     Screenshot("statistics", "/work/statistics", "supervisor"),

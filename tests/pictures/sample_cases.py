@@ -22,7 +22,7 @@ def file_cases(camera: Camera, people: People) -> dict[str, str]:
         "ground": "employment",
         "employer_or_school": camera.pick("Guang'an Foods Ltd", "广安区实验食品有限公司"),
     }
-    # three cases for one person would be marked as duplicates
+    # the names tell the cases apart in lists
     holders = {
         "rated": camera.pick("Zhang Xiaolan", "张晓兰"),
         "open": camera.pick("Chen Wei", "陈伟"),
