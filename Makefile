@@ -30,12 +30,12 @@ unexport PYTHONDONTWRITEBYTECODE
 MAKEFLAGS += --no-print-directory
 .DEFAULT_GOAL := help
 .PHONY: help run up down status demo test test-long chaos check docs bench lock pin
-.PHONY: setup setup-check setup-tests setup-long setup-chaos setup-docs
+.PHONY: setup setup-run setup-check setup-tests setup-long setup-chaos setup-docs
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: setup ## start the platform in the foreground; Ctrl-C stops it (OBSERVE=1: with Prometheus and Alertmanager beside it)
+run: setup-run ## start the platform in the foreground; Ctrl-C stops it (OBSERVE=1: with Prometheus and Alertmanager beside it)
 	@$(LOCAL) run
 
 up: setup ## start the platform in the background; returns when it is healthy
@@ -81,6 +81,7 @@ bench: setup ## measure, and print a table of ratios (ARGS=figures: those of the
 lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer versions)
 	@$(LOCK) $(ARGS) --output-file=requirements.lock requirements.in
 	@$(LOCK) $(ARGS) --output-file=requirements-dev.lock requirements-dev.in
+	@$(LOCK) $(ARGS) --output-file=deploy/setup/local.lock deploy/setup/local.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/requirements.lock deploy/setup/requirements.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/database.lock deploy/setup/database.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/node.lock deploy/setup/node.in
@@ -91,6 +92,9 @@ pin: setup ## pin the images of others by their present digests; needs docker an
 
 setup:
 	@sh deploy/setup/setup.sh
+
+setup-run:
+	@sh deploy/setup/setup.sh for-run
 
 setup-check:
 	@sh deploy/setup/setup.sh for-check

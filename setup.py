@@ -15,13 +15,6 @@ from setuptools.command.sdist import sdist
 HERE = Path(__file__).resolve().parent
 MADE = ("gateway.styles.build", "gateway.fonts.build")
 RUNBOOKS = ("docs/operate/run/runbook.md", "docs/zh-Hans/operate/run/runbook.md")
-RUN_ALONE = """
-import runpy, sys, types
-# the package itself needs libraries that are not here while a wheel is built
-sys.modules["gateway"] = types.ModuleType("gateway")
-sys.modules["gateway"].__path__ = ["gateway"]
-runpy.run_module(sys.argv[1], run_name="__main__")
-"""
 record_commit = runpy.run_path(str(HERE / "onehall/contracts/release.py"))["record_commit"]
 write_alias_stubs = runpy.run_path(str(HERE / "deploy/departments/alias_stubs.py"))["write_alias_stubs"]
 
@@ -43,7 +36,7 @@ class BuildWithGeneratedFiles(build_py):
     def run(self) -> None:
         if not self.editable_mode:
             for module in MADE:
-                subprocess.run([sys.executable, "-c", RUN_ALONE, module], cwd=HERE, check=True)
+                subprocess.run([sys.executable, "gateway/styles/standalone.py", module], cwd=HERE, check=True)
         super().run()
         if not self.editable_mode:
             record_commit(Path(self.build_lib))

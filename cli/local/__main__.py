@@ -11,6 +11,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 from types import FrameType
 from typing import Any, NoReturn
@@ -27,6 +28,7 @@ from cli.common.tables import (
 from cli.local.backup import SECRETS, back_up, restore_backup
 from cli.local.console import Failure
 from cli.local.crash_watch import watch
+from cli.local.font_download import fetch_fonts_afterwards
 from cli.local.platform import Platform
 from cli.local.state import ROOT, State, replicas_in
 from cli.local.status import for_case_systems, for_departments, notes, print_processes, startup_summary
@@ -214,11 +216,13 @@ def run(platform: Platform) -> None:
         raise Failure("already running at {url}; `make down` stops it", url=platform.environment["ONEHALL_BASE_URL"])
 
     try:
-        platform.up()
-        print_line(f"{startup_summary(platform)}\n{translate('Ctrl-C stops it.')}")
-        from cli.local.demo_activity import DemoActivity  # the first page does not wait for its libraries
+        with ExitStack() as background:
+            with fetch_fonts_afterwards(platform.state):
+                platform.up()
+                print_line(f"{startup_summary(platform)}\n{translate('Ctrl-C stops it.')}")
+                from cli.local.demo_activity import DemoActivity  # the first page does not wait for its libraries
 
-        with DemoActivity(platform):
+                background.enter_context(DemoActivity(platform))
             watch(platform)
     except KeyboardInterrupt:
         print_line("stopping")

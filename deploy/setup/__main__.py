@@ -1,9 +1,9 @@
-"""`python -m deploy.setup [for-docs|for-check|for-tests|for-long|for-chaos]` installs and creates everything that a
-checkout needs and does not have yet.
+"""`python -m deploy.setup [PURPOSE]` installs and creates everything that a checkout needs and does not have yet.
 
 Steps that do not need each other run at the same time. `for-check` includes the npm modules that the linter of the
-scripts and the quick tests use. The other purposes also include Debian packages that only tests need, such as Chromium
-(`debian.TOOLS`).
+scripts and the quick tests use. `for-tests`, `for-long` and `for-chaos` also include Debian packages that only tests
+need, such as Chromium (`debian.TOOLS`). `for-run` leaves out the development packages and the fonts: `make run` asks
+for `fonts` when the pages work. `for-docs` includes the generator of the manual's site.
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ from deploy.setup.environment import PYTHON
 from deploy.setup.setup_lock import setup_lock
 from deploy.setup.steps import StepFailed, Steps
 
+FOR_RUN = "for-run"
 FOR_DOCS = "for-docs"
 NO_VENV = "Python's venv is missing; install it: apt-get install python3-venv"
 
@@ -45,21 +46,19 @@ class Build:
         return self.stamp.is_current() and self.output.exists()
 
 
-BUILDS = (
-    Build(
-        "styles",
-        "compiling the page styles",
-        "gateway.styles.build",
-        Path("gateway/static/build"),
-        BuildStamp(environment.FOLDER / "styles-made-from", ("gateway/styles",)),
-    ),
-    Build(
-        "fonts",
-        "fetching the fonts that documents embed",
-        "gateway.fonts.build",
-        Path("gateway/fonts/build"),
-        BuildStamp(environment.FOLDER / "fonts-made-from", ("gateway/fonts/package-lock.json",)),
-    ),
+STYLES = Build(
+    "styles",
+    "compiling the page styles",
+    "gateway.styles.build",
+    Path("gateway/static/build"),
+    BuildStamp(environment.FOLDER / "styles-made-from", ("gateway/styles",)),
+)
+FONTS = Build(
+    "fonts",
+    "fetching the fonts that documents embed",
+    "gateway.fonts.build",
+    Path("gateway/fonts/build"),
+    BuildStamp(environment.FOLDER / "fonts-made-from", ("gateway/fonts/package-lock.json",)),
 )
 TEST_MODULES = Build(
     "npm",
@@ -71,6 +70,9 @@ TEST_MODULES = Build(
 
 
 async def set_up(steps: Steps, purpose: str = "") -> None:
+    if purpose == FONTS.name:
+        await make(steps, FONTS)
+        return
     environment.discard_moved()
     lacks_venv = not environment.is_there() and not find_spec("ensurepip")
     lacks_broker = not debian.has_broker()
@@ -92,7 +94,7 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
         servers = (*(debian.BROKER if lacks_broker else ()), *(debian.DATABASE if lacks_database else ()))
         if can_install and (servers or optional):
             tasks.create_task(provide_system_packages(steps, servers, optional))
-        tasks.create_task(provide_packages(steps, with_npm=bool(purpose)))
+        tasks.create_task(provide_packages(steps, purpose))
     if debian.lacks_database(data):
         await binaries.provide_database(steps, version_of_data(data))
     if purpose in (FOR_DOCS, *debian.PURPOSES):
@@ -123,20 +125,30 @@ async def provide_each(steps: Steps, servers: tuple[str, ...], tools: list[tuple
             steps.print_line(f"without {packages[0]}: {effect}")
 
 
-async def provide_packages(steps: Steps, *, with_npm: bool) -> None:
-    """Install the Python packages, and then create everything that needs them."""
+def list_builds(purpose: str) -> list[Build]:
+    if purpose == FOR_RUN:
+        # outdated fonts are replaced before the start, because a running gateway would keep using them
+        return [STYLES, FONTS] if FONTS.output.exists() else [STYLES]
+    return [STYLES, FONTS, TEST_MODULES] if purpose else [STYLES, FONTS]
+
+
+async def provide_packages(steps: Steps, purpose: str) -> None:
+    """Install the Python packages. The builds take longest and need none of them, so they run meanwhile."""
+    if not environment.is_current():
+        await environment.create(steps)
+    lacking = [build for build in list_builds(purpose) if not build.is_current()]
+    if lacking and not binaries.has_node():
+        await binaries.provide_node(steps)
     async with asyncio.TaskGroup() as tasks:
+        for build in lacking:
+            tasks.create_task(make(steps, build))
         if not environment.is_current():
-            await environment.create(steps)
             tasks.create_task(compile_packages(steps, "onehall", precompile.OURS))
             await environment.install_requirements(steps)
-            tasks.create_task(environment.install_ourselves(steps))
             tasks.create_task(compile_packages(steps, "libraries", precompile.LIBRARIES))
-        lacking = [each for each in (*BUILDS, *((TEST_MODULES,) if with_npm else ())) if not each.is_current()]
-        if lacking:
-            await binaries.provide_node(steps)
-        for each in lacking:
-            tasks.create_task(make(steps, each))
+            await environment.install_ourselves(steps)
+        if purpose != FOR_RUN and not environment.DEVELOPMENT_STAMP.is_current():
+            await environment.install_development(steps)
 
 
 async def compile_packages(steps: Steps, name: str, packages: tuple[str, ...]) -> None:
@@ -144,7 +156,7 @@ async def compile_packages(steps: Steps, name: str, packages: tuple[str, ...]) -
 
 
 async def make(steps: Steps, lacking: Build) -> None:
-    await steps.run(lacking.name, lacking.text, PYTHON, "-m", lacking.module)
+    await steps.run(lacking.name, lacking.text, *environment.RUN_STANDALONE, lacking.module)
     lacking.stamp.save()
 
 

@@ -25,11 +25,13 @@ async def provide_database(steps: Steps, version: int | None) -> None:
         await environment.install_locked(steps, "database", text)
 
 
+def has_node() -> bool:
+    """Return whether there is a Node.js that is new enough."""
+    find = (*environment.RUN_STANDALONE, "gateway.styles.node")
+    return subprocess.run(find, capture_output=True, check=False).returncode == 0
+
+
 async def provide_node(steps: Steps) -> None:
-    """Install Node.js, if gateway/styles/node.py does not find one that is new enough."""
-    find = (environment.PYTHON, "-m", "gateway.styles.node")
-    if subprocess.run(find, capture_output=True, check=False).returncode == 0:
-        return
     text = "installing Node.js, which makes the page styles"
     if not await _from_conda(steps, "node", text, "nodejs", ">=20.19"):
         await environment.install_locked(steps, "node", text)

@@ -9,6 +9,7 @@ import re
 import shutil
 import subprocess
 import sys
+from functools import cache
 from pathlib import Path
 
 from deploy.setup.build_stamps import BuildStamp
@@ -17,14 +18,16 @@ from deploy.setup.steps import StepFailed, Steps
 
 FOLDER = Path(".venv")
 PYTHON = str(FOLDER / "bin" / "python")
+RUN_STANDALONE = (PYTHON, "gateway/styles/standalone.py")
 UV = FOLDER / "bin" / "uv"
 UV_LOCK = "deploy/setup/requirements.lock"
 
-LOCKS = ("requirements.lock", "requirements-dev.lock")
-LOCKED = ("--require-hashes", "--no-deps", "-r", LOCKS[0], "-r", LOCKS[1])
+LOCKS = ("requirements.lock", "deploy/setup/local.lock")
+DEVELOPMENT_LOCK = "requirements-dev.lock"
 OURSELVES = ("--no-build-isolation", "--no-deps", "--editable", ".")
 
 STAMP = BuildStamp(FOLDER / "set-up-from", (*LOCKS, UV_LOCK, "requirements.in", "pyproject.toml"))
+DEVELOPMENT_STAMP = BuildStamp(FOLDER / "development-set-up-from", (DEVELOPMENT_LOCK,))
 
 
 def is_there() -> bool:
@@ -58,7 +61,13 @@ async def create(steps: Steps) -> None:
 async def install_requirements(steps: Steps) -> None:
     if not _has_uv():
         await _get_uv(steps)
-    await _install(steps, "python", "installing the locked Python packages", *LOCKED)
+    await _install_locks(steps, "python", "installing the locked Python packages", *LOCKS)
+
+
+async def install_development(steps: Steps) -> None:
+    """Add the packages of tests and checks. Those that a running platform uses have the same versions, and stay."""
+    await _install_locks(steps, "development", "installing the packages of tests and checks", DEVELOPMENT_LOCK)
+    DEVELOPMENT_STAMP.save()
 
 
 async def install_ourselves(steps: Steps) -> None:
@@ -68,7 +77,13 @@ async def install_ourselves(steps: Steps) -> None:
 
 async def install_locked(steps: Steps, name: str, text: str) -> None:
     """Install the packages of `<name>.lock` in this folder, which most machines do not need."""
-    await _install(steps, name, text, "--require-hashes", "--no-deps", "-r", f"deploy/setup/{name}.lock")
+    if not _has_uv():
+        await _get_uv(steps)
+    await _install_locks(steps, name, text, f"deploy/setup/{name}.lock")
+
+
+async def _install_locks(steps: Steps, name: str, text: str, *locks: str) -> None:
+    await _install(steps, name, text, "--require-hashes", "--no-deps", *(f"--requirement={lock}" for lock in locks))
 
 
 async def provide_site_generator(steps: Steps) -> None:
@@ -132,6 +147,7 @@ async def _get_uv(steps: Steps) -> None:
         steps.print_line(f"there is no uv, so pip installs, which takes longer; the reason is in {failed.log}")
 
 
+@cache
 def _pip_settings() -> dict[str, str]:
     result = subprocess.run([*_pip(), "config", "list"], capture_output=True, text=True, check=False)
     return uv_environment(result.stdout)

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Sets up everything that a checkout lacks (deploy/setup). What exists is left alone, so a second run costs nothing.
 # With the argument `for-check`, `for-tests`, `for-long` or `for-chaos`, it also sets up what only these need.
+# With `for-run`, it leaves out what the first page does not need.
 set -eu
 cd "$(dirname "$0")/../.."
 

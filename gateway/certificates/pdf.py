@@ -17,7 +17,7 @@ from typing import Any, Final
 
 import typst
 
-from gateway.fonts import FONTS
+from gateway.fonts import FONTS, wait_for_fonts
 from onehall.contracts import typed
 
 _HERE = Path(__file__).parent
@@ -137,6 +137,7 @@ def _compiler(template: str) -> Any:
 
 @cache
 def _fonts() -> Any:
+    wait_for_fonts()
     if not FONTS.is_dir():
         raise RenderingFailed("the fonts are missing: run `python -m gateway.fonts.build`")
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[str(FONTS)])

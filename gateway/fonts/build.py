@@ -48,7 +48,6 @@ TIMEOUT_SECONDS = 300
 
 def is_current() -> bool:
     lock_file = HERE / "package-lock.json"
-    # the notices are copied last: if they are there, the build was complete
     built = [BUILD / name for name in (*(Path(font).name for font in FONTS), *NOTICES.values())]
     return all(font.exists() and font.stat().st_mtime >= lock_file.stat().st_mtime for font in built)
 
@@ -57,14 +56,18 @@ def main() -> None:
     if is_current():
         return
     _run([*npm(), *INSTALL])
-    BUILD.mkdir(exist_ok=True)
+    # a running gateway takes the folder as soon as it exists, so it is filled elsewhere
+    staging = MODULES / "build"
+    staging.mkdir(exist_ok=True)
     packages = MODULES / "@expo-google-fonts"
     for font in FONTS:
         # do not copy the original's time: a font that is older than the lock file would be installed again
-        shutil.copyfile(packages / font, BUILD / Path(font).name)
-    _run([*node(), "unpack.js", str(BUILD), *map(str, sorted((MODULES / "hanamin").glob(RARE)))])
+        shutil.copyfile(packages / font, staging / Path(font).name)
+    _run([*node(), "unpack.js", str(staging), *map(str, sorted((MODULES / "hanamin").glob(RARE)))])
     for notice, name in NOTICES.items():
-        shutil.copyfile(notice, BUILD / name)
+        shutil.copyfile(notice, staging / name)
+    shutil.rmtree(BUILD, ignore_errors=True)
+    staging.rename(BUILD)
     # the packages contain unused weights, which take four times as much space
     shutil.rmtree(MODULES)
 

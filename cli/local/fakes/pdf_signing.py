@@ -28,7 +28,7 @@ from pyhanko_certvalidator import ValidationContext
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
 from cli.local.fakes.certificate_authority import CLOCK, REVOKED, ROOT, SEAL
-from gateway.fonts import FONTS
+from gateway.fonts import FONTS, wait_for_fonts
 
 _FIELD = "seal"
 _PICTURE = Path(__file__).with_name("seal.typ")
@@ -113,6 +113,7 @@ def _tag(writer: IncrementalPdfFileWriter, page: int, by: str) -> None:
 def _drawn(by: str) -> bytes:
     """Return the seal's picture as a PDF with one page. It has no structure of its own, because it is part of a
     page."""
+    wait_for_fonts()
     fonts = typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[str(FONTS)])
     drawn: bytes = typst.compile(
         str(_PICTURE), format="pdf", font_paths=fonts, sys_inputs={"name": by}, pdf_standards=["a-2b"], pdf_tags=False

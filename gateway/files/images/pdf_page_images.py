@@ -9,6 +9,7 @@ from typing import Any, Final
 from gateway.files import sandbox_runner
 from gateway.files.pdf.rendering import list_parts, render_part
 from gateway.files.store import FileStore, translate_store_errors
+from gateway.fonts import await_fonts
 from onehall.contracts.errors import NotFound
 
 MEDIA_TYPE: Final = "image/jpeg"
@@ -44,6 +45,7 @@ async def page_image(store: FileStore, file: dict[str, Any], number: int, width:
 
     Raise `NotFound` if there is no such picture, and `FileRefused` if the file cannot be read.
     """
+    await await_fonts()
     image = await _call(render_part, store, file, number, min(max(width, _MIN_WIDTH), MAX_WIDTH), True)
     if image is None:
         raise NotFound("page", str(number))

@@ -14,6 +14,7 @@ from gateway.files import sandbox_runner
 from gateway.files.images.colour_conversion import normalize
 from gateway.files.pdf.rendering import render_part
 from gateway.files.store import FileStore, translate_store_errors
+from gateway.fonts import await_fonts
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
 SIDE: Final = 320
@@ -42,5 +43,7 @@ async def thumbnail(store: FileStore, file: dict[str, Any]) -> bytes | None:
     """
     parts = [(name, length) for name, length in file["parts"]]
     task, arguments = (render_part, (1, SIDE)) if file["media_type"] == MEDIA_TYPES[PDF] else (downscale, (SIDE,))
+    if task is render_part:
+        await await_fonts()
     with translate_store_errors():
         return await sandbox_runner.call(task, lambda: store.open(file["id"], parts), *arguments)

@@ -12,7 +12,7 @@ import psutil
 import pytest
 
 from deploy.setup import debian, environment, precompile
-from deploy.setup.__main__ import provide_system_packages
+from deploy.setup.__main__ import FONTS, FOR_RUN, STYLES, list_builds, provide_system_packages
 from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.pip_settings import uv_environment
 from deploy.setup.setup_lock import is_being_set_up, setup_lock
@@ -199,6 +199,30 @@ def test_make_test_installs_no_more_from_apt_than_make_run():
 def test_only_the_chaos_tests_need_debootstrap():
     assert ("debootstrap",) in debian.missing_for(debian.FOR_CHAOS)
     assert ("debootstrap",) not in debian.missing_for(debian.FOR_TESTS)
+
+
+def test_only_the_first_make_run_leaves_the_fonts_for_later(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert list_builds(FOR_RUN) == [STYLES]
+    assert list_builds("") == [STYLES, FONTS]
+    FONTS.output.mkdir(parents=True)
+    assert list_builds(FOR_RUN) == [STYLES, FONTS]
+
+
+def test_make_run_installs_the_local_packages_in_the_versions_of_the_tests():
+    """Otherwise `make test` would replace packages under a running platform. `make lock` repairs this."""
+    local, development = (
+        dict(re.findall(r"^(\S+)==(\S+)", Path(lock).read_text(), re.MULTILINE))
+        for lock in ("deploy/setup/local.lock", environment.DEVELOPMENT_LOCK)
+    )
+    assert local.items() <= development.items()
+    assert set(re.findall(r"^\w[\w-]*", Path("requirements-local.in").read_text(), re.MULTILINE)) <= local.keys()
+
+
+def test_a_build_runs_before_any_library_is_installed(tmp_path):
+    (tmp_path / "sample.py").write_text("import gateway.fonts.build, gateway.styles.build, tests.node.install")
+    command = [sys.executable, "-S", "gateway/styles/standalone.py", "sample"]
+    subprocess.run(command, env=os.environ | {"PYTHONPATH": str(tmp_path)}, check=True)
 
 
 def test_every_package_to_compile_has_sources():
