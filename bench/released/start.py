@@ -1,13 +1,14 @@
 """`make bench ARGS=start` compares how quickly the last commit and release 0.6 start, and what they need when idle.
 
 In each round, both are cloned and set up again with empty caches. The system's packages are not installed again.
+The first page is that of `make run`. All else is measured on new data of `make up`, which has no cases in any version.
 """
 
 from __future__ import annotations
 
 import shutil
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -15,7 +16,7 @@ from bench.released.compare import ROUNDS, format_value
 from bench.released.measurements import MEMORY, START, Measured, measure_start
 from bench.released.ratios import Quantity, Rounds
 from bench.released.versions import SET_UP_TIMEOUT, START_TIMEOUT, Version
-from bench.startup_and_idle import measure_idle
+from bench.startup_and_idle import SETTLING, measure_settled
 from bench.support.resource_usage import processes
 from bench.support.results_table import Result, Table
 from cli.local import health_check
@@ -36,19 +37,18 @@ _CACHES = ("UV_CACHE_DIR", "PIP_CACHE_DIR", "npm_config_cache")
 
 
 def report_start(table: Table, state: Path, port: int, rounds: int = ROUNDS) -> None:
-    versions = [_make_version(name, (state / "start").resolve(), port) for name in (LATEST, BASELINE)]
+    folder = (state / "start").resolve()
+    versions = [_make_version(LATEST, folder, port), _make_version(BASELINE, folder, port + 100)]
     measured: dict[Quantity, Rounds] = {}
 
-    def run_round(version: Version, number: int) -> Iterator[Result]:
-        for quantity, value in _measure(version):
+    def run_round(number: int) -> Iterator[Result]:
+        for version, (quantity, value) in _measure(versions):
             measured.setdefault(quantity, Rounds(quantity)).note(version.name, (number, 0), value)
             yield Result(f"{version.name}: {quantity.name} ({quantity.unit})", format_value(value))
 
     for number in range(rounds):
-        for version in versions:
-            part = f"round {number + 1}, {version.name}"
-            if not table.fill(part, SET_UP_TIMEOUT, partial(run_round, version, number)):
-                return
+        if not table.fill(f"round {number + 1}", 2 * SET_UP_TIMEOUT, partial(run_round, number)):
+            return
         # the machine may be faster at the beginning of a round
         versions.reverse()
     print(f"\n{LATEST} over {BASELINE}, less is better", flush=True)
@@ -66,23 +66,41 @@ def _make_version(name: str, folder: Path, port: int) -> Version:
     return Version(name, checkout, State(folder / f"{name}-state"), port, settings=caches)
 
 
-def _measure(version: Version) -> Measured:
-    _remove(version)
+def _measure(versions: Sequence[Version]) -> Iterator[tuple[Version, tuple[Quantity, float]]]:
+    for version in versions:
+        _remove(version)
     try:
-        yield FIRST_PAGE, _time(_clone_and_start, version)
-        idle = measure_idle(version.state)
-        yield MEMORY, idle.memory
-        yield IDLE_CPU, 100 * idle.cpu
-        yield NOTIFY_CPU, 100 * idle.notify_cpu
-        # the first call may have to compile modules
-        version.print_help()
-        yield HELP, 1000 * _time(Version.print_help, version)
-        yield GATEWAY, _time(_kill_and_await_gateway, version)
-        yield from measure_start(version)
+        for version in versions:
+            yield version, (FIRST_PAGE, _time_first_page(version))
+            version.reset()
+        for version in versions:
+            version.up()
+        # they settle side by side, which saves minutes. So each is measured beside the idle other
+        time.sleep(SETTLING)
+        for measure in (_measure_idle, _measure_starts):
+            for version in versions:
+                yield from ((version, measurement) for measurement in measure(version))
     finally:
-        _stop(version)
+        for version in versions:
+            _stop(version)
     # after a failure, the logs stay
-    _remove(version)
+    for version in versions:
+        _remove(version)
+
+
+def _measure_idle(version: Version) -> Measured:
+    idle = measure_settled(version.state)
+    yield MEMORY, idle.memory
+    yield IDLE_CPU, 100 * idle.cpu
+    yield NOTIFY_CPU, 100 * idle.notify_cpu
+
+
+def _measure_starts(version: Version) -> Measured:
+    # the first call may have to compile modules
+    version.print_help()
+    yield HELP, 1000 * _time(Version.print_help, version)
+    yield GATEWAY, _time(_kill_and_await_gateway, version)
+    yield from measure_start(version)
 
 
 def _time(action: Callable[[Version], None], version: Version) -> float:
@@ -91,10 +109,12 @@ def _time(action: Callable[[Version], None], version: Version) -> float:
     return time.monotonic() - begun
 
 
-def _clone_and_start(version: Version) -> None:
-    version.set_up()
-    version.up()
-    _await_home_page(version)
+def _time_first_page(version: Version) -> float:
+    begun = time.monotonic()
+    version.check_out()
+    with version.run_in_foreground():
+        _await_home_page(version)
+        return time.monotonic() - begun
 
 
 def _kill_and_await_gateway(version: Version) -> None:

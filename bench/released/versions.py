@@ -7,12 +7,14 @@ import shutil
 import signal
 import subprocess
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
 from cli.demo.stories import PASSWORD
+from cli.local.console import Failure, wait_until
 from cli.local.environment import is_ours
 from cli.local.postgres_binaries import PROGRAMS
 from cli.local.state import ROOT, State
@@ -62,15 +64,17 @@ class Version:
     def base(self) -> str:
         return f"http://127.0.0.1:{self.port}"
 
-    def set_up(self) -> None:
-        """Check the version out if there is no checkout yet, and install what it needs. The checkout stays for the next
-        run."""
+    def check_out(self) -> None:
+        """Check the version out if there is no checkout yet. The checkout stays for the next run."""
         if not self.folder.exists():
             new = self.folder.with_name(f"{self.name}.new")
             shutil.rmtree(new, ignore_errors=True)
             self._run(["git", "clone", "--quiet", "--no-checkout", str(ROOT), str(new)], ROOT, COMMAND_TIMEOUT)
             self._run(["git", "checkout", "--quiet", "--detach", self.name], new, COMMAND_TIMEOUT)
             new.rename(self.folder)
+
+    def set_up(self) -> None:
+        self.check_out()
         self._make("setup", SET_UP_TIMEOUT)
 
     def reset(self) -> None:
@@ -84,6 +88,20 @@ class Version:
         begun = time.monotonic()
         self._make("up", START_TIMEOUT)
         return time.monotonic() - begun
+
+    @contextmanager
+    def run_in_foreground(self) -> Iterator[None]:
+        """Start `make run`, and enter the block when it has printed how to stop it. Then stop it."""
+        self._log.unlink(missing_ok=True)
+        with self._spawn(["make", "run"], self.folder) as process:
+
+            def has_started_or_ended() -> bool:
+                return b"Ctrl-C" in self._log.read_bytes() or process.poll() is not None
+
+            wait_until(has_started_or_ended, SET_UP_TIMEOUT, Failure("`make run` does not start"))
+            if process.returncode is not None:
+                raise CommandFailed("make run", self._read_last_line())
+            yield
 
     def down(self) -> None:
         self._make("down", STOP_TIMEOUT)
@@ -100,7 +118,14 @@ class Version:
         self._run(["make", target], self.folder, seconds)
 
     def _run(self, command: list[str], folder: Path, seconds: int, stdin: str = "") -> None:
-        """Run a command to its end. If it is interrupted or takes too long, all of its processes get SIGTERM."""
+        with self._spawn(command, folder) as process:
+            process.communicate(stdin.encode(), seconds)
+        if process.returncode:
+            raise CommandFailed(" ".join(command), self._read_last_line())
+
+    @contextmanager
+    def _spawn(self, command: list[str], folder: Path) -> Iterator[subprocess.Popen[bytes]]:
+        """Start a command. If it still runs at the end of the block, all of its processes get SIGTERM."""
         self._log.parent.mkdir(parents=True, exist_ok=True)
         with self._log.open("ab") as log:
             process = subprocess.Popen(
@@ -112,14 +137,15 @@ class Version:
                 stderr=subprocess.STDOUT,
                 start_new_session=True,
             )
-            try:
-                process.communicate(stdin.encode(), seconds)
-            except BaseException:
+        try:
+            yield process
+        finally:
+            if process.poll() is None:
                 os.killpg(process.pid, signal.SIGTERM)
                 process.wait(STOP_TIMEOUT)
-                raise
-        if process.returncode:
-            raise CommandFailed(" ".join(command), self._log.read_text(errors="replace").rstrip().rpartition("\n")[2])
+
+    def _read_last_line(self) -> str:
+        return self._log.read_text(errors="replace").rstrip().rpartition("\n")[2]
 
     @property
     def _log(self) -> Path:
