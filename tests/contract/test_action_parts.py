@@ -2,7 +2,7 @@
 
 import pytest
 
-from gateway.i18n import Catalogue
+from gateway.i18n import CATALOGUES
 from gateway.pages.cases.action_forms import FORMS, REASONED, ChoiceForm
 from gateway.pages.casework.applicant_questions import ASK
 from onehall.contracts.case_actions import NEED_NOTE
@@ -50,7 +50,7 @@ def test_an_action_of_staff_has_its_words(name):
     keys = [f"action.{name}", FORMS[name].hint]
     if isinstance(FORMS[name], ChoiceForm):
         keys.append(f"work.choose-{name}")
-    assert set(keys) <= Catalogue("en").keys
+    assert set(keys) <= CATALOGUES["en"].keys
 
 
 def test_clients_know_which_actions_need_a_note():

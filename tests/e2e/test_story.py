@@ -12,6 +12,14 @@ from tests.support.rating.nightly_jobs import let_night_come
 from tests.support.servers.processes import wait_until
 
 
+@pytest.fixture(scope="module", autouse=True)
+def stop_platform_early(platform, pytestconfig):
+    """No other quick test uses the platform, and even an idle one takes a tenth of a core from them."""
+    yield
+    if pytestconfig.getoption("quick"):
+        platform.down()
+
+
 @pytest.fixture(scope="module")
 def story(platform):
     with pytest.MonkeyPatch.context() as patch:

@@ -46,6 +46,7 @@ def test_the_help_loads_no_command():
     assert not {"sqlalchemy", "pydantic", "psycopg2", "supervisor"} & set(loaded)
 
 
+@pytest.mark.slow
 def test_a_command_never_searches_all_its_objects_for_garbage():
     script = (
         "import atexit, gc\nfrom cli.__main__ import main\n"

@@ -79,6 +79,7 @@ def test_the_volume_stops_an_older_image_also_without_the_script(tmp_path: Path,
     assert (done.returncode, "rabbitmq:4.3-management" in done.stderr, done.stdout) == (code, bool(code), "")
 
 
+@pytest.mark.slow
 def test_only_a_new_installation_gets_the_new_series(tmp_path: Path) -> None:
     with (tmp_path / ".env").open("w") as file:
         subprocess.run(["sh", str(ROOT / "deploy/compose/settings.sh")], stdout=file, check=True)

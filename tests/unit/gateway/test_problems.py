@@ -161,6 +161,7 @@ def test_errors_in_a_union_body_point_to_the_fields() -> None:
     assert {error["pointer"] for error in response.json()["errors"]} >= {"/id_number", "/code"}
 
 
+@pytest.mark.slow
 def test_log_has_the_route_template_and_no_path_parameters(caplog: pytest.LogCaptureFixture) -> None:
     client = make_described_gateway(FakeRpc({"cases.get_case": errors.NotFound("case", "")}))
     with caplog.at_level("INFO"):

@@ -30,6 +30,7 @@ def test_other_scripts_stay_in_one_piece():
     assert pinyin_readings.read("ꆈꌠ证") == ["ꆈꌠ", "zheng"]
 
 
+@pytest.mark.slow
 def test_pypinyin_itself_is_not_loaded():
     script = "import sys; from chassis.util.chinese_scripts import to_pinyin; to_pinyin('证'); print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True).stdout.split()

@@ -371,6 +371,7 @@ def test_alerts_that_cannot_be_read_are_not_taken_for_none(monkeypatch, alerts, 
     assert (shown.verdict, shown.problems) == (verdict, problems)
 
 
+@pytest.mark.slow
 def test_ten_pages_cost_as_much_as_one(watched):
     async def open_ten():
         async with client_of(watched) as client:
