@@ -104,6 +104,9 @@ class Steps:
         except TimeoutError:
             self.print_line(f"  waiting for the end of: {text}")
             await process.wait()
+        # npm outlives its parent after SIGTERM, and would write into the folder that the next set-up clears
+        with suppress(ProcessLookupError, PermissionError):
+            os.killpg(process.pid, signal.SIGKILL)
 
 
 async def _start(command: Sequence[str], output: IO[bytes], environment: Mapping[str, str]) -> Process:

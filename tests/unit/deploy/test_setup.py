@@ -94,9 +94,10 @@ def test_missing_executable_is_a_failed_step(tmp_path: Path) -> None:
 
 
 def test_no_child_outlives_a_cancelled_step(tmp_path: Path) -> None:
-    """The shell's child must end, too, because it is the program that would continue to install."""
+    """The shell's child must end, too, because it is the program that would continue to install. Like npm, it does
+    not end at SIGTERM."""
     note = tmp_path / "pid"
-    command = ("sh", "-c", f"sleep 60 & echo $! > {note}.new; mv {note}.new {note}; wait")
+    command = ("sh", "-c", f"trap '' TERM; sleep 600 & trap - TERM; echo $! > {note}.new; mv {note}.new {note}; wait")
 
     async def end_when_it_runs() -> None:
         step = asyncio.create_task(Steps(tmp_path).run("sleep", "sleeping", *command))
