@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
@@ -11,7 +11,7 @@ from pathlib import Path
 from bench.released.measurements import MEASURES, TURNS, Measure, wait_until_idle
 from bench.released.ratios import MIN_RATIO, Quantity, Rounds, Turn
 from bench.released.users import NEW_CITIZENS
-from bench.released.versions import SET_UP_TIMEOUT, STOP_TIMEOUT, TODAY, Version, all_versions
+from bench.released.versions import RELEASED, SET_UP_TIMEOUT, STOP_TIMEOUT, TODAY, Version, all_versions
 from bench.support.results_table import Result, Table
 
 ROUNDS = 5
@@ -44,10 +44,10 @@ def report_released(
     compare(table, measured.values(), [version.name for version in versions])
 
 
-def compare(table: Table, measured: Iterable[Rounds], versions: Sequence[str]) -> None:
-    """Print for each quantity how today's version compares with the best older one.
+def compare(table: Table, measured: Collection[Rounds], versions: Sequence[str]) -> None:
+    """Print for each quantity how today's version compares with the best older one, and with the first release.
 
-    If one of these ratios is too low, the last line is `slower`.
+    If it loses against the best older one, the last line is `slower`.
     """
     ratios = list[float]()
 
@@ -60,8 +60,17 @@ def compare(table: Table, measured: Iterable[Rounds], versions: Sequence[str]) -
     print(f"\ntoday's version over the best older one ({'/'.join(versions)}), more is better", flush=True)
     for rounds in measured:
         table.fill(rounds.quantity.name, 10, partial(result, rounds))
+    if RELEASED[0] in versions:
+        print("\ntoday's version over the first release, more is better", flush=True)
+        table.fill("aims", 10, partial(_list_aims, measured))
     if any(ratio < MIN_RATIO for ratio in ratios):
         table.fail("slower")
+
+
+def _list_aims(measured: Iterable[Rounds]) -> Iterator[Result]:
+    for rounds in measured:
+        if aim := rounds.quantity.aim:
+            yield Result(rounds.quantity.name, f"{rounds.ratio(TODAY, RELEASED[:1]):.2f}", f"{aim:.2f}")
 
 
 def format_value(value: float) -> str:

@@ -24,6 +24,8 @@ class Quantity:
     name: str
     unit: str
     more_is_better: bool = False
+    aim: float | None = None
+    """How many times as good as the first release today's version should be."""
 
 
 class NotMeasured(Exception):

@@ -4,10 +4,10 @@ import pytest
 
 from bench.released.compare import compare
 from bench.released.ratios import NotMeasured, Quantity, Rounds
-from bench.released.versions import TODAY
+from bench.released.versions import RELEASED, TODAY
 from bench.support.results_table import Table
 
-FILINGS = Quantity("filings a second", "", more_is_better=True)
+FILINGS = Quantity("filings a second", "", more_is_better=True, aim=1.4)
 START = Quantity("start", "s")
 
 
@@ -59,6 +59,14 @@ def test_ratio_within_tolerance_of_the_best_release_passes(capsys: pytest.Captur
 
     assert "0.96" in capsys.readouterr().out
     assert not table.has_failures
+
+
+def test_an_aim_is_shown_beside_the_ratio_to_the_first_release(capsys: pytest.CaptureFixture[str]) -> None:
+    values: dict[str, list[float | None]] = {TODAY: [30], RELEASED[0]: [20], RELEASED[1]: [30]}
+
+    compare(Table(), [rounds(FILINGS, **values)], list(values))
+
+    assert capsys.readouterr().out.split()[-2:] == ["1.50", "1.40"]
 
 
 def test_measurement_without_a_baseline_is_a_failure(capsys: pytest.CaptureFixture[str]) -> None:
