@@ -6,7 +6,7 @@ Functions that only apply rules do not get this context. They get the values tha
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -21,6 +21,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION, Places
 from services.cases.core.encryption import Ciphers
 from services.cases.core.grounds.domain import Grounds
+from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.deadlines import RULES, Rules
 
 TransactionFactory = Callable[[], AbstractContextManager["Transaction"]]
@@ -66,6 +67,12 @@ class Transaction:
     def item(self, code: str, version: int) -> ServiceItem:
         """Return an item in the version under which something was filed or begun."""
         return VERSIONS.get(self.session, self.catalogue, code, version)
+
+    def find_items(self, cases: Collection[Case]) -> dict[str, ServiceItem]:
+        """Return the item of each case, by its number. Most cases of a list have the same few."""
+        versions = {(case.item, case.item_version) for case in cases}
+        items = {version: self.item(*version) for version in versions}
+        return {case.number: items[case.item, case.item_version] for case in cases}
 
     def open_item(self, code: str, version: int | None) -> ServiceItem | None:
         """Return an item in this version if its form can still be filed, although there may be a newer one."""

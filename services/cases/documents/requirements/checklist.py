@@ -155,6 +155,15 @@ def build(item: dict[str, Any], answers: Mapping[str, Any] | None, facts: Facts)
     return Checklist(item, facts, lines, builder.requested, replaced, visit)
 
 
+def can_all_wait(item: dict[str, Any]) -> bool:
+    """Return whether no document is `DUE_AT_FILING`, whatever the answers and the facts are."""
+    return all(map(_can_wait, conditional_documents.unresolved(item).get("documents", ())))
+
+
+def _can_wait(described: Mapping[str, Any]) -> bool:
+    return bool(described.get("needed") == ACCEPTANCE)
+
+
 def list_documents(item: Mapping[str, Any]) -> list[Document]:
     """Return the documents of a description. The photo that its certificate shows `is_printed`."""
     photo = printed_in(item)
@@ -253,7 +262,7 @@ class _Builder:
     def _find_due_state(self, document: Document) -> State:
         if self._is_provisional and document.described.get("may_follow"):
             return State.MAY_FOLLOW
-        return State.DUE_BY_ACCEPTANCE if document.described.get("needed") == ACCEPTANCE else State.DUE_AT_FILING
+        return State.DUE_BY_ACCEPTANCE if _can_wait(document.described) else State.DUE_AT_FILING
 
     def _find_bring(self, document: Document, ways: tuple[Way, ...], state: State) -> Bring:
         if state is State.REQUESTED_AGAIN:

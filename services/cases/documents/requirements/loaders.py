@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from onehall.contracts.actors import is_company
 from onehall.contracts.questions import conditional_documents
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.validation.automatic_rules import is_generated
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
@@ -22,7 +23,7 @@ from services.cases.documents.declarations import store as declarations
 from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.source_lookup import list_linked_types
 from services.cases.documents.requirements import store, ways
-from services.cases.documents.requirements.checklist import Checklist, build, list_documents
+from services.cases.documents.requirements.checklist import Checklist, build, can_all_wait, list_documents
 from services.cases.documents.requirements.ways import Category, Facts, Visit
 from services.cases.rules import online_forms
 from services.cases.rules.workflow import correction_history
@@ -76,6 +77,8 @@ def list_due_at_filing(tx: Transaction, new: Application, *, is_joint: bool, is_
     def is_anything_due() -> bool:
         return bool(build_from_rows(tx, new, ()).list_due_at_filing(is_whole=is_whole))
 
+    if not is_whole and can_all_wait(new.item):
+        return []
     if _list_fetchable(new.item) and is_anything_due():
         stored = load_evidence_of_joint(tx, new.owner, new.item) if is_joint else load_evidence(tx, new.owner)
         new = new.add(evidence={**stored, **new.facts.evidence})
@@ -125,7 +128,7 @@ def load_for_page(
         demanded=correction_history.documents_demanded(history),
         request=requests[-1] if requests else None,
         is_answer_awaited=case.status in AWAITING,
-        visit=_find_visit(tx, case, has_answers=True),
+        visit=_find_visit(tx.item(case.item, case.item_version), case, has_answers=True),
     )
     facts = add_online_forms(tx, case, found.form, facts)
     return complete(tx, store.CASES, Application(case.number, case.applicant, item, found.form, _keep_lines(facts)))
@@ -163,9 +166,9 @@ def build_for_cases(
     tx: Transaction, listed: Sequence[Case], rows: Iterable[store.Row], *, is_for_applicant: bool = False
 ) -> dict[str, Checklist]:
     """`rows` come from `store.RECORDS`, which a list can send together with its other statements."""
-    items = {case.number: tx.item(case.item, case.item_version).description for case in listed}
-    conditional = [number for number, item in items.items() if conditional_documents.has_conditions(item)]
-    forms = cases.load_forms(tx.session, conditional)
+    items = tx.find_items(listed)
+    conditional = {item for item in set(items.values()) if conditional_documents.has_conditions(item.description)}
+    forms = cases.load_forms(tx.session, [number for number, item in items.items() if item in conditional])
     by_case = _group(rows)
     # Most cases of a list have the same item, and lack the same.
     built: dict[object, Checklist] = {}
@@ -173,11 +176,11 @@ def build_for_cases(
     for case in listed:
         item = items[case.number]
         own = by_case[case.number]
-        visit = _find_visit(tx, case, has_answers=False)
+        visit = _find_visit(item, case, has_answers=False)
         key: object = case.number
         if case.number not in forms and all(row["way"] != store.DEMANDED for row in own):
             provided = frozenset((row["way"], row["document"]) for row in own)
-            key = id(item), is_company(case.applicant), case.is_identified, visit, provided
+            key = item, is_company(case.applicant), case.is_identified, visit, provided
         if key not in built:
             facts = Facts(
                 is_identified=case.is_identified,
@@ -185,7 +188,7 @@ def build_for_cases(
                 is_answer_awaited=case.status in AWAITING,
                 visit=visit,
             )
-            application = Application(case.number, case.applicant, item, forms.get(case.number, {}), facts)
+            application = Application(case.number, case.applicant, item.description, forms.get(case.number, {}), facts)
             built[key] = build_from_rows(tx, application, own)
         checklists[case.number] = built[key]
     return checklists
@@ -196,9 +199,8 @@ def build_from_rows(tx: Transaction, case: Application, rows: Sequence[store.Row
     return build(case.item, case.answers, _keep_lines(facts))
 
 
-def _find_visit(tx: Transaction, case: Case, *, has_answers: bool) -> Visit | None:
+def _find_visit(item: ServiceItem, case: Case, *, has_answers: bool) -> Visit | None:
     """A batch loads no forms for this. In a procedure with branches, a visit may be ahead until the case has ended."""
-    item = tx.item(case.item, case.item_version)
     if item.handling != "visit" or case.status in ENDED:
         return Visit.NONE
     if not has_answers and any(step.in_person and step.needed_if for step in item.procedure.steps.values()):

@@ -76,11 +76,10 @@ def list_for_holder(tx: Transaction, holder: str) -> list[PendingRenewal]:
 
 def list_timely(tx: Transaction, listed: Iterable[Case]) -> list[PendingRenewal]:
     """Return those of the cases that are open renewals, and were filed by their legal deadline."""
-    candidates = {
-        case.number: case
-        for case in listed
-        if case.status in states.OPEN and has_legal_deadline(tx.item(case.item, case.item_version))
-    }
+    open_cases = [case for case in listed if case.status in states.OPEN]
+    items = tx.find_items(open_cases)
+    renewing = set(filter(has_legal_deadline, set(items.values())))
+    candidates = {case.number: case for case in open_cases if items[case.number] in renewing}
     if not candidates:
         return []
     rows = tx.session.execute(_OF_CASES, {"keys": list(candidates), "open": list(states.OPEN)}).all()
