@@ -21,6 +21,15 @@ _EXTRA_MODELS = (Problem, WrongPlace, RatingGiving)
 a parameter or a result."""
 # FastAPI documents its own shape of a 422, which this application never sends
 _UNUSED_SCHEMAS = ("HTTPValidationError", "ValidationError")
+_TOKEN_SCHEMES = {
+    "bearer": {"type": "http", "description": "RFC 9068, ES256", "scheme": "bearer", "bearerFormat": "JWT"},
+    "dpop": {
+        "type": "http",
+        "description": "RFC 9449: a token that is bound to a key, with a proof of the key in the header `DPoP`",
+        "scheme": "dpop",
+    },
+}
+"""These work wherever `oauth2` does. As dependencies of the routes, FastAPI would run them at every request."""
 
 
 async def show(request: Request) -> Response:
@@ -49,7 +58,12 @@ def _document(app: FastAPI) -> dict[str, Any]:
         for operation in operations.values():
             operation["responses"].pop("422", None)
             # public operations say it too, since an operation without `security` looks as if it was forgotten
-            operation.setdefault("security", [])
+            operation["security"] = [
+                {scheme: required["oauth2"]}
+                for required in operation.get("security", ())
+                for scheme in (*_TOKEN_SCHEMES, "oauth2")
+            ]
+    document["components"]["securitySchemes"] = _TOKEN_SCHEMES | document["components"]["securitySchemes"]
     schemas = document["components"]["schemas"]
     for name in _UNUSED_SCHEMAS:
         schemas.pop(name, None)

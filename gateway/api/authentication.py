@@ -6,13 +6,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from fastapi import Depends, Request, Security
-from fastapi.security import (
-    HTTPAuthorizationCredentials,
-    HTTPBearer,
-    OAuth2AuthorizationCodeBearer,
-    SecurityScopes,
-)
-from fastapi.security.http import HTTPBase
+from fastapi.security import OAuth2AuthorizationCodeBearer, SecurityScopes
 
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused, Tokens
 from gateway.catalogue_cache import Items
@@ -38,13 +32,6 @@ SCOPES = {
     "contacts": "Read how accounts are reached (programs of the platform only)",
 }
 
-bearer = HTTPBearer(auto_error=False, scheme_name="bearer", bearerFormat="JWT", description="RFC 9068, ES256")
-bound = HTTPBase(
-    auto_error=False,
-    scheme="dpop",
-    scheme_name="dpop",
-    description="RFC 9449: a token that is bound to a key, with a proof of the key in the header `DPoP`",
-)
 oauth = OAuth2AuthorizationCodeBearer(
     authorizationUrl="/oauth/authorize",
     tokenUrl="/oauth/token",
@@ -52,18 +39,11 @@ oauth = OAuth2AuthorizationCodeBearer(
     scheme_name="oauth2",
     auto_error=False,
 )
+Documented = Annotated[str | None, Depends(oauth)]
+"""Makes the OpenAPI document say that an operation needs a token. `_actor_of` reads the header itself."""
 
 
-async def describe_schemes(
-    _: Annotated[HTTPAuthorizationCredentials | None, Depends(bearer)],
-    __: Annotated[HTTPAuthorizationCredentials | None, Depends(bound)],
-    ___: Annotated[str | None, Depends(oauth)],
-) -> None:
-    """Makes the OpenAPI document list the ways to authenticate. This function does nothing else: FastAPI reads its
-    parameters, and `_actor_of` reads the header of a request."""
-
-
-async def get_actor(request: Request, scopes: SecurityScopes, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+async def get_actor(request: Request, scopes: SecurityScopes, _: Documented) -> Actor:
     """Return the actor (who is calling) that the request's access token names. Raise `InsufficientScope` if the token
     lacks a scope that the route needs."""
     actor = await _actor_of(request)
@@ -73,7 +53,7 @@ async def get_actor(request: Request, scopes: SecurityScopes, _: Annotated[None,
     return actor
 
 
-async def get_subscriber(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+async def get_subscriber(request: Request, _: Documented) -> Actor:
     """Return the actor if they may manage a department's subscriptions: a client with the scope `events`, or an officer
     with the scope `cases`. Raise `InsufficientScope` for anybody else."""
     actor = await _actor_of(request)
@@ -82,7 +62,7 @@ async def get_subscriber(request: Request, _: Annotated[None, Depends(describe_s
     return actor
 
 
-async def get_archivist(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+async def get_archivist(request: Request, _: Documented) -> Actor:
     """Return an archive's system, or an officer with the scope `cases`. Raise `InsufficientScope` for anybody else."""
     actor = await _actor_of(request)
     if not (actor.has_scope(ARCHIVE_SCOPE) or (actor.has_role("officer") and actor.has_scope("cases"))):
@@ -90,7 +70,7 @@ async def get_archivist(request: Request, _: Annotated[None, Depends(describe_sc
     return actor
 
 
-async def get_source(request: Request, _: Annotated[None, Depends(describe_schemes)]) -> Actor:
+async def get_source(request: Request, _: Documented) -> Actor:
     """Return the actor if they may answer requests for evidence: a department's client or officer, or the client of
     another organisation, which has a scope of its own for this. Raise `InsufficientScope` for anybody else."""
     actor = await _actor_of(request)

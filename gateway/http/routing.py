@@ -32,9 +32,14 @@ class RouteIndex(BaseRoute):
 
     def __init__(self, routes: Iterable[APIRoute]) -> None:
         self.routes = list(routes)
-        self._by_prefix: dict[tuple[str, ...], list[tuple[int, APIRoute]]] = defaultdict(list)
-        for index, route in enumerate(self.routes):
-            self._by_prefix[_static_prefix(route.path)].append((index, route))
+        positions: dict[tuple[str, ...], list[int]] = defaultdict(list)
+        for position, route in enumerate(self.routes):
+            positions[_static_prefix(route.path)].append(position)
+        self._by_prefix: dict[tuple[str, ...], list[APIRoute]] = {(): []}
+        """The routes of each prefix, with those of its shorter prefixes."""
+        for prefix in positions:
+            near = [position for count in range(len(prefix) + 1) for position in positions.get(prefix[:count], ())]
+            self._by_prefix[prefix] = [self.routes[position] for position in sorted(near)]
 
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
         """Find the route for a request. A client may add a slash to the path that it posts to, because many do not
@@ -87,9 +92,10 @@ class RouteIndex(BaseRoute):
     def _candidates(self, path: str) -> list[APIRoute]:
         """Return the routes that may match a path, because they begin with the same segments. They are in the order of
         their declaration, and the first one that matches handles the request."""
-        segments = _segments(path)
-        near = [known for count in range(len(segments) + 1) for known in self._by_prefix.get(segments[:count], ())]
-        return [route for _, route in sorted(near, key=lambda indexed: indexed[0])]
+        prefix = _segments(path)
+        while prefix not in self._by_prefix:
+            prefix = prefix[:-1]
+        return self._by_prefix[prefix]
 
 
 class MergeSlashesMiddleware:

@@ -147,7 +147,7 @@ class PreferenceCookieMiddleware:
         self._cookies = cookies
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        chosen = _preference_cookies(Request(scope)) if scope["type"] == "http" else []
+        chosen = _preference_cookies(Request(scope)) if scope["type"] == "http" and scope["query_string"] else []
         if not chosen:
             await self._app(scope, receive, send)
             return

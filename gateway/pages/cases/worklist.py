@@ -5,12 +5,14 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import partial
 from types import MappingProxyType
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 
 from fastapi import Query
+from pydantic import Field, TypeAdapter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
@@ -23,6 +25,7 @@ from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, rating
 from gateway.web.layout import work_badges
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.query_strings import validate_query
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.regions import area_of
 
@@ -50,41 +53,35 @@ _MAX_SHORT_LABEL: Final = len("欧阳**")
 _ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
 
 
+@dataclass(frozen=True, slots=True)
+class WorklistQuery:
+    """`assigned` is the account of an officer, to show only their cases, or what they have done today. `given` and
+    `left` say how many cases were just assigned, and how many were not. `answered` says that the officer has just given
+    an opinion."""
+
+    shown: Annotated[str, Field(max_length=20)] = SHOWN[0]
+    cursor: Annotated[str | None, Field(max_length=200)] = None
+    assigned: Annotated[str | None, Field(max_length=64)] = None
+    sort: Annotated[str, Field(max_length=20)] = LIMIT
+    given: Annotated[int | None, Field(ge=0, le=1000)] = None
+    left: Annotated[int, Field(ge=0, le=1000)] = 0
+    answered: bool = False
+
+
+_VALIDATOR: Final = TypeAdapter(WorklistQuery)
+
+
 @router.get("")
-async def show_work(
-    page: ThisPage,
-    shown: Annotated[str, Query(max_length=20)] = SHOWN[0],
-    cursor: Annotated[str | None, Query(max_length=200)] = None,
-    assigned: Annotated[str | None, Query(max_length=64)] = None,
-    given: Annotated[int | None, Query(ge=0, le=1000)] = None,
-    left: Annotated[int, Query(ge=0, le=1000)] = 0,
-    answered: bool = False,
-    sort: Annotated[str, Query(max_length=20)] = LIMIT,
-) -> Response:
-    """Show the open cases that the department handles. Those that the officer can work on now are at the top.
-
-    `assigned` is the account of an officer, to show only their cases, or what they have done today. `given` and `left`
-    say how many cases were just assigned, and how many were not. `answered` says that the officer has just given an
-    opinion.
-    """
-    return await _page(page, shown, cursor, assigned, sort, given=given, left=left, has_answered=answered)
+async def show_work(page: ThisPage) -> Response:
+    """Show the open cases that the department handles. Those that the officer can work on now are at the top."""
+    return await _page(page, validate_query(_VALIDATOR, page.request.query_params))
 
 
-async def _page(
-    page: Page,
-    shown: str,
-    cursor: str | None,
-    assigned: str | None,
-    sort: str | None,
-    status: int = 200,
-    given: int | None = None,
-    left: int = 0,
-    has_answered: bool = False,
-) -> Response:
-    chosen = shown if shown in SHOWN + RETIRED else SHOWN[0]
-    if sort != FILED:
-        sort = LIMIT
-    work, others = await asyncio.gather(_list(page, chosen, cursor, assigned, sort), _other_work(page))
+async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response:
+    chosen = query.shown if query.shown in SHOWN + RETIRED else SHOWN[0]
+    sort = FILED if query.sort == FILED else LIMIT
+    assigned = query.assigned
+    work, others = await asyncio.gather(_list(page, chosen, query.cursor, assigned, sort), _other_work(page))
     known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.request.app.state.zone
     page.work_counts = work_badges.from_worklist(counts | (others or {}))
     is_open, filters = chosen not in NOT_ASSIGNED, {"shown": chosen} | ({"assigned": assigned} if assigned else {})
@@ -97,7 +94,7 @@ async def _page(
         has_long_names=any(len(case.get("applicant_label") or "") > _MAX_SHORT_LABEL for case in work["items"]),
         has_applicants=chosen not in WITHOUT_APPLICANTS,
         shown=chosen,
-        cursor=cursor,
+        cursor=query.cursor,
         assigned=assigned,
         sort=sort,
         sorted_by={LIMIT: url_of(filters), FILED: url_of(filters | {"sort": FILED})},
@@ -109,9 +106,9 @@ async def _page(
         owner=next((each for each in known if each["subject"] == assigned), None),
         time_of=partial(page.translate.time_of, zone=zone),
         from_list=list_in(filters | {"sort": sort}),
-        given=given,
-        left=left,
-        has_answered=has_answered,
+        given=query.given,
+        left=query.left,
+        has_answered=query.answered,
         just_granted=await approval_fields.just_granted(page),
         is_other_work_unknown=others is None,
         done=just_decided.find_decision(page),
@@ -151,7 +148,7 @@ async def assign(page: ThisPage) -> Response:
     to = [str(each)[:64] for each in posted.getlist("to")]
     ticked = _versions_in(posted)
     if not to or not (ticked or "all" in posted):
-        return await _page(page, shown or SHOWN[0], cursor, assigned, sort, 422)
+        return await _page(page, WorklistQuery(shown or SHOWN[0], cursor, assigned, sort), 422)
     position = {"shown": shown, "assigned": assigned, "cursor": cursor} | ({"sort": FILED} if sort == FILED else {})
     chosen = (None, position) if "all" in posted else (ticked,)
     done = await page.call(cases.assign_cases, to, *chosen)

@@ -9,8 +9,7 @@ from typing import Annotated, Any
 from urllib.parse import urlencode
 
 from fastapi import Depends, HTTPException, Request
-from fastapi.exceptions import RequestValidationError
-from pydantic import Field, TypeAdapter, ValidationError
+from pydantic import Field, TypeAdapter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import Overview
@@ -23,6 +22,7 @@ from gateway.pages.halls import own_bookings
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
+from gateway.web.query_strings import validate_query
 from gateway.web.search_params import SearchText
 from gateway.web.static_files import CACHE_FOR_A_YEAR
 from onehall.contracts.errors import InvalidInput
@@ -99,10 +99,7 @@ async def get_filters(request: Request) -> SearchFilters:
     query = request.query_params
     if not query:
         return _NO_SEARCH
-    try:
-        given = _VALIDATOR.validate_python({**query, "is_search": any(name in query for name in SEARCH_PARAMS)})
-    except ValidationError as error:
-        raise RequestValidationError([{**each, "loc": ("query", *each["loc"])} for each in error.errors()]) from None
+    given = validate_query(_VALIDATOR, {**query, "is_search": any(name in query for name in SEARCH_PARAMS)})
     return replace(
         given,
         department=_clean(given.department),

@@ -1,0 +1,23 @@
+"""Validates a whole query string at once, for the pages that people open most.
+
+FastAPI inspects each parameter of a route at every request, also if the URL has none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TypeVar
+
+from fastapi.exceptions import RequestValidationError
+from pydantic import TypeAdapter, ValidationError
+
+Query = TypeVar("Query")
+
+
+def validate_query(validator: TypeAdapter[Query], values: Mapping[str, object]) -> Query:
+    """Raise the same error as FastAPI does for an invalid parameter."""
+    try:
+        return validator.validate_python(dict(values))
+    except ValidationError as error:
+        faults = [{**fault, "loc": ("query", *fault["loc"])} for fault in error.errors()]
+        raise RequestValidationError(faults) from None
