@@ -6,7 +6,7 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Iterable, Mapping
 from contextvars import ContextVar
-from datetime import date, datetime
+from datetime import date, datetime, time
 from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Any, Literal
@@ -99,6 +99,11 @@ def _format_day(day: date, length: Literal["medium", "long", "full"], locale: Lo
     return format_date(day, length, locale=locale)
 
 
+@lru_cache(maxsize=10_000)
+def _format_minute(hour: int, minute: int, locale: Locale) -> str:
+    return format_time(time(hour, minute), "short", locale=locale)
+
+
 class Catalogue:
     """The message catalogue of one language. Call it with a key to get the translation. A missing key raises an error,
     and a test finds it."""
@@ -171,7 +176,8 @@ class Catalogue:
 
     def time_of(self, iso: str, zone: ZoneInfo) -> str:
         """Return the time of day of a moment."""
-        return format_time(datetime.fromisoformat(iso).astimezone(zone), "short", locale=self._locale)
+        local = datetime.fromisoformat(iso).astimezone(zone)
+        return _format_minute(local.hour, local.minute, self._locale)
 
     def city_name(self, zone: str) -> str:
         """Return the name of the city after which a time zone is named. CLDR has some of these cities only under an
@@ -206,11 +212,11 @@ class Catalogue:
 
     def typed_day(self, text: str) -> str:
         """Return an answer that is a month, a date, or a date with a time. A draft may have any text, which stays."""
-        day, _, time = text.partition("T")
+        day, _, time_of_day = text.partition("T")
         try:
             if text.count("-") == 1:
                 return self.month(text)
-            return f"{self.day(day)} {time}".rstrip()
+            return f"{self.day(day)} {time_of_day}".rstrip()
         except ValueError:
             return text
 

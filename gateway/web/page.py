@@ -247,6 +247,7 @@ class Page:
         large = is_large(self.request, self.channel, self.visitor)
         branding = branding_of(self.request)
         work = self.work_links
+        link_start = self._start_link()
         html = self._template(template).render(
             word=self.word,
             moment=partial(self.translate.moment, zone=zone),
@@ -265,9 +266,9 @@ class Page:
             district=self.district,
             acting_item=self.translate.pick(self.acting.item_name) if self.acting else "",
             path=self.request.url.path,
-            languages=[(tag, name, self._url_with("lang", tag)) for tag, name in LANGUAGES.items()],
+            languages=tuple((tag, name, f"{link_start}lang={tag}") for tag, name in LANGUAGES.items()),
             is_large=large,
-            other_size=self._url_with(TEXT_PARAMETER, USUAL if large else LARGE),
+            other_size=f"{link_start}{TEXT_PARAMETER}={USUAL if large else LARGE}",
             posted=posted,
             outcome="refused" if status >= 400 else "asked" if self.request.method == "POST" else "done",
             typed_code=self._typed_code if status >= 400 else "",
@@ -420,11 +421,11 @@ class Page:
         candidates = (self.request.query_params.get("lang"), self.cookies.read(self.request, LANGUAGE))
         return next((tag for tag in candidates if tag and is_language(tag)), None)
 
-    def _url_with(self, choice: str, chosen: str) -> str:
-        """Return a link to this page with another language or text size (`choice`). The response to a post links to the
-        page of its form."""
+    def _start_link(self) -> str:
+        """Return a link to this page, to which another language or text size is appended. The response to a post links
+        to the page of its form."""
         query = [pair for pair in parse_qsl(self.request.url.query) if pair[0] not in ("lang", TEXT_PARAMETER)]
-        return f"?{urlencode([*query, (choice, chosen)])}"
+        return f"?{urlencode(query)}&" if query else "?"
 
 
 async def get_page(request: Request) -> Page:

@@ -12,7 +12,7 @@ from typing import Any, Final, cast
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, nodes
 from jinja2.ext import Extension
 from jinja2.lexer import Token, TokenStream
-from jinja2.runtime import Context
+from jinja2.runtime import Context, Macro
 from markupsafe import Markup, escape
 
 from chassis.config import demo_mode
@@ -23,7 +23,7 @@ from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.branding.colours import with_colour
 from gateway.certificates.template_context import in_words
 from gateway.fee_text import fee_in_words
-from gateway.i18n import CATALOGUES, SITE_NAME, Catalogue
+from gateway.i18n import CATALOGUES, SITE_NAME, UNTRANSLATED, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
 from gateway.masking import mask, mask_within_family
 from gateway.questions.condition_text import describe_condition, label_choice
@@ -92,12 +92,19 @@ def theme_badge(theme: str) -> Markup:
     return badge(THEME_ICONS.get(theme, THEME_ICONS["others"]))
 
 
-@lru_cache(maxsize=1024)
-def fragment(language: str, macro: str, *args: Hashable) -> Markup:
-    """Return what a macro of `shared/frames/fragments.html` renders, from a cache. The macro sees only its arguments,
-    and these must not be personal data."""
-    module = TEMPLATES[language].get_template("shared/frames/fragments.html").module
-    return Markup(with_lang(str(getattr(module, macro)(*args))))  # noqa: S704 - escaped by Jinja
+@lru_cache(maxsize=2048, typed=True)
+def fragment(language: str, macro: str | Macro, /, *args: Hashable, **kwargs: Hashable) -> Markup:
+    """Return what a macro renders, from a cache. It is a name in `shared/frames/fragments.html`, or was imported
+    without context. So it sees only its arguments, and these must not be personal data."""
+    if isinstance(macro, str):
+        module = TEMPLATES[language].get_template("shared/frames/fragments.html").module
+        macro = cast(Macro, getattr(module, macro))
+    # the result must not depend on the other texts of the page that asks first
+    of_page = UNTRANSLATED.set(set())
+    try:
+        return Markup(with_lang(str(macro(*args, **kwargs))))  # noqa: S704 - escaped by Jinja
+    finally:
+        UNTRANSLATED.reset(of_page)
 
 
 _TIME_RANGE: Final = re.compile(r"(?:[上下]午 ?)?\d\d?[:：]\d\d ?[-–—~～至]+ ?\d\d?[:：]\d\d")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
@@ -55,11 +56,13 @@ class FilledAction:
     name: str
     hint: str
     things_label: str
-    things: list[Choice]
-    answers: list[tuple[str, str]]
+    things: tuple[Choice, ...]
+    answers: tuple[tuple[str, str], ...]
     chosen: str
-    typed: dict[str, str]
+    typed: dict[str, str] = dataclasses.field(hash=False)
     is_open: bool
+    is_personal: bool
+    """Whether it has typed text or people's names. Other forms are rendered once, and cached by their content."""
 
 
 class Layout(Enum):
@@ -86,12 +89,13 @@ class ActionForm:
     required_error: str = ""
     things_label: str = "work.missing"
     inputs: tuple[str, ...] = ()
-    """Its text fields, which `cases/case_actions.html` must know."""
+    """Its text fields, which `cases/action_fields.html` must know."""
     may_be_first: bool = False
     """The page's first button is the first such action that is possible."""
     accepts: bool = False
     approves: bool = False
     completes_step: bool = False
+    names_people: bool = False
 
     def read_details(self, posted: FormData) -> dict[str, Any]:
         """Return what was posted for the action, without the note, as `cases` takes it. `cases` checks the values."""
@@ -117,11 +121,12 @@ class ActionForm:
             name=self.name,
             hint=self.hint,
             things_label=self.things_label,
-            things=self.list_things(file, translate, posted),
-            answers=self.list_answers(file, translate),
+            things=tuple(self.list_things(file, translate, posted)),
+            answers=tuple(self.list_answers(file, translate)),
             chosen=_typed(posted, self.name, "choice"),
             typed={field: _typed(posted, self.name, field) for field in self.inputs},
             is_open=text_in(posted, "action") == self.name,
+            is_personal=self.names_people or bool(posted),
         )
 
 
@@ -250,7 +255,7 @@ _IN_PAGE_ORDER: Final = (
     StepForm("return_to_step", Layout.FIELDS, "step.returned", hint="answer-changes.return-hint"),
     ChoiceForm("suspend", Layout.FIELDS, detail="reason", words="suspension"),
     DeliveryForm("deliver", Layout.FIELDS, inputs=("tracking",), detail="way", words="delivered-by"),
-    ColleagueForm("assign", Layout.FIELDS),
+    ColleagueForm("assign", Layout.FIELDS, names_people=True),
     ChoiceForm("delegate", Layout.FIELDS, words="department"),
     OfficeForm("transfer", Layout.FIELDS),
     PapersForm("pass_on", Layout.FIELDS, things_label="cross-region.papers", inputs=("paper_form",)),
