@@ -7,22 +7,16 @@ own code runs in this process, where its statements are seen.
 from __future__ import annotations
 
 import asyncio
-import json
 import sys
 import uuid
 from collections import defaultdict
 from collections.abc import Iterator
-from types import SimpleNamespace
 from typing import Any
 
 import httpx2
 import pytest
 
 from chassis.config.settings import load
-from chassis.db.database import Database
-from chassis.domain.actor_region import RegionalService
-from chassis.runtime.rpc_over_http import reply_to_caller
-from chassis.runtime.service import Service
 from chassis.util import request_context
 from cli.demo.stories import ITEM, PASSWORD
 from cli.local.platform import Platform
@@ -32,10 +26,9 @@ from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
 from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
-from onehall.contracts.errors import ServiceError
 from tests.support.checks.sql_counter import counting
 from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor
-from tests.support.e2e.service_settings import SERVICES, load_service_settings
+from tests.support.e2e.service_settings import SERVICES, InProcessService
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.servers.command_line import run_command, standard_input
 from tests.support.servers.processes import wait_until
@@ -71,39 +64,22 @@ class InThisProcess(HttpTransport):
     def __init__(self, platform: Platform, settings: GatewaySettings) -> None:
         super().__init__(settings.service_urls, settings.rpc_secret.get_secret_value())
         self.made: defaultdict[str | None, list[tuple[str, int]]] = defaultdict(list)
-        self._services = {service.name: (service, *_dependencies(platform, service)) for service in SERVICES}
+        self._services = {service.name: InProcessService(platform, service) for service in SERVICES}
 
     async def call(self, call: Call) -> dict[str, Any]:
         if call.name in ONCE_IN_A_WHILE or call.method == "answer_protocol":
             return await super().call(call)
-        service, settings, database = self._services[call.service]
-        entrypoints = service()
-        worker = SimpleNamespace(data=call.context, config={"settings": settings}, service_name=call.service)
-        # a regional service derives its actor from the caller
-        provided = "caller" if issubclass(service, RegionalService) else "actor"
-        actor = getattr(service, provided).get_dependency(worker)
-        for name, value in {"settings": settings, "database": database, provided: actor}.items():
-            setattr(entrypoints, name, value)
-        with counting(database) as statements:
-            try:
-                reply = reply_to_caller(getattr(entrypoints, call.method)(*call.args, **call.kwargs), None)
-            except ServiceError as error:
-                reply = reply_to_caller(None, (type(error), error, None))
+        service = self._services[call.service]
+        with counting(service.database) as statements:
+            reply = service.reply(call)
         if call.name not in CACHED:
             self.made[request_context.correlation_id.get()].append((call.name, len(statements)))
-        return dict(json.loads(json.dumps(reply)))
+        return reply
 
     async def close(self) -> None:
         await super().close()
-        for _, _, database in self._services.values():
-            database.dispose()
-
-
-def _dependencies(platform: Platform, service: type[Service]) -> tuple[Any, Database]:
-    """Return the settings that a service has in the running platform, and a database pool with a single connection.
-    With a second connection, some statements would be prepared again, and the number would change."""
-    settings = load_service_settings(platform, service)
-    return settings, Database(platform.environment[f"ONEHALL_{service.name.upper()}_DATABASE_URL"], 1)
+        for service in self._services.values():
+            service.database.dispose()
 
 
 @pytest.fixture
