@@ -47,7 +47,7 @@ def _file_at_counter(camera: Camera) -> tuple[str, bytes]:
 
 
 def _correct_in_app(camera: Camera, number: str) -> bytes:
-    with camera.open("/app/cases", CITIZEN, ViewportSize(width=360, height=600)) as page:
+    with camera.open("/app/cases", CITIZEN, ViewportSize(width=390, height=650)) as page:
         screen = capture(page)
         page.goto(f"/app/cases/{number}/correct")
         page.locator("[name=address]").fill(camera.pick("5 North Street, Guang'an", "广安市广安区北街5号"))
@@ -67,7 +67,8 @@ def _rate_at_kiosk(camera: Camera, number: str) -> bytes:
 
 
 def _show_history(camera: Camera, number: str) -> bytes:
-    size = ViewportSize(width=550, height=2400)
+    # the Chinese history is shorter, and fills its frame at a smaller width
+    size = ViewportSize(width=550 if camera.language == "en" else 470, height=2400)
     with camera.browser.new_page(base_url=camera.base, viewport=size, device_scale_factor=2) as page:
         speak(page.context, camera.base, camera.language)
         open_signed_in(page, f"/cases/{number}", CITIZEN)
