@@ -28,7 +28,7 @@ CHECKS: dict[str, Check] = {
     "deploy/prometheus": prometheus.find_errors,
     "deploy/grafana": grafana.find_errors,
     "docs/operate/install/settings.md": settings_table.find_errors,
-    "docs/operate/install/planning.md": network_table.find_errors,
+    "docs/operate/install/network.md": network_table.find_errors,
     "docs/staff/situations.md": staff_guide.find_errors,
     "onehall/departments/api.py": department_operations.find_errors,
 }

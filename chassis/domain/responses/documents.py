@@ -89,7 +89,7 @@ class DocumentsView(TypedDict):
     """the documents in `missing` that may follow after the filing. The department needs them before it accepts the
     case"""
     may_follow: list[str]
-    """the documents in `missing` that may even follow after a provisional acceptance"""
+    """documents that have not come, but may follow after a provisional acceptance. They are not in `missing`"""
     declared: list[dict[str, Any]]
     """documents that the applicant has declared instead of handing them in"""
     declarable: list[str]
