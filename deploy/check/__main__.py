@@ -17,7 +17,6 @@ from deploy.check import (
     network_table,
     prometheus,
     settings_table,
-    staff_guide,
 )
 
 Check = Callable[[Path], Iterator[str]]
@@ -29,7 +28,6 @@ CHECKS: dict[str, Check] = {
     "deploy/grafana": grafana.find_errors,
     "docs/operate/install/settings.md": settings_table.find_errors,
     "docs/operate/install/network.md": network_table.find_errors,
-    "docs/staff/situations.md": staff_guide.find_errors,
     "onehall/departments/api.py": department_operations.find_errors,
 }
 

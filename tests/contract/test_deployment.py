@@ -41,7 +41,7 @@ from cli.local.process_environment import needs, settings_of
 from cli.local.state import State, ports_for
 from cli.local.supervisor_config import Program, all_programs, supervisor_configuration
 from deploy.check import __main__ as deployment
-from deploy.check import compose, kubernetes, network_table, prometheus, settings_table, staff_guide
+from deploy.check import compose, kubernetes, network_table, prometheus, settings_table
 from deploy.check.kustomize import Document, containers, pod_template, render
 from deploy.check.settings_table import settings_read_by
 from gateway.files.settings import FileSettings
@@ -465,7 +465,7 @@ def break_file(file: Path, right: str, wrong: str) -> None:
 @pytest.fixture
 def copy(tmp_path: Path) -> Path:
     """A copy of the files that `deploy.check` reads. Tests put errors into it."""
-    pages = (settings_table.PAGE, network_table.PAGE, *staff_guide.PAGES.values(), "docs/operate/run/runbook.md")
+    pages = (settings_table.PAGE, network_table.PAGE, "docs/operate/run/runbook.md")
     for file in ("docker-compose.yml", ".env.example", *pages, "onehall/departments/api.py"):
         (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / file, tmp_path / file)
