@@ -79,6 +79,19 @@ def test_environment_is_outdated_after_a_system_python_upgrade(tmp_path: Path, m
     assert not environment.is_current()
 
 
+def test_the_development_packages_are_installed_again_after_an_older_release(tmp_path, monkeypatch):
+    """Its set-up installs its own versions of them, and does not know their stamp."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(environment, "_works", lambda: True)
+    environment.FOLDER.mkdir()
+    Path(environment.DEVELOPMENT_LOCK).touch()
+    environment.DEVELOPMENT_STAMP.save()
+
+    asyncio.run(environment.create(Steps(tmp_path)))
+
+    assert not environment.DEVELOPMENT_STAMP.is_current()
+
+
 def test_a_failed_step_names_its_log(tmp_path: Path) -> None:
     command = (sys.executable, "-c", "print('no such package'); raise SystemExit(3)")
 
