@@ -8,6 +8,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from cli.common.i18n import translate
 from cli.local.state import ROOT, State
 from gateway.fonts import FONTS, announce_fonts
 
@@ -31,3 +32,6 @@ def fetch_fonts_afterwards(state: State) -> Iterator[None]:
         finally:
             process.terminate()
             process.wait()
+    if process.returncode:
+        advice = translate("The platform runs, but makes no PDFs without its fonts. Run `make setup` to fetch them.")
+        print(advice, file=sys.stderr)

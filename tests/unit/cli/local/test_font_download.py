@@ -49,6 +49,14 @@ def test_nobody_waits_after_a_failed_download(folder, tmp_path, monkeypatch):
     assert not folder.exists()
 
 
+@pytest.mark.parametrize(("command", "has_failed"), [("false", True), ("true", False)])
+def test_a_failed_download_says_how_to_try_again(folder, tmp_path, monkeypatch, capsys, command, has_failed):
+    monkeypatch.setattr(font_download, "COMMAND", (command,))
+    with fetch_fonts_afterwards(State(tmp_path)):
+        pass
+    assert ("`make setup`" in capsys.readouterr().err) == has_failed
+
+
 def test_an_interrupted_start_fetches_nothing(folder, tmp_path):
     with pytest.raises(KeyboardInterrupt), fetch_fonts_afterwards(State(tmp_path)):
         raise KeyboardInterrupt
