@@ -46,9 +46,12 @@ class Program:
         queue = subscription_queue(self.department, name).name
         return Subscriber(self.amqp_uri, queue, credentials=self._broker_credentials)
 
-    def read_while(self, is_wanted: Callable[[Delivery], bool]) -> int:
-        """Read the subscription `cases` up to the first event that is not wanted. Return how many were read. The broker
-        gives us none while a developer's subscriber is connected."""
+    def read_events(self, is_wanted: Callable[[Delivery], bool]) -> int:
+        """Read the wanted events of the subscription `cases`, and return how many. The others return to the queue.
+
+        The broker gives us no more once we hold `_PREFETCH` others, and none while a developer's subscriber is
+        connected.
+        """
         queue = subscription_queue(self.department, "cases").name
         feed = Feed(self.amqp_uri, queue, _PREFETCH, self._broker_credentials)
         try:
@@ -63,10 +66,11 @@ class Program:
                 idle.start()
                 delivery = feed.get()
                 idle.cancel()
-                if delivery is None or not is_wanted(delivery):
+                if delivery is None:
                     return received
-                feed.acknowledge(delivery)
-                received += 1
+                if is_wanted(delivery):
+                    feed.acknowledge(delivery)
+                    received += 1
 
     @property
     def _credentials(self) -> ClientCredentials:
@@ -97,7 +101,7 @@ def read_events_about(base: str, secret: str, applicants: Collection[str]) -> No
 def _read_all(base: str, secret: str, is_wanted: Callable[[Delivery], bool]) -> dict[str, int]:
     programs = [Program(department, base, os.environ[BROKER_VARIABLE], secret) for department in DEPARTMENTS]
     with ThreadPoolExecutor(len(programs)) as pool:
-        readers = {program.department: pool.submit(program.read_while, is_wanted) for program in programs}
+        readers = {program.department: pool.submit(program.read_events, is_wanted) for program in programs}
         return {department: reader.result() for department, reader in readers.items()}
 
 

@@ -83,10 +83,10 @@ def invent() -> None:
 
 
 def fill_unused() -> None:
-    """Prepare a new demo for its first visitor. Change nothing if it has other cases than invented ones."""
+    """Prepare a new demo for its first visitor. If it has other cases, only complete a year that was begun."""
     with explaining_key_errors(), identity_call().transaction() as tx:
         people = _open_accounts(tx)
-        if _has_other_cases(people):
+        if _has_other_cases(people) and not _has_begun(people):
             click.echo("This platform has cases already, so none were invented. `onehall demo year` adds them.")
             # this also rolls the new accounts back
             raise click.exceptions.Exit
@@ -97,6 +97,11 @@ def fill_unused() -> None:
 def _has_other_cases(people: list[Person]) -> bool:
     with _database("cases").transaction() as session:
         return bool(session.execute(_HAS_OTHER_CASES, {"accounts": [person.account for person in people]}).scalar_one())
+
+
+def _has_begun(people: list[Person]) -> bool:
+    with _database("cases").transaction() as session:
+        return last_month(session, people) is not None
 
 
 def _invent(people: list[Person]) -> None:

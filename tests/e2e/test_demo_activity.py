@@ -66,7 +66,8 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
 
     # a developer's subscriber finds the new event, and none of the year
     program = Program(DEPARTMENT, base, platform.environment[BROKER_VARIABLE], CLIENT_SECRET)
-    assert program.read_while(lambda delivery: number.encode() not in delivery.body) == 0
-    assert wait_until("the new event is read", lambda: program.read_while(lambda _: True)) >= 1
+    assert program.read_events(lambda delivery: number.encode() not in delivery.body) == 0
+    assert wait_until("the new event is read", lambda: program.read_events(lambda _: True)) >= 1
 
-    assert "has cases already" in run_command(platform.environment, "demo", "year", "--first-run")
+    run_command(platform.environment, "demo", "year", "--first-run")
+    assert count(platform, "cases", "cases") == cases + 1
