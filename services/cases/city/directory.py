@@ -25,8 +25,6 @@ _SHORT_NAMES: Final = {
 _DEMO_DEPARTMENTS: Final = (*_SHORT_NAMES, "public-security")
 _DEMO_COUNTY: Final = {"code": "511621", "name": {"zh-Hans": "四川省广安市岳池县", "en": "Yuechi County, Sichuan"}}
 """The third district of the demo's guides. The shipped file cannot have it, because upgraded platforms show that."""
-_DEMO_CITY: Final = {"code": "511600", "name": {"zh-Hans": "四川省广安市", "en": "Guang'an, Sichuan"}}
-"""The region of the demo's `leader`. The national list has no English names."""
 _DEMO_HOURS: Final[OpeningHours] = {"periods": [{"days": "working", "times": [["09:00", "12:00"], ["13:00", "17:00"]]}]}
 _ALWAYS: Final[OpeningHours] = {
     "periods": [
@@ -55,7 +53,7 @@ def entered(version: Version, file: Path | None) -> Directory:
 
 def of_demo() -> Directory:
     directory: Any = _shipped()
-    directory["regions"] += deepcopy([_DEMO_COUNTY, _DEMO_CITY])
+    directory["regions"].append(deepcopy(_DEMO_COUNTY))
     for entry in (*directory["offices"], *directory["halls"], *directory["referrals"]):
         if entry.pop("hours", None):
             entry["opening"] = deepcopy(_DEMO_HOURS)

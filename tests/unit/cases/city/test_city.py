@@ -219,8 +219,3 @@ def test_the_directory_and_forms_accept_the_same_credit_codes(authority):
         credit_codes.credit_code, (f"{authority}1330502MA28C4X5K{last}" for last in "0123456789ABCDEFGHJKLMNPQRTUWXY")
     )
     assert field_validation.credit_code(code) == code
-
-
-def test_the_regions_of_the_demos_leaders_have_english_names():
-    names = {region["code"]: region["name"] for region in directory.of_demo()["regions"]}
-    assert all("Guang'an" in names[code]["en"] for code in ("511600", "511602"))
