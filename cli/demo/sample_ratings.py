@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from itertools import cycle
 from typing import Final
 
 from sqlalchemy import text
@@ -20,10 +19,11 @@ from services.cases.core.views import case_view
 from services.rating.encounters.case_rating_commands import rate_case
 from services.rating.rectifications import commands as rectifications
 from services.rating.rectifications.store import find_of_opinion
-from services.rating.statistics.snapshots import make_snapshot
+from services.rating.store import is_unrated
 from services.rating.transaction import Transaction
 
 BAD_SCORE: Final = 2
+PRAISE: Final = (texts.NO_QUEUE, None, None, texts.WELL_EXPLAINED, None)
 
 _IN_HISTORY: Final = text(
     """
@@ -36,7 +36,6 @@ _LAST_APPROVED: Final = text(
     "SELECT max(number) FROM cases WHERE applicant = ANY (:accounts) AND decision = 'approved'"
 )
 _KNOWN: Final = text("SELECT count(*) FROM ratings WHERE number = ANY (:numbers)")
-_HAVE_RATED: Final = text("SELECT EXISTS (SELECT FROM ratings WHERE applicant = ANY (:accounts) AND score IS NOT NULL)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +55,8 @@ def plan(tx: CasesTransaction, people: Sequence[Person]) -> list[Rating]:
     by_account = {person.account: person for person in people}
     accounts = {"accounts": list(by_account)}
     planned = {row.number: (row.score, row.channel, row.at) for row in tx.session.execute(_IN_HISTORY, accounts)}
-    planned.setdefault(tx.session.execute(_LAST_APPROVED, accounts).scalar_one(), (BAD_SCORE, "kiosk", tx.now))
+    if all(score != BAD_SCORE for score, _, _ in planned.values()):
+        planned.setdefault(tx.session.execute(_LAST_APPROVED, accounts).scalar_one(), (BAD_SCORE, "kiosk", tx.now))
     return [
         Rating(case_view(case, tx.catalogue), by_account[case.applicant], *planned[number])
         for number, case in sorted(cases.load_cases(tx.session, planned).items())
@@ -69,22 +69,17 @@ def are_invited(session: Session, ratings: Sequence[Rating]) -> bool:
     return bool(session.execute(_KNOWN, {"numbers": numbers}).scalar_one() == len(numbers))
 
 
-def have_rated(session: Session, people: Sequence[Person]) -> bool:
-    return bool(session.execute(_HAVE_RATED, {"accounts": [person.account for person in people]}).scalar_one())
-
-
-def give(tx: Transaction, ratings: Sequence[Rating], staff: Staff) -> None:
-    """Give the ratings, and publish their statistics, as the platform does at night."""
-    praise = cycle((texts.NO_QUEUE, None, None, texts.WELL_EXPLAINED, None))
-    for rating in ratings:
-        citizen = replace(tx, actor=rating.person.on(rating.channel), now=rating.at)
-        if rating.score == BAD_SCORE:
-            rate_case(citizen, rating.case, rating.score, texts.SENT_AROUND)
-            officer = replace(citizen, actor=staff.officers[rating.case["department"]])
-            _put_right(citizen, officer, rating.case["number"])
-        else:
-            rate_case(citizen, rating.case, rating.score, next(praise) if rating.score == 5 else None)
-    make_snapshot(tx)
+def give(tx: Transaction, rating: Rating, staff: Staff, praise: str | None) -> None:
+    """Give the rating, unless an earlier run has. Only the best score comes with `praise`."""
+    if not is_unrated(tx.session, rating.case["number"]):
+        return
+    citizen = replace(tx, actor=rating.person.on(rating.channel), now=rating.at)
+    if rating.score == BAD_SCORE:
+        rate_case(citizen, rating.case, rating.score, texts.SENT_AROUND)
+        officer = replace(citizen, actor=staff.officers[rating.case["department"]])
+        _put_right(citizen, officer, rating.case["number"])
+    else:
+        rate_case(citizen, rating.case, rating.score, praise if rating.score == 5 else None)
 
 
 def _put_right(citizen: Transaction, officer: Transaction, number: str) -> None:

@@ -9,9 +9,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from datetime import date
 from functools import cache
+from itertools import cycle
 from typing import Final
 
 import click
@@ -20,7 +21,7 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from chassis.domain import places_file
-from chassis.domain.calendars import published
+from chassis.domain.calendars import Calendars, published
 from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
@@ -53,6 +54,7 @@ from services.notify.preferences import commands as preferences
 from services.notify.preferences.topics import ACTION, PROGRESS
 from services.notify.settings import DEFAULT_ZONE
 from services.rating.settings import RatingSettings
+from services.rating.statistics.snapshots import make_snapshot
 from services.rating.topics.nightly_job import group_month
 from services.rating.transaction import Transaction as RatingTransaction
 
@@ -168,18 +170,29 @@ def last_month(session: Session, people: list[Person]) -> date | None:
     return None if first is None else event_history.after(day_of(first).replace(day=1), MONTHS - 1)
 
 
+@contextmanager
+def begin_casework(begin: Callable[[], AbstractContextManager[Transaction]], staff: Staff) -> Iterator[Transaction]:
+    """Begin the long transaction for the cases, which must lock nothing that a visitor needs.
+
+    Visitors work as the same officers. These are saved first, so their actions in the past write nothing about them.
+    """
+    with begin() as tx:
+        for department, officer in staff.officers.items():
+            save_own_name(tx.acting_as(officer), _OFFICERS[department].name)
+    with begin() as tx:
+        _lock(tx.session)
+        yield tx
+
+
 def _invent_cases(people: list[Person], staff: Staff) -> date:
     """Invent the cases if there are none yet, and return their last whole month."""
     files = settings.load(FileSettings)
     store = FileStore(files.files_url, files.files_options)
-    with _in_cases() as tx:
-        _lock(tx.session)
+    with begin_casework(_in_cases, staff) as tx:
         if (last := last_month(tx.session, people)) is None:
             today = day_of(tx.now)
             last = event_history.after(today.replace(day=1), -1)
             Year(Casework(tx, people, staff, store.write), today).play()
-            for department, officer in staff.officers.items():
-                save_own_name(tx.acting_as(officer), _OFFICERS[department].name)
             # this process has no directory, so `cases` names the authorities of these results (`issuer_backfill`)
             tx.session.execute(_FORGET_ISSUERS, {"accounts": [person.account for person in people]})
     return last
@@ -194,10 +207,13 @@ def _invent_ratings(people: list[Person], staff: Staff) -> None:
             return sample_ratings.are_invited(session, ratings)
 
     _wait_for(are_invited)
+    # a transaction for each, because a visitor's rating needs the same counters
+    for rating, praise in zip(ratings, cycle(sample_ratings.PRAISE)):
+        with _in_rating() as tx:
+            _lock(tx.session)
+            sample_ratings.give(tx, rating, staff, praise)
     with _in_rating() as tx:
-        _lock(tx.session)
-        if not sample_ratings.have_rated(tx.session, people):
-            sample_ratings.give(tx, ratings, staff)
+        make_snapshot(tx)
 
 
 def count(tx: Transaction) -> bool:
@@ -259,9 +275,15 @@ def _in_cases() -> Iterator[Transaction]:
         yield cases_transaction(session, catalogue, clock.now())
 
 
-@contextmanager
-def _in_rating() -> Iterator[RatingTransaction]:
+@cache
+def _load_rating_context() -> tuple[Calendars, RatingSettings, Places]:
     chosen = settings.load(RatingSettings)
     places = Places.of(places_file.read(chosen.places_file or places_file.SHIPPED_FILE))
+    return published(chosen.calendar_file), chosen, places
+
+
+@contextmanager
+def _in_rating() -> Iterator[RatingTransaction]:
+    calendars, chosen, places = _load_rating_context()
     with _database("rating").transaction() as session:
-        yield RatingTransaction(session, SYSTEM, clock.now(), published(chosen.calendar_file), chosen, places)
+        yield RatingTransaction(session, SYSTEM, clock.now(), calendars, chosen, places)

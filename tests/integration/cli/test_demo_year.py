@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import text
 
 from cli.demo import sample_messages
-from cli.demo.sample_cases import DEPARTMENT, Casework, Person, Staff
-from cli.demo.sample_stories import Year
-from cli.demo.sample_year import count, have_written, last_month
+from cli.demo.sample_cases import DEPARTMENT, PHOTO, Casework, Person, Staff
+from cli.demo.sample_stories import CARD, PERMIT, Year
+from cli.demo.sample_year import begin_casework, count, have_written, last_month
 from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings, top_findings
 from onehall.contracts.actors import Actor
@@ -23,7 +23,7 @@ from services.identity.demo import DEPARTMENTS
 from services.rating.topics import store as topic_store
 from services.rating.topics.grouping import group
 from services.rating.topics.queries import get_said
-from tests.support.cases.transactions import transaction
+from tests.support.cases.transactions import opened, transaction
 from tests.support.rating.transactions import rating_transaction
 
 LAST = date(2026, 3, 1)
@@ -42,7 +42,8 @@ FILES = {}
 @pytest.fixture(scope="module")
 def session(cases_database):
     """The database of `cases` with the invented year, as it is when everything was published and counted."""
-    with cases_database.transaction() as session:
+    with begin_casework(lambda: opened(cases_database, now=LATER), STAFF) as tx:
+        session = tx.session
         start = session.execute(text("SELECT coalesce(max(position), 0) + 1000000 FROM outbox")).scalar_one()
         session.execute(text("UPDATE findings_counted SET position = :start, older = ''"), {"start": start})
         work = Casework(transaction(session), PEOPLE, STAFF, lambda file, _, content: FILES.update({file: content}))
@@ -120,3 +121,18 @@ def test_event_timestamps_match_the_case_history(session):
         " (SELECT number FROM cases WHERE applicant = ANY (:people))"
     )
     assert session.execute(wrong, {"people": [person.account for person in PEOPLE]}).scalar_one() == 0
+
+
+@pytest.mark.parametrize("item", [CARD, PERMIT, "sole-trader"])
+def test_a_visitor_works_as_the_same_staff_while_the_year_is_not_committed(session, cases_database, item):
+    visitors = [Person(str(uuid.uuid4()), "陈明", with_check_digit(f"11010118900104{n:03}")) for n in range(2)]
+    with opened(cases_database, now=LATER) as tx:
+        work = Casework(tx, visitors, STAFF, lambda *_: None)
+        incomplete = work.file(CARD, "hall", forgotten=[PHOTO])
+        work.act(incomplete.officer, incomplete, "request_correction", missing=[{"document": PHOTO}])
+        case = work.file(item, "hall")
+        work.act(STAFF.clerk, case, "accept", seen=case.documents)
+        work.act(case.officer, case, "approve")
+        decision = text("SELECT decision FROM cases WHERE number = :number")
+        assert tx.session.execute(decision, {"number": case.number}).scalar_one() == "approved"
+        tx.session.rollback()
