@@ -105,6 +105,7 @@ def restore_backup(platform: Platform, folder: Path) -> tuple[str, Path | None]:
             "the backup is damaged: {cause}",
         )
     secrets = _find_secrets(platform, folder, str(manifest["secrets"])).read_text()
+    is_other_platform = state.secrets.exists() and state.secrets.read_bytes() != secrets.encode()
     aside = _put_aside(platform)
     try:
         # on a new machine the state folder does not exist yet
@@ -125,6 +126,10 @@ def restore_backup(platform: Platform, folder: Path) -> tuple[str, Path | None]:
         # create new, empty databases
         _roll_back(platform, aside)
         raise
+    if aside and is_other_platform:
+        # a restored demo would show these messages to every user of this machine
+        for messages in filter(Path.exists, (state.mail, state.sms)):
+            messages.rename(aside / messages.name)
     return str(manifest["moment"]), aside
 
 

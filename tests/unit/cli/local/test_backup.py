@@ -6,6 +6,7 @@ import errno
 import hashlib
 import json
 from pathlib import Path
+from unittest.mock import MagicMock
 
 import pytest
 
@@ -46,7 +47,9 @@ def test_a_folder_that_is_no_whole_backup_changes_nothing(platform: Platform, tm
     assert not platform.state.database.exists()
 
 
-def test_failed_restore_rolls_back(platform: Platform, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture
+def copy(platform: Platform, tmp_path: Path) -> Path:
+    """The backup of another platform."""
     copy, state = tmp_path / "copy", platform.state
     for folder in (copy / "databases", copy / "secrets", state.database):
         folder.mkdir(parents=True)
@@ -56,6 +59,11 @@ def test_failed_restore_rolls_back(platform: Platform, tmp_path: Path, monkeypat
     (copy / "backup.json").write_text(json.dumps(note))
     (state.database / "rows").write_text("ours")
     state.secrets.write_text("ours")
+    return copy
+
+
+def test_failed_restore_rolls_back(platform: Platform, copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    state = platform.state
 
     def fill_the_disk(*_: object) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
@@ -67,3 +75,13 @@ def test_failed_restore_rolls_back(platform: Platform, tmp_path: Path, monkeypat
         restore_backup(platform, copy)
     assert (state.database / "rows").read_text() == state.secrets.read_text() == "ours"
     assert not list(state.folder.glob("before-restore-*"))
+
+
+def test_another_platform_inherits_no_emails(platform: Platform, copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    platform.state.mail.mkdir()
+    (platform.state.mail / "code").touch()
+    for name in ("_run", "_server", "_admin_access", "database", "file_backup"):
+        monkeypatch.setattr(backup, name, MagicMock())
+    _, aside = restore_backup(platform, copy)
+    assert aside
+    assert list(platform.state.folder.rglob("code")) == [aside / "mail" / "code"]
