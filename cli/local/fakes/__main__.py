@@ -42,7 +42,10 @@ async def serve(given: argparse.Namespace) -> None:
     if given.sms:
         port, folder, receipts = given.sms
         site = receipts.removesuffix(sms_provider.RECEIPTS_PATH)
-        provider = sms_provider.Provider(Path(folder), site=site, report=Receipts(receipts).post_later)
+        # on the demo's tour, one person gets the messages of several days within a minute
+        pause = 0 if given.messages else sms_provider.SAME_NUMBER_SECONDS
+        report = Receipts(receipts).post_later
+        provider = sms_provider.Provider(Path(folder), site=site, same_number_seconds=pause, report=report)
         _serve_in_a_thread(sms_provider.make_server(HOST, int(port), provider))
     if given.logins:
         port, gateway = given.logins

@@ -97,6 +97,8 @@ SETTINGS = {
 }
 """The settings with which `notify` can send text messages through this provider and accept its reports of delivery."""
 
+SAME_NUMBER_SECONDS = 30
+
 _NUMBER = re.compile(r"\+[1-9][0-9]{6,14}")
 _MAINLAND = re.compile(r"\+861[3-9][0-9]{9}")
 _NEEDED = ("PhoneNumberSet", "SmsSdkAppId", "TemplateId")
@@ -121,7 +123,7 @@ class Provider:
         folder: Path,
         *,
         site: str = "https://hall.example",
-        same_number_seconds: float = 30,
+        same_number_seconds: float = SAME_NUMBER_SECONDS,
         a_day: int = 100,
         a_second: int = 3_000,
         now: Callable[[], float] = time.time,
