@@ -44,7 +44,7 @@ class DemoActivity:
         if self._platform.is_demo and self._platform.has_own_databases:
             self._log_to_file()
             _start_thread(self._subscribe)
-            if not self._state.filled.exists():
+            if not self._state.filled.exists() and not self._platform.has_real_providers:
                 self._start_fill()
         return self
 

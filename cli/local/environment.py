@@ -80,6 +80,16 @@ used, and the platform does not start one."""
 NONE_IF_EMPTY = ("ONEHALL_SEAL_URL",)
 """Those of the settings with which, if they are empty, the platform runs without such a server."""
 
+REAL_PROVIDERS = (
+    "ONEHALL_SMS_SECRET_ID",
+    "ONEHALL_ALIYUN_KEY_ID",
+    "ONEHALL_SMPP_HOST",
+    "ONEHALL_SEAL_URL",
+    "ONEHALL_REGISTRY_URL",
+    "ONEHALL_STAFF_ROBOTS",
+)
+"""The settings with which sample cases would have effects outside this machine, such as a real seal."""
+
 _PLACE_NAME = "zh-Hans=广安市广安区,zh-Hant=廣安市廣安區,en=Guang'an District"
 """The name of the place where the demo's halls and services are, in each language."""
 

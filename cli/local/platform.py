@@ -17,6 +17,7 @@ from cli.local import broker, database, demo_switch, health_check, monitoring
 from cli.local.console import Failure, LinePrinter, Stopwatch, silent, wait_until
 from cli.local.environment import (
     NONE_IF_EMPTY,
+    REAL_PROVIDERS,
     SET_BY_YOU,
     broker_account,
     load_secrets,
@@ -86,6 +87,11 @@ class Platform:
     def has_own_databases(self) -> bool:
         """Whether all databases are on the server that this platform starts itself."""
         return set(private_databases(self._given)) == set(SERVICES)
+
+    @property
+    def has_real_providers(self) -> bool:
+        """Whether a real provider sends text messages, seals documents, checks people or writes to a group chat."""
+        return any(self._settings.get(name) for name in REAL_PROVIDERS)
 
     @property
     def secret(self) -> dict[str, str]:
