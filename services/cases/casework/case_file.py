@@ -33,6 +33,7 @@ from services.cases.core.beneficiary_name import named_view
 from services.cases.core.duplicate_claims import queries as duplicate_claims
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
+from services.cases.core.holdings.domain import Holdings
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
 from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by, list_parties
@@ -200,6 +201,7 @@ def file_of(
     checklist = loaders.load_for_page(tx, found, described, history=rows, files=attached, evidence=statuses)
     described, files = checklist.item, checklist.facts.files
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
+    earlier = earlier_cases.load_for_officer(tx, case, form)
     file: CaseFile = {
         "case": {
             **case_view(case, tx.catalogue),
@@ -219,7 +221,7 @@ def file_of(
         "evidence": evidence,
         "questions": thread_of(tx.actor, case, history, files),
         "steps": _steps(tx, case, procedure, attached, rows),
-        **_for_staff(tx, found, item, actions, names, language),
+        **_for_staff(tx, found, item, actions, names, language, earlier),
     }
     if case_opinions:
         file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names, rows) for each in case_opinions]
@@ -243,7 +245,7 @@ def file_of(
         file["granted_before"] = result_queries.granted_before(tx, number, item)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
-    add_licence(tx, file, item, case, form, found.prefilled)
+    add_licence(tx, file, item, case, form, found.prefilled, earlier)
     renewal_views.add_to_case(tx, file, case)
     if "transfer" in actions:
         file["choices"]["transfer"] = offices_view(case, tx.places)
@@ -340,6 +342,7 @@ def _for_staff(
     actions: list[str],
     names: Mapping[str, str],
     language: str | None,
+    earlier: Holdings | None,
 ) -> StaffFields:
     """Return the data that only staff see.
 
@@ -374,7 +377,7 @@ def _for_staff(
         **assignable_officers.system_view(tx, case),
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
         "repeats": duplicate_claims.list_repeats(tx, case, form),
-        "earlier_cases": earlier_cases.describe_for_officer(tx, case, form),
+        "earlier_cases": earlier_cases.describe_for_officer(tx, case, form, earlier) if earlier else None,
         "differs_from_account": list(found.differing),
         "origins": {
             name: {"source": origin.source, "state": origin.state.value} for name, origin in found.prefilled.items()

@@ -75,12 +75,15 @@ def _needs_check(tx: Transaction, case: Case) -> bool:
     return tx.automatic_grounds is None and find_scope(tx.catalogue, case.item).is_indexed
 
 
-def describe_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> EarlierCases | None:
+def load_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> Holdings | None:
     """Return None where nothing is looked up."""
     is_deciding = case.status in states.OPEN and states.OFFICER in roles.roles_of(tx.actor, case)
     if not is_deciding or not find_scope(tx.catalogue, case.item).is_indexed:
         return None
-    earlier = load_for_case(tx, case, find_holder(tx, case, answers))
+    return load_for_case(tx, case, find_holder(tx, case, answers))
+
+
+def describe_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings) -> EarlierCases:
     findings = _list_findings(tx, case, answers, earlier)
     shown = findings[:MAX_SHOWN]
     cases = store.load_cases(tx.session, [found.holding.number for found in shown])

@@ -387,3 +387,13 @@ def test_only_services_that_pay_or_license_cost_statements(city, item, costs):
 
     number, of_filing = count(Person(city).file, item)
     assert [of_filing, count(city.read_case, number)[1], count(city.approve, number)[1]] == costs
+
+
+def test_the_page_of_a_first_licence_looks_its_holder_up_once(city):
+    person = Person(city)
+    person.account["verification"] = None
+    person.actor = replace(person.actor, acr=1)
+    number = person.file("issue")
+    with counting(city.database) as statements:
+        city.read_case(number)
+    assert sum("holdings" in statement for statement in statements) == 1

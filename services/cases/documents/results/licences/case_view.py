@@ -15,6 +15,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import access_log
 from services.cases.core import store as cases
+from services.cases.core.holdings.domain import Holdings
 from services.cases.core.origins import Origins
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import AT_REQUEST, RENEWED, VALID, Licence
@@ -29,15 +30,24 @@ _MAX_SHOWN: Final = 5
 
 
 def add_licence(
-    tx: Transaction, file: CaseFile, item: ServiceItem, case: Case, answers: Mapping[str, Any], origins: Origins
+    tx: Transaction,
+    file: CaseFile,
+    item: ServiceItem,
+    case: Case,
+    answers: Mapping[str, Any],
+    origins: Origins,
+    earlier: Holdings | None,
 ) -> None:
-    """Add the `licence`, and fit the item's result and choices to this case."""
+    """Add the `licence`, and fit the item's result and choices to this case.
+
+    `earlier` are the holder's other cases, if the page has read them. Without a grant among them, no licence is held.
+    """
     paper = None
     if case.status in states.OPEN and roles.is_officer(tx.actor, case):
         paper = on_paper.load_paper_case(tx, item, case, answers, {})
         if paper:
             _add_held(tx, file, paper.held, paper.list_meant(paper.number))
-        elif choices.find_effect(item, answers) == "issues":
+        elif choices.find_effect(item, answers) == "issues" and (earlier is None or earlier.grants):
             _add_held(tx, file, load_held(tx, item, case, answers), [])
     declared = item.result
     if declared is None or declared.effect is None:
