@@ -29,7 +29,7 @@ _MIGRATION_LOCK = 0x0A1E
 _POLL_SECONDS = 0.5
 _DISABLE_TIMEOUTS = "SET statement_timeout = 0; SET lock_timeout = 0"
 """Switches off the timeouts that the database role may have. They are meant for the services, not for migrations
-(docs/operate/install/replicas.md)."""
+(docs/operate/install/planning.md)."""
 _RECORD_TYPES = (
     f"INSERT INTO event_types (type, after) SELECT type, ({LAST_POSITION}) FROM unnest(%s::text[]) AS new (type)"  # noqa: S608
     " ON CONFLICT (type) DO NOTHING"
