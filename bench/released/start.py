@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import shutil
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
@@ -33,6 +34,9 @@ IDLE_CPU = Quantity("CPU of the idle platform", "% of a core")
 NOTIFY_CPU = Quantity("of that: notify and its sender", "% of a core")
 AIMS = {FIRST_PAGE: "0.65", START: "0.80", GATEWAY: "0.60", MEMORY: "1.00", HELP: "0.15"}
 
+TURNS = 3
+"""How often the versions restart in turn. A single restart can take twice as long as the next."""
+
 _CACHES = ("UV_CACHE_DIR", "PIP_CACHE_DIR", "npm_config_cache")
 
 
@@ -42,8 +46,11 @@ def report_start(table: Table, state: Path, port: int, rounds: int = ROUNDS) -> 
     measured: dict[Quantity, Rounds] = {}
 
     def run_round(number: int) -> Iterator[Result]:
+        turns: Counter[tuple[str, Quantity]] = Counter()
         for version, (quantity, value) in _measure(versions):
-            measured.setdefault(quantity, Rounds(quantity)).note(version.name, (number, 0), value)
+            turns[version.name, quantity] += 1
+            turn = number, turns[version.name, quantity]
+            measured.setdefault(quantity, Rounds(quantity)).note(version.name, turn, value)
             yield Result(f"{version.name}: {quantity.name} ({quantity.unit})", format_value(value))
 
     for number in range(rounds):
@@ -77,7 +84,7 @@ def _measure(versions: Sequence[Version]) -> Iterator[tuple[Version, tuple[Quant
             version.up()
         # they settle side by side, which saves minutes. So each is measured beside the idle other
         time.sleep(SETTLING)
-        for measure in (_measure_idle, _measure_starts):
+        for measure in [_measure_idle] + TURNS * [_measure_starts]:
             for version in versions:
                 yield from ((version, measurement) for measurement in measure(version))
     finally:
