@@ -54,7 +54,7 @@ def discard_moved() -> None:
 async def create(steps: Steps) -> None:
     """Create the environment, unless there is one that works."""
     STAMP.file.unlink(missing_ok=True)
-    # the set-up of an older release may have replaced the development packages, too
+    # the set-up of another commit may have replaced the development packages, too
     DEVELOPMENT_STAMP.file.unlink(missing_ok=True)
     if not _works():
         await _make(steps)
