@@ -37,7 +37,8 @@ def demo(context: click.Context) -> None:
 
 @demo.command()
 @_yes_option
-def seed(is_meant: bool) -> None:
+@click.option("--no-sms", "disables_sms", is_flag=True, hidden=True, help="Disable the tour's text messages.")
+def seed(is_meant: bool, disables_sms: bool) -> None:
     """Create the demo's accounts, clients, subscriptions and standard texts.
 
     You can run this again. It does not work in production.
@@ -47,6 +48,10 @@ def seed(is_meant: bool) -> None:
     from cli.demo import seed  # its libraries load slowly, and the other commands of the demo do not need them
 
     seed.create(operator_settings())
+    if disables_sms:
+        from cli.demo import text_messages
+
+        text_messages.disable()
 
 
 @demo.command()

@@ -30,7 +30,7 @@ from cli.commands.legacy_import import cases_transaction
 from cli.common.i18n import current_language
 from cli.common.identity_context import call_directly, explaining_key_errors, identity_call, vault
 from cli.common.settings_and_databases import database_of, operator_settings
-from cli.demo import department_programs, sample_messages, sample_ratings
+from cli.demo import department_programs, sample_messages, sample_ratings, text_messages
 from cli.demo.sample_cases import Casework, Person, Staff
 from cli.demo.sample_stories import MONTHS, Year
 from gateway.files.settings import FileSettings
@@ -49,9 +49,8 @@ from services.identity.demo import ACCOUNTS, CLIENT_SECRET
 from services.identity.people.persons.account_provisioning import find_or_open
 from services.identity.people.persons.id_documents import read_card
 from services.identity.people.staff.queries import find
-from services.notify.domain import DEFAULT_CHANNELS, INBOX
+from services.notify.domain import INBOX
 from services.notify.preferences import commands as preferences
-from services.notify.preferences.topics import ACTION, PROGRESS
 from services.notify.settings import DEFAULT_ZONE
 from services.rating.settings import RatingSettings
 from services.rating.statistics.snapshots import make_snapshot
@@ -149,12 +148,9 @@ def _prepare_demo_accounts() -> None:
     with identity_call().transaction() as tx:
         identity_store.set_default_language(tx.session, [account.username for account in ACCOUNTS], current_language())
         locale = identity_store.list_locales(tx.session, [citizen]).get(citizen)
-    with _database("notify").transaction() as session:
-        current = preferences.get(session, citizen, DEFAULT_ZONE)
-        if locale and current["locale"] is None and "sms" in current["offered"]:
-            topics = {topic: [*DEFAULT_CHANNELS, "sms"] for topic in (ACTION, PROGRESS)}
-            chosen = {"locale": locale, "channels": list(DEFAULT_CHANNELS), "topics": topics}
-            preferences.save(session, citizen, chosen, DEFAULT_ZONE)
+    if locale:
+        with _database("notify").transaction() as session:
+            text_messages.enable(session, citizen, locale)
 
 
 def _use_inbox_only(people: list[Person]) -> None:

@@ -237,8 +237,11 @@ class Platform:
     # Steps of the methods above
 
     def _seed(self) -> None:
+        command = ["cli", "demo", "seed"]
+        if self.has_real_providers and self.state.filled.exists():
+            command.append("--no-sms")
         with self.stopwatch.phase("demo accounts ready"):
-            self._run("demo-seed", ["cli", "demo", "seed"], "the demo accounts cannot be created; read {log}")
+            self._run("demo-seed", command, "the demo accounts cannot be created; read {log}")
             self.state.seeded.touch()
 
     def _init(self) -> None:

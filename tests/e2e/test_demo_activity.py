@@ -71,3 +71,16 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
 
     run_command(platform.environment, "demo", "year", "--first-run")
     assert count(platform, "cases", "cases") == cases + 1
+
+
+def test_a_real_provider_ends_the_text_messages_of_the_tour(platform: Platform, monkeypatch) -> None:
+    with DemoActivity(platform) as activity:
+        activity.wait()
+    with_sms = "preferences WHERE CAST(topics AS text) LIKE '%sms%'"
+    assert count(platform, "notify", with_sms) == 1
+
+    monkeypatch.setattr(Platform, "has_real_providers", True)
+    # as at a restart
+    platform.state.seeded.unlink()
+    platform.up()
+    assert count(platform, "notify", with_sms) == 0

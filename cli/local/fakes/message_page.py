@@ -58,7 +58,7 @@ class Words:
 WORDS: Final = {
     "en": Words(
         title="What the demo has sent",
-        about=f"Nothing leaves this machine. These are the newest {MAX_SHOWN} of each kind.",
+        about=f"These have stayed on this machine. They are the newest {MAX_SHOWN} of each kind.",
         reload="Reload",
         emails="Emails",
         texts="Text messages",
@@ -67,7 +67,7 @@ WORDS: Final = {
     ),
     "zh-Hans": Words(
         title="演示平台发出的消息",
-        about=f"所有消息都只留在本机。每类显示最新的 {MAX_SHOWN} 条。",
+        about=f"这些消息只留在本机。每类显示最新的 {MAX_SHOWN} 条。",
         reload="刷新",
         emails="邮件",
         texts="短信",
@@ -76,7 +76,7 @@ WORDS: Final = {
     ),
     "zh-Hant": Words(
         title="示範平台發出的訊息",
-        about=f"所有訊息都只留在本機。每類顯示最新的 {MAX_SHOWN} 條。",
+        about=f"這些訊息只留在本機。每類顯示最新的 {MAX_SHOWN} 條。",
         reload="重新整理",
         emails="電郵",
         texts="短訊",

@@ -1,0 +1,39 @@
+"""The text messages of `citizen` on the tour. The number is made up, so only the fake provider may send them."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from chassis.db.database import Session
+from cli.common.identity_context import vault
+from cli.common.settings_and_databases import database_of
+from services.identity.people.staff.queries import find
+from services.notify.domain import DEFAULT_CHANNELS
+from services.notify.preferences import commands as preferences
+from services.notify.preferences.topics import ACTION, PROGRESS
+from services.notify.settings import DEFAULT_ZONE
+
+_TOPICS: Final = (ACTION, PROGRESS)
+_CHANNELS: Final = [*DEFAULT_CHANNELS, "sms"]
+
+
+def enable(session: Session, citizen: str, locale: str) -> None:
+    """Leave preferences alone that somebody has saved."""
+    current = preferences.get(session, citizen, DEFAULT_ZONE)
+    if current["locale"] is None and "sms" in current["offered"]:
+        _save(session, citizen, locale, _CHANNELS)
+
+
+def disable() -> None:
+    """Undo `enable`, unless somebody has chosen other channels since."""
+    with database_of("identity").transaction() as session:
+        citizen = find(session, vault, "citizen")
+    with database_of("notify").transaction() as session:
+        current = preferences.get(session, citizen, DEFAULT_ZONE)
+        if all(current["topics"][topic] == _CHANNELS for topic in _TOPICS):
+            _save(session, citizen, current["locale"], list(DEFAULT_CHANNELS))
+
+
+def _save(session: Session, citizen: str, locale: str, channels: list[str]) -> None:
+    chosen = {"locale": locale, "channels": list(DEFAULT_CHANNELS), "topics": dict.fromkeys(_TOPICS, channels)}
+    preferences.save(session, citizen, chosen, DEFAULT_ZONE)
