@@ -12,6 +12,7 @@ import httpx2
 import pytest
 from playwright.sync_api import Browser, Locator, expect
 
+from cli.demo import mailbox
 from cli.local.demo_activity import DemoActivity
 from cli.local.platform import Platform
 from cli.local.status import startup_summary
@@ -95,6 +96,14 @@ def test_all_that_the_home_page_links_to_is_translated(base: str, language: str)
             item = client.get(f"/api/v1{path}", headers={"Accept": "application/json"}).raise_for_status().json()
             found |= dict.fromkeys(untranslated_in_item(item, language), path)
     assert found == {}
+
+
+def delete_emails_of_other_tests(platform: Platform) -> None:
+    """`citizen2` has signed in from two browsers above, and was warned before the fill set the language of emails."""
+    for subfolder in mailbox.SUBFOLDERS:
+        for path in platform.state.mail.glob(f"{subfolder}/*"):
+            if "林雨桐" in mailbox.read(path).text:
+                path.unlink()
 
 
 def reload_until(newcomer: Newcomer, *wanted: Locator) -> None:
@@ -186,6 +195,7 @@ def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platfo
     with DemoActivity(platform) as activity, taking_tour(browser, base) as newcomer:
         require_no_violations(newcomer.tour, "en")
         activity.wait()
+        delete_emails_of_other_tests(platform)
         expect(newcomer.open("ask").get_by_text(translate("tour.no-case"))).to_be_visible()
 
         number = apply_and_correct(newcomer, tmp_path)
