@@ -151,7 +151,7 @@ def approve_and_follow(newcomer: Newcomer, number: str) -> None:
         sent.locator("#texts details", has_text="something you applied for"),
         sent.locator("#events summary", has_text=number).filter(has_text="case.approved"),
     )
-    assert sent.locator("#emails summary", has_text="new browser").count() == 0
+    expect(sent.locator("#emails summary", has_text="new browser")).to_have_count(0)
 
     trace = newcomer.open("follow")
 
