@@ -142,14 +142,15 @@ def use(city: City) -> None:
 
 async def refresh(rpc: Calls) -> None:
     """Ask `cases` for the city now, so that the page after a save shows it. If that fails, the last city stays."""
-    await _fetch(rpc)
+    # without a tag, because a replica that still has the same city would not look for a newer one
+    await _fetch(rpc, None)
 
 
 async def load(rpc: Calls) -> None:
     """Ask for the city when the process starts. Pages that need no `cases` work without it, so the wait is limited."""
     try:
         async with asyncio.timeout(START_SECONDS):
-            await _fetch(rpc)
+            await _fetch(rpc, None)
     except TimeoutError:
         log.debug("`cases` has not responded yet, so the process starts without the directory")
 
@@ -158,7 +159,7 @@ async def follow(rpc: Calls) -> None:
     """Poll `cases` until this task is cancelled."""
     last: Exception | None = None
     while True:
-        error = await _fetch(rpc)
+        error = await _fetch(rpc, _current.city["tag"] or None)
         if error is not None and last is None:
             # only once: `cases` is down, and the next attempts say the same
             log.info("the directory cannot be refreshed (%s), so the last one stays in use", type(error).__name__)
@@ -167,11 +168,11 @@ async def follow(rpc: Calls) -> None:
         await asyncio.sleep(RETRY_SECONDS if is_waiting else scaled(POLL_SECONDS))
 
 
-async def _fetch(rpc: Calls) -> Exception | None:
+async def _fetch(rpc: Calls, known_tag: str | None) -> Exception | None:
     global _last_answered
     request = next(_requests)
     try:
-        city = await rpc.call(cases.get_city, _current.city["tag"] or None)
+        city = await rpc.call(cases.get_city, known_tag)
         # the response to a poll may arrive after that to a later refresh
         if city is not None and request > _last_answered:
             use(city)

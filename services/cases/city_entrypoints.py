@@ -49,6 +49,10 @@ class CityEntrypoints(CasesBase):
     @rpc
     def get_city(self, known_tag: str | None = None) -> City | None:
         """Return the city from memory, or None if the caller has it already. Everybody may know it."""
+        if self.city["tag"] != known_tag:
+            # the stale one may be this replica, if another has just saved a change
+            with suppress(ServiceUnavailable):
+                CITY.refresh(self.database, self.settings)
         city = self.city
         return None if city["tag"] == known_tag else city
 

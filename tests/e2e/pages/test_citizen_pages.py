@@ -449,16 +449,14 @@ def test_a_printed_case_holds_all_that_its_page_does(browser: Browser, base: str
     assert "/documents/" not in words
 
 
-def test_a_hall_that_an_operator_adds_is_on_the_site_without_a_restart(base: str) -> None:
-    """The gateway may ask a replica of `cases` that has not loaded the change yet, and then learns it by polling."""
+def test_a_hall_that_an_operator_adds_is_on_the_site_at_once(base: str) -> None:
     hall = {"name": "河东自助服务厅", "region": "511603", "opening": "24小时", "code": "riverside"}
     with browsing(base, "operator") as operator, browsing(base) as citizen:
         assert "Every day 24 hours" in text_of(operator.post("/operator/city/halls/_new", data=hall))
         try:
-            wait_until("the hall has its page", lambda: "Open now" in citizen.get("/halls/riverside").text)
-            search = "/?q=河东自助服务厅几点开门"
-            wait_until("the search finds it", lambda: 'href="/halls/riverside"' in text_of(citizen.get(search)))
+            assert "Open now" in text_of(citizen.get("/halls/riverside"))
+            assert 'href="/halls/riverside"' in text_of(citizen.get("/", params={"q": "河东自助服务厅几点开门"}))
             assert "cannot be deleted" in text_of(operator.post("/operator/city/halls/civic-centre/delete"))
         finally:
             operator.post("/operator/city/halls/riverside/delete", data={"sure": "yes"})
-        wait_until("the hall is gone", lambda: citizen.get("/halls/riverside").status_code == 404)
+        assert citizen.get("/halls/riverside").status_code == 404

@@ -116,6 +116,7 @@ def test_a_change_is_a_logged_version_that_other_replicas_load(demo, cases_datab
     logged = {(line["what"], line["says"]) for line in json.loads(run("changes", "--json")[1])["lines"]}
     assert {("hall east", "added by olga"), ("site settings", "changed (phone) by operator")} <= logged
 
+    tag = other.call("get_city")["tag"]
     statements = []
 
     def count(*arguments):
@@ -123,11 +124,20 @@ def test_a_change_is_a_logged_version_that_other_replicas_load(demo, cases_datab
 
     event.listen(Engine, "before_cursor_execute", count)
     try:
-        other.call("get_city")
+        other.call("get_city", tag)
         other.call("refresh_catalogue")
     finally:
         event.remove(Engine, "before_cursor_execute", count)
     assert statements == ["SELECT revision FROM catalogue_revision"]
+
+
+def test_a_replica_that_has_not_loaded_a_change_never_hands_out_the_old_city(demo, cases_database):
+    asked_after_save, polled = Replica(cases_database), Replica(cases_database)
+    assert asked_after_save.call("get_city") == polled.call("get_city")
+    change(demo, **CITY)
+    newest = demo.call("get_city")
+    assert asked_after_save.call("get_city") == newest
+    assert polled.call("get_city", newest["tag"]) is None
 
 
 def test_only_a_change_of_the_same_entry_is_a_conflict(demo):
