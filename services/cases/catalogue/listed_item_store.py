@@ -11,6 +11,8 @@ from sqlalchemy import text
 from chassis.db.database import Session
 
 UNNAMED: Final = ""
+UNKNOWN: Final = "UNKNOWN"
+"""Has the services whose list is in doubt, until a list takes them. No entered name is stored with capitals."""
 
 _LOAD = text("SELECT code, list_name FROM listed_items")
 # A named list takes new services from the unnamed one, which may never be imported again. If it is, it takes them back.
@@ -45,6 +47,7 @@ def load(session: Session) -> dict[str, set[str]]:
 
 def add(session: Session, name: str, codes: Collection[str]) -> None:
     session.execute(_ADD_TO_NAMED if name else _ADD_TO_UNNAMED, {"name": name, "codes": list(codes)})
+    leave(session, UNKNOWN, codes)
 
 
 def leave(session: Session, name: str, codes: Collection[str]) -> None:

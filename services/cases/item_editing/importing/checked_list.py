@@ -27,11 +27,14 @@ from services.cases.item_editing.importing.named_list import NamedList
 
 @dataclass(frozen=True)
 class CheckedList:
+    """`is_doubtful` says that the file may be another list than `own`, and lacks services of `own`."""
+
     catalogue: Catalogue
     read: ReadList
     plan: publishing.Plan
     differences: list[Difference]
     own: NamedList
+    is_doubtful: bool
 
     @cached_property
     def digest(self) -> str:
@@ -54,7 +57,12 @@ class CheckedList:
                 change_log.record(
                     session, "item", name, f"imported: {done.new:,} new, {done.changed:,} changed", author
                 )
-            own = remember_list(session, self.own.name, self.read, self.differences)
+            if self.is_doubtful:
+                # once two files are one list, each withdraws the services of the other
+                own = self.own
+                listed_item_store.add(session, listed_item_store.UNKNOWN, self.plan.new)
+            else:
+                own = remember_list(session, self.own.name, self.read, self.differences)
             return withdraw_gone(session, self.catalogue, self.differences, own, author, now) if withdraws else 0
         except BrokenCatalogue as broken:
             raise _locate_errors(broken, self.read) from broken
@@ -82,7 +90,13 @@ def check_list(
     except BrokenCatalogue as broken:
         raise _locate_errors(broken, read) from broken
     with database.transaction() as session:
-        return CheckedList(catalogue, read, plan, list_differences(session, catalogue, read, plan, own), own)
+        differences = list_differences(session, catalogue, read, plan, own)
+    in_file = [change for change in differences if change.after or change.before["code"] in read.cancelled]
+    is_doubtful = len(in_file) < len(differences) and own.may_be_another(read.lines.keys() & plan.current.keys())
+    # a service that a filter hides is not gone, nor one that is compared with another list
+    if is_doubtful or report.is_partial:
+        differences = in_file
+    return CheckedList(catalogue, read, plan, differences, own, is_doubtful)
 
 
 def _locate_errors(broken: BrokenCatalogue, read: ReadList) -> BrokenList:

@@ -77,9 +77,7 @@ def _list_gone(
     """A service is missing only if this list had it, and still has others of its department and region. Those of the
     stored versions count, because the list of a successor need not have the services that it has inherited."""
     offices = {(source["department"], source["region"]) for source in read.sources}
-    # a service that a filter hides is not gone, nor one that is compared with another list
-    is_whole = not read.report.is_partial and not own.may_be_another(read.lines.keys() & plan.current.keys())
-    regions = {region for _, region in offices} if is_whole else set()
+    regions = {region for _, region in offices}
     unlisted = [
         item.code
         for item in catalogue.all()

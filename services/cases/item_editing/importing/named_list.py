@@ -10,7 +10,7 @@ from chassis.db import feature_gates
 from chassis.db.database import Session
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput
-from services.cases.catalogue.listed_item_store import UNNAMED
+from services.cases.catalogue.listed_item_store import UNKNOWN, UNNAMED
 from services.cases.rules.validation import field_error
 
 MAX_NAME: Final = 64
@@ -27,7 +27,7 @@ class NamedList:
         return self.name in self.lists.get(code, {UNNAMED})
 
     def is_in_another(self, code: str) -> bool:
-        return any(name != self.name for name in self.lists.get(code, {UNNAMED}))
+        return any(name not in (self.name, UNKNOWN) for name in self.lists.get(code, {UNNAMED}))
 
     def select_foreign(self, codes: Iterable[str]) -> set[str]:
         return {code for code in codes if not self.has(code)}
@@ -43,7 +43,8 @@ class NamedList:
         if not self.known_names or self.is_new:
             return False
         own = sum(map(self.has, published_codes))
-        return not own or own < len(published_codes) / 2 or self.has_forgotten_name(published_codes)
+        foreign = sum(map(self.is_in_another, self.select_foreign(published_codes)))
+        return not own or own < foreign or self.has_forgotten_name(published_codes)
 
     def select_immovable(self, codes: Collection[str], published_codes: Collection[str]) -> set[str]:
         """Return those of `codes` that a file must not hand over, which has the `published_codes`."""
@@ -55,7 +56,7 @@ class NamedList:
 
     @property
     def known_names(self) -> list[str]:
-        return sorted({name for names in self.lists.values() for name in names} - {UNNAMED})
+        return sorted({name for names in self.lists.values() for name in names} - {UNNAMED, UNKNOWN})
 
 
 def require_list_name(session: Session, entered: str) -> str:

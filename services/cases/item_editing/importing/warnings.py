@@ -35,7 +35,7 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
         report.warn_of_directory(
             "most of these services are in a named list, so no other service counts as missing or moved; name this list"
         )
-    elif checked.own.may_be_another(published_codes):
+    elif checked.is_doubtful:
         report.warn_of_directory(
             "this file has few or none of the list's services, so no other service counts as missing;"
             " check the list's name before you import it again"
@@ -60,7 +60,7 @@ def _warn_of_new_list(report: Report, own: NamedList, codes: Iterable[str]) -> N
         report.warn_of_directory(
             "the list {name} is new; so far there are: {names}", name=own.name, names=", ".join(known)
         )
-    if known and not own.name and (count := len(own.select_foreign(codes))):
+    if known and not own.name and (count := sum(map(own.is_in_another, own.select_foreign(codes)))):
         report.warn_of_directory(
             "this import names no list, but {count:,} of its services are in one of: {names}",
             count=count,

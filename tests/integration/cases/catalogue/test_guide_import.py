@@ -160,7 +160,6 @@ def test_a_forgotten_name_withdraws_nothing_although_the_lists_share_a_service(r
     monthly, shared, own = (row | {"实施主体": "区码头办"} for row in guides(3))
     run([shared, own], "--list", "city")
     run([monthly, shared])
-    # the first of these gives the list without a name all services of the file
     for _ in range(2):
         notes = run([shared, own], "--withdraw-missing")[1]
         assert "0 services were withdrawn" in notes
@@ -188,10 +187,20 @@ def test_a_file_under_the_name_of_another_list_withdraws_nothing(run, wrong_name
     monthly, own, added = (row | {"实施主体": f"区灯塔办{wrong_name}"} for row in guides(3))
     run([monthly], "--list", wrong_name)
     run([own], "--list", "city")
-    for file in ([added], [own]):
+    for file in ([added], [added], [own], [own]):
         notes = run(file, "--list", wrong_name, "--withdraw-missing")[1]
         assert "0 services were withdrawn" in notes
         assert "no other service counts as missing" in notes
+    assert "0 services were withdrawn" in run([monthly], "--list", wrong_name, "--withdraw-missing")[1]
+
+
+@pytest.mark.parametrize("name", ["province", ""])
+def test_services_that_were_added_alone_join_the_list_with_its_whole_file(run, name):
+    other, kept, *added = (row | {"实施主体": f"区栈桥办{name}"} for row in guides(4))
+    run([other | {"实施主体": f"区索道办{name}"}], "--list", "province")
+    for file in ([kept], added, [kept, *added]):
+        run(file, "--list", name)
+    assert "2 services were withdrawn" in run([kept], "--list", name, "--withdraw-missing")[1]
 
 
 def test_without_named_lists_a_file_of_only_new_services_replaces_the_others(cases_database, run):
