@@ -10,6 +10,7 @@ from contextlib import suppress
 from typing import Any, Final
 
 from chassis.domain.responses.cases import CaseDetail
+from chassis.util.pagination import MAX_LIMIT
 from gateway import city
 from gateway.catalogue_cache import Items, ItemSearch
 from gateway.rpc.client import Rpc
@@ -74,13 +75,15 @@ def _is_closed(department: str) -> bool:
     return entry is not None and entry.get("closed", False)
 
 
-async def find_department(items: Items, department: str) -> dict[str, str]:
-    """Return the code of a department together with the code of its region. Raise `InvalidInput` if the department
-    takes no messages."""
-    found = (await items.search(ItemSearch(department=department, limit=1)))["items"]
+async def find_department(items: Items, department: str) -> dict[str, Any]:
+    """Return the code of a department with that of its region, and the regions of a page of its services. Raise
+    `InvalidInput` if the department takes no messages."""
+    found = (await items.search(ItemSearch(department=department, limit=MAX_LIMIT)))["items"]
     if department not in list_recipients([department] if found else []):
         raise InvalidInput([Fault(pointer="/department", rule="department", value="gone")])
-    return _office_of(found[0]) if found else _first_office(department)
+    if not found:
+        return _first_office(department)
+    return _office_of(found[0]) | {"service_regions": sorted({item["region"] for item in found})}
 
 
 async def _competent_for(items: Items, text: str) -> dict[str, Any] | None:

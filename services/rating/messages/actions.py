@@ -213,10 +213,10 @@ def _hand_on(ctx: ActionContext) -> None:
 def _sits_only_with_neighbours(ctx: ActionContext, department: str, region: str, township: str | None) -> bool:
     """Nobody of such a department could open a message that stays with `township`."""
     halls = [hall for hall in ctx.tx.places.halls.values() if hall.hosts(department) and is_within(region, hall.region)]
-    service_region = RegionCode(ctx.details["to"].get("region") or region)
-    if are_different_townships(service_region.township, township):
-        # a county's hall that lists no departments has those of the county, and not those of its townships
-        halls = [hall for hall in halls if hall.township or hall.departments]
+    served = {RegionCode(code).township for code in ctx.details["to"].get("service_regions", ())}
+    if served and all(are_different_townships(other, township) for other in served):
+        # a hall that lists no departments does not have those that serve only other townships
+        halls = [hall for hall in halls if hall.departments or hall.township in served]
     return bool(halls) and all(are_different_townships(hall.township, township) for hall in halls)
 
 

@@ -222,14 +222,18 @@ def test_a_department_that_sits_only_in_another_township_gets_what_is_handed_on_
     assert "answer" in city.call(officer, messages.get_message, complaint)["actions"]
 
 
-@pytest.mark.parametrize(("service_region", "for_neighbour"), [(NEIGHBOUR, 1), (COUNTY, 0)])
-def test_a_county_hall_without_a_list_has_no_department_of_a_township(city, service_region, for_neighbour):
+@pytest.mark.parametrize("has_lists", [True, False])
+@pytest.mark.parametrize(
+    ("regions", "for_neighbour"),
+    [([NEIGHBOUR], 1), ([COUNTY], 0), ([NEIGHBOUR, COUNTY], 0), ([NEIGHBOUR, TOWNSHIP], 0)],
+)
+def test_a_hall_without_a_list_has_no_department_of_another_township(city, regions, for_neighbour, has_lists):
     city.halls["main"] = Hall("main", COUNTY, {})
-    city.add_hall(TOWNSHIP, city.former)
-    city.add_hall(NEIGHBOUR, city.successor)
+    for township, department in ((TOWNSHIP, city.former), (NEIGHBOUR, city.successor)):
+        city.add_hall(township, *([department] if has_lists else []))
     complaint = city.complain(Case(city.database, department=city.former, region=TOWNSHIP))
     own = city.officer(city.former, region=COUNTY, township=TOWNSHIP)
-    to = {"department": city.successor, "region": service_region}
+    to = {"department": city.successor, "region": regions[0], "service_regions": regions}
     city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", {"to": to})
     neighbour = city.officer(city.successor, region=COUNTY, township=NEIGHBOUR)
     assert city.call(neighbour, count_work)["message"] == for_neighbour

@@ -121,7 +121,7 @@ def test_handing_on_names_a_department_that_there_is() -> None:
     body = {"action": "hand_on", "note": "Theirs", "department": "civil-affairs"}
     path = "/api/v1/messages/k7mq-4xhd-w2pn/actions"
     assert make_gateway_client(rpc).post(path, json=body, headers=bearer(**OF_PARKS)).is_success
-    to = {"to": {"department": "civil-affairs", "region": "511602"}}
+    to = {"to": {"department": "civil-affairs", "region": "511602", "service_regions": ["511602"]}}
     assert rpc.of("rating.act_on_message") == [("k7mq-4xhd-w2pn", "hand_on", "Theirs", to)]
 
 
