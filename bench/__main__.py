@@ -200,17 +200,17 @@ def _has_costs(table: Table, state: Path, costs: dict[str, Any]) -> bool:
 
 def token_results() -> Iterator[Result]:
     checked, cached = token_verification.measure()
-    yield Result("access tokens checked in a second of one core", f"{checked:,.0f}", "5,000")
+    yield Result.at_least("access tokens checked in a second of one core", checked, 5_000, "{:,.0f}")
     yield Result("the same of tokens seen before", f"{cached:,.0f}")
     yield Result("one password hash (argon2id), CPU", f"{logins.measure_hash():.0f} ms")
 
 
 def catalogue_results() -> Iterator[Result]:
     p95, count = catalogue_search.measure_search()
-    yield Result(f"search among {count:,} service items, 95th percentile", f"{p95:.1f} ms", "20 ms")
+    yield Result.at_most(f"search among {count:,} service items, 95th percentile", p95, 20, "{:.1f} ms")
     right, circle = catalogue_search.measure_proofs()
-    yield Result("proofs of 10,000 service items checked", f"{right:.2f} s", "2 s")
-    yield Result("the same where they are one circle", f"{circle:.2f} s", "2 s")
+    yield Result.at_most("proofs of 10,000 service items checked", right, 2, "{:.2f} s")
+    yield Result.at_most("the same where they are one circle", circle, 2, "{:.2f} s")
 
 
 def start_servers(platform: Platform) -> tuple[Result, ...]:
@@ -232,24 +232,22 @@ def start_results(platform: Platform) -> Iterator[Result]:
 
 def relay_results(platform: Platform) -> Iterator[Result]:
     raw, relayed, burdened = relay_throughput.measure(platform)
-    yield Result(
-        f"relay over a raw pika publisher ({relayed:,.0f}/{raw:,.0f} a second)", f"{relayed / raw:.2f}", "0.70"
-    )
-    yield Result("relay with 1,000,000 events of history over none", f"{burdened / relayed:.2f}", "0.95")
+    yield Result.at_least(f"relay over a raw pika publisher ({relayed:,.0f}/{raw:,.0f} a second)", relayed / raw, 0.70)
+    yield Result.at_least("relay with 1,000,000 events of history over none", burdened / relayed, 0.95)
 
 
 def consumer_results(platform: Platform) -> Iterator[Result]:
     handled, bare = consumer_throughput.measure(platform)
     name = f"consumer with inbox over a bare one ({handled:,.0f}/{bare:,.0f} a second)"
-    yield Result(name, f"{handled / bare:.2f}", "0.50")
+    yield Result.at_least(name, handled / bare, 0.50)
 
 
 def item_results(platform: Platform) -> Iterator[Result]:
-    yield Result(
-        "a district's list of service items imported", f"{catalogue_search.measure_import(platform):.1f} s", "5 s"
+    yield Result.at_most(
+        "a district's list of service items imported", catalogue_search.measure_import(platform), 5, "{:.1f} s"
     )
-    yield Result(
-        "search over the API, 95th percentile", f"{catalogue_search.measure_requests(platform):.1f} ms", "20 ms"
+    yield Result.at_most(
+        "search over the API, 95th percentile", catalogue_search.measure_requests(platform), 20, "{:.1f} ms"
     )
 
 
@@ -260,56 +258,59 @@ def capacity_results(platform: Platform) -> Iterator[Result]:
 def throughput_results(platform: Platform) -> Iterator[Result]:
     measured = throughput.measure(platform, capacity.share(platform, 1, seconds=15).count)
     for name, rate, target in (
-        ("filings, mails out,", measured.filings, "0.20"),
-        ("logins of five requests", measured.logins, "0.20"),
+        ("filings, mails out,", measured.filings, 0.20),
+        ("logins of five requests", measured.logins, 0.20),
     ):
         label = f"{name} over an echo RPC ({rate:,.0f}/{measured.echoes:,.0f} a second)"
-        yield Result(label, f"{rate / measured.echoes:.2f}", target)
+        yield Result.at_least(label, rate / measured.echoes, target)
 
 
 def notification_results(platform: Platform) -> Iterator[Result]:
     empty, mail, code = notifications.measure_single(platform)
-    yield Result(f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", f"{mail / empty:.0f}", "20")
-    yield Result(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", f"{code / empty:.0f}", "40")
+    yield Result.at_most(
+        f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", mail / empty, 20, "{:.0f}"
+    )
+    yield Result.at_most(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", code / empty, 40, "{:.0f}")
     sent, bare = notifications.measure_mails(platform)
     name = f"mails over a smtplib loop with as many connections ({sent:,.0f}/{bare:,.0f} a second)"
-    yield Result(name, f"{sent / bare:.2f}", "0.50")
+    yield Result.at_least(name, sent / bare, 0.50)
 
 
 def page_results(platform: Platform) -> Iterator[Result]:
     empty, pages = citizen_pages.measure(platform)
     for name, spent in pages.items():
-        yield Result(
+        yield Result.at_most(
             f"{name} of a citizen with 1,000 over an empty call ({spent:.0f}/{empty:.1f} ms)",
-            f"{spent / empty:.1f}",
-            "5",
+            spent / empty,
+            5,
+            "{:.1f}",
         )
 
 
 def latency_results(platform: Platform) -> Iterator[Result]:
     load = capacity.share(platform, STEADY, seconds=20)
     median, p99 = event_latency.measure(platform, load)
-    yield Result(f"commit to department, median at {load.rate:.0f} filings a second", f"{median:.1f} ms", "10 ms")
-    yield Result("commit to department, 99th percentile", f"{p99:.1f} ms", "50 ms")
+    yield Result.at_most(f"commit to department, median at {load.rate:.0f} filings a second", median, 10, "{:.1f} ms")
+    yield Result.at_most("commit to department, 99th percentile", p99, 50, "{:.1f} ms")
 
 
 def subscriber_results(platform: Platform) -> Iterator[Result]:
     median, p99 = event_latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
-    yield Result("the same with ten subscribers, median", f"{median:.1f} ms", "10 ms")
-    yield Result("the same with ten subscribers, 99th percentile", f"{p99:.1f} ms", "50 ms")
+    yield Result.at_most("the same with ten subscribers, median", median, 10, "{:.1f} ms")
+    yield Result.at_most("the same with ten subscribers, 99th percentile", p99, 50, "{:.1f} ms")
 
 
 def backlog_results(platform: Platform) -> Iterator[Result]:
     median, p99 = subscriber_backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
-    yield Result("the same with another 100,000 events behind, over without", f"{median:.2f}", "1.10")
-    yield Result("the same, 99th percentiles", f"{p99:.2f}", "1.50")
+    yield Result.at_most("the same with another 100,000 events behind, over without", median, 1.10)
+    yield Result.at_most("the same, 99th percentiles", p99, 1.50)
 
 
 def webhook_results(platform: Platform, ca: trustme.CA) -> Iterator[Result]:
     rare, steady = (capacity.share(platform, part, seconds=20) for part in (1 / 40, 1 / 15))
     median, ratio = webhook_latency.measure(platform, ca, rare, steady)
-    yield Result("commit to webhook, median when idle", f"{median:.1f} ms", "50 ms")
-    yield Result("95th percentile of nine webhooks, the tenth dead over alive", f"{ratio:.2f}", "1.10")
+    yield Result.at_most("commit to webhook, median when idle", median, 50, "{:.1f} ms")
+    yield Result.at_most("95th percentile of nine webhooks, the tenth dead over alive", ratio, 1.10)
 
 
 def cost_results(platform: Platform) -> Iterator[Result]:
@@ -339,7 +340,7 @@ def action_results(platform: Platform, costs: dict[str, Any]) -> Iterator[Result
 def peak_results(platform: Platform, costs: dict[str, Any]) -> Iterator[Result]:
     people, enough, half = peak_hour.measure(platform, costs)
     yield Result(
-        f"answered within a second, {people:,} people, {peak_hour.CORES} cores as computed", f"{enough:.0%}", "95 %"
+        f"answered within a second, {people:,} people, {peak_hour.CORES} cores as computed", f"{enough:.0%}", ">= 95%"
     )
     yield Result("the same with half of the cores, which are too few", f"{half:.0%}")
 
@@ -356,19 +357,15 @@ def scale_results(state: Path, cases: int) -> Iterator[Result]:
     measured = large_database.measure(state, PORT, cases)
     for name, (before, after) in measured.reads.items():
         label = f"{name}, {cases:,} cases over {large_database.FEW:,} ({after:.1f}/{before:.1f} ms)"
-        yield Result(
-            label,
-            f"{after / before:.2f}",
-            f"{large_database.TARGETS[name]:.2f}" if name in large_database.TARGETS else "-",
-        )
+        yield Result.at_most(label, after / before, large_database.TARGETS.get(name))
     figures, report = measured.report
-    yield Result(
+    yield Result.at_most(
         f"the leaders' report over a department's figures, {cases:,} cases ({report:.1f}/{figures:.1f} ms)",
-        f"{report / figures:.2f}",
-        f"{large_database.REPORT_TARGET:.2f}",
+        report / figures,
+        large_database.REPORT_TARGET,
     )
     none, many = measured.filings
-    yield Result(f"filings, {cases:,} cases over none ({many:,.0f}/{none:,.0f} a second)", f"{many / none:.2f}", "1.00")
+    yield Result.at_least(f"filings, {cases:,} cases over none ({many:,.0f}/{none:,.0f} a second)", many / none, 1.00)
 
 
 def rating_results(state: Path) -> Iterator[Result]:
@@ -376,7 +373,7 @@ def rating_results(state: Path) -> Iterator[Result]:
         platform.up_servers()
         measured = rating_statistics.measure(platform)
     for name, (few, many) in measured.items():
-        yield Result(f"{name}, 1,000,000 ratings over 1,000 ({many:.1f}/{few:.1f} ms)", f"{many / few:.2f}", "1.10")
+        yield Result.at_most(f"{name}, 1,000,000 ratings over 1,000 ({many:.1f}/{few:.1f} ms)", many / few, 1.10)
 
 
 PARTS: dict[str, Callable[[Table, Path], None]] = {

@@ -31,4 +31,4 @@ def measure(base_url: str) -> Iterator[Result]:
     automatic = statistics.median(times[AUTOMATIC_CODE])
     plain = statistics.median(times[ITEM])
     name = f"an automatic filing over a plain one ({automatic:.1f}/{plain:.1f} ms)"
-    yield Result(name, f"{automatic / plain:.2f}", "3.00")
+    yield Result.at_most(name, automatic / plain, 3.00)

@@ -14,7 +14,7 @@ ROUNDS = 7
 
 
 def measure() -> Iterator[Result]:
-    yield Result("one print of a form with 30 rows, CPU", f"{_measure_print(30):.2f} s", "0.3 s")
+    yield Result.at_most("one print of a form with 30 rows, CPU", _measure_print(30), 0.3, "{:.2f} s")
     yield Result("the same with 200 rows", f"{_measure_print(200):.2f} s")
 
 

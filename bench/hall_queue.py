@@ -61,9 +61,9 @@ def measure(platform: Platform) -> Iterator[Result]:
             done.set()
         rate = sum(each.result() for each in phones) / (time.monotonic() - begun)
     press, view = statistics.median(presses) * 1000, statistics.median(views) * 1000
-    yield Result("ticket pages that phones got in a second", f"{rate:.0f}", f"{PHONES / PHONE_SECONDS:.0f}")
-    yield Result(f"'next' with its page, over a case's page ({press:.0f}/{view:.0f} ms)", f"{press / view:.2f}", "2.00")
-    yield Result("from a call to the board, at worst", f"{max(delays):.1f} s", "3 s")
+    yield Result.at_least("ticket pages that phones got in a second", rate, PHONES / PHONE_SECONDS, "{:.0f}")
+    yield Result.at_most(f"'next' with its page, over a case's page ({press:.0f}/{view:.0f} ms)", press / view, 2.00)
+    yield Result.at_most("from a call to the board, at worst", max(delays), 3, "{:.1f} s")
 
 
 def _rounds(clerk: httpx2.Client, officer: httpx2.Client, case: str) -> Iterator[tuple[float, float, float]]:

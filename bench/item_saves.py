@@ -54,7 +54,7 @@ def measure(platform: Platform) -> Iterator[Result]:
         if int(PageForm(page.text, "editor").fields["revision"][0]) < ROUNDS:
             raise RuntimeError("the editor has not saved every change")
     save, view = statistics.median(saves), statistics.median(views)
-    yield Result(f"a save in the editor, over a case's page ({save:.1f}/{view:.1f} ms)", f"{save / view:.2f}", "3.00")
+    yield Result.at_most(f"a save in the editor, over a case's page ({save:.1f}/{view:.1f} ms)", save / view, 3.00)
 
 
 def _begin(client: httpx2.Client) -> str:

@@ -98,9 +98,9 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
 
     yield from _requests(demo, city, list(catalogue_search.queries([row.name for row in rows])))
     yield _linked_filing(city, database, since)
-    yield Result("memory of cases, more than the demo's", f"{_memory(city) - _memory(demo):.0f} MB", "80 MB")
+    yield Result.at_most("memory of cases, more than the demo's", _memory(city) - _memory(demo), 80, "{:.0f} MB")
     yield from item_saves.measure(city)
-    yield _ratio("start up to the first search", _start(city), _start(demo), "s", "1.30")
+    yield _ratio("start up to the first search", _start(city), _start(demo), "s", 1.30)
     baseline = _memory(demo)
     demo.down()
     # the restart has closed the pooled connection
@@ -110,7 +110,7 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
         session.execute(_COPY, since)
         store.increment_revision(session)
     _wait_for_catalogue(city, database)
-    yield Result("memory of cases with six districts, more", f"{_memory(city) - baseline:.0f} MB", "150 MB")
+    yield Result.at_most("memory of cases with six districts, more", _memory(city) - baseline, 150, "{:.0f} MB")
 
 
 def measure_import(platform: Platform) -> Iterator[Result]:
@@ -123,7 +123,7 @@ def measure_import(platform: Platform) -> Iterator[Result]:
     _import(platform, guides)
     _wait_for_catalogue(platform, database)
     seconds = time.monotonic() - begun
-    yield Result(f"import of {_total(platform) - before:,} guides", f"{seconds:.0f} s", "60 s")
+    yield Result.at_most(f"import of {_total(platform) - before:,} guides", seconds, 60, "{:.0f} s")
 
 
 def _import(platform: Platform, guides: Path) -> None:
@@ -161,7 +161,7 @@ def _beside_filings(
                 slowest[platform] = max(slowest[platform], _send(platform, make, 1))
             time.sleep(0.5)
         done.result()
-    yield Result(f"{name} ({_own_cpu() - used:.0f} s of CPU)", f"{time.monotonic() - begun:.0f} s", "60 s")
+    yield Result.at_most(f"{name} ({_own_cpu() - used:.0f} s of CPU)", time.monotonic() - begun, 60, "{:.0f} s")
     yield Result(f"  the slowest filing meanwhile (the demo's: {slowest[demo]:.2f} s)", f"{slowest[city]:.2f} s")
 
 
@@ -183,7 +183,7 @@ def _linked_filing(city: Platform, database: Database, since: Mapping[str, datet
     known = _CLIENT.get(url, headers={"Authorization": f"Bearer {token}"}).raise_for_status().json()
     linked = partial(own_filing, token, code, known["answers"])
     of_demo, of_linked = _cpu_in_turns((city, partial(filing, token, form)), (city, linked))
-    return _ratio("filing a linked guide", of_linked, of_demo, "ms", "1.00")
+    return _ratio("filing a linked guide", of_linked, of_demo, "ms", 1.00)
 
 
 def _cpu_in_turns(*loads: tuple[Platform, Callable[[], Request]]) -> list[float]:
@@ -198,17 +198,17 @@ def _cpu_in_turns(*loads: tuple[Platform, Callable[[], Request]]) -> list[float]
     return [statistics.mean(rounds[1:]) for rounds in spent]
 
 
-def _makers(platform: Platform, queries: Sequence[str]) -> dict[tuple[str, str], Callable[[], Request]]:
+def _makers(platform: Platform, queries: Sequence[str]) -> dict[tuple[str, float], Callable[[], Request]]:
     """Return what makes each kind of request, by its name and aim."""
     cookies = citizen_pages.sign_in(platform.environment["ONEHALL_BASE_URL"], "citizen")
     page = partial(Request, headers=("Accept: text/html", f"Cookie: {cookies}"))
     typed = cycle(urlencode({"q": q}) for q in queries)
     return {
-        ("a filing", "1.15"): partial(filing, *prepare(platform)),
-        ("a list of cases", "1.15"): partial(page, "/cases"),
-        ("the home page", "1.15"): partial(page, "/"),
-        ("a search on the page", "2.00"): lambda: page(f"/?{next(typed)}"),
-        ("a search over the API", "2.00"): lambda: Request(f"/api/v1/items?{next(typed)}"),
+        ("a filing", 1.15): partial(filing, *prepare(platform)),
+        ("a list of cases", 1.15): partial(page, "/cases"),
+        ("the home page", 1.15): partial(page, "/"),
+        ("a search on the page", 2.00): lambda: page(f"/?{next(typed)}"),
+        ("a search over the API", 2.00): lambda: Request(f"/api/v1/items?{next(typed)}"),
     }
 
 
@@ -256,5 +256,5 @@ def _memory(platform: Platform) -> float:
     return float(psutil.Process(platform.pids("cases")[0]).memory_info().rss / 1e6)
 
 
-def _ratio(name: str, city: float, demo: float, unit: str, aim: str) -> Result:
-    return Result(f"{name}, CPU over the demo's ({city:.1f}/{demo:.1f} {unit})", f"{city / demo:.2f}", aim)
+def _ratio(name: str, city: float, demo: float, unit: str, aim: float) -> Result:
+    return Result.at_most(f"{name}, CPU over the demo's ({city:.1f}/{demo:.1f} {unit})", city / demo, aim)

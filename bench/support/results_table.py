@@ -1,7 +1,7 @@
 """Prints the results table of `make bench`, with one line for each result.
 
-If a part fails, this is a line, too, and the other parts are still measured. While a part runs for long, its name is
-printed now and then.
+A result that misses its aim is marked. If a part fails, this is a line, too, and the other parts are still measured.
+While a part runs for long, its name is printed now and then.
 """
 
 from __future__ import annotations
@@ -18,6 +18,8 @@ from typing import NoReturn
 MAX_REASON_LENGTH = 200
 PROGRESS_INTERVAL = 30.0
 """After this many seconds without any output, the name of the running part is printed."""
+TOLERANCE = 0.1
+"""By this share a result may be worse than its aim, because two runs on one machine differ as much."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +27,17 @@ class Result:
     name: str
     measured: str
     target: str = "-"
+    is_missed: bool = False
+
+    @classmethod
+    def at_most(cls, name: str, value: float, aim: float | None, template: str = "{:.2f}") -> Result:
+        if aim is None:
+            return cls(name, template.format(value))
+        return cls(name, template.format(value), f"<= {template.format(aim)}", value > aim * (1 + TOLERANCE))
+
+    @classmethod
+    def at_least(cls, name: str, value: float, aim: float, template: str = "{:.2f}") -> Result:
+        return cls(name, template.format(value), f">= {template.format(aim)}", value < aim * (1 - TOLERANCE))
 
 
 class TimedOut(Exception):
@@ -80,7 +93,8 @@ class Table:
         self._print(text)
 
     def _add(self, result: Result) -> None:
-        self._print(f"{result.name:<68}{result.measured:>10}{result.target:>10}")
+        verdict = "  MISSED" if result.is_missed else ""
+        self._print(f"{result.name:<68}{result.measured:>10}{result.target:>12}{verdict}")
 
     def _print(self, text: str) -> None:
         self._printed_at = time.monotonic()

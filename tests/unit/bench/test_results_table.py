@@ -56,3 +56,18 @@ def test_long_benchmark_prints_progress(capsys: pytest.CaptureFixture[str]) -> N
     with table.showing_progress(interval=0.01):
         table.fill("a long part", 5, measure)
     assert output[-1].endswith("min: a long part")
+
+
+def test_only_a_result_that_misses_its_aim_by_over_a_tenth_is_marked(capsys: pytest.CaptureFixture[str]) -> None:
+    results = [
+        Result.at_most("quick", 21, 20),
+        Result.at_most("slow", 23, 20, "{:.0f} ms"),
+        Result.at_most("without an aim", 23, None),
+        Result.at_least("enough", 0.46, 0.5),
+        Result.at_least("few", 0.44, 0.5),
+    ]
+
+    Table().fill("all", 5, lambda: results)
+
+    missed = [" ".join(line.split()) for line in capsys.readouterr().out.splitlines() if "MISSED" in line]
+    assert missed == ["slow 23 ms <= 20 ms MISSED", "few 0.44 >= 0.50 MISSED"]
