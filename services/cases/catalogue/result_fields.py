@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from chassis.domain.question_kinds import get_field_kind
-from onehall.contracts.questions import kind_of
+from onehall.contracts.questions import Condition, kind_of
 from onehall.contracts.questions.question import questions_of
 from onehall.contracts.validity_titles import find_bound
 
@@ -96,6 +96,27 @@ def list_inputs(description: Mapping[str, Any], name: str) -> list[str]:
         used = operand.partition(".")[0]
         inputs += list_inputs(description, used) if "x-computed" in known.get(used, ()) else [used]
     return inputs
+
+
+def list_approval_inputs(description: Mapping[str, Any]) -> set[str]:
+    """Return the fields that a result states or follows from, and those that reveal a second claim."""
+    result = description.get("result", {})
+    names = [*result.get("fields", ()), *result.get("annex", ()), *result.get("validity", {}).values()]
+    names += [name for counted in description.get("counts_once", ()) for name in counted["answers"]]
+    for name, field in granted_in(description).items():
+        names += [name, field.get(AT_MOST, name), *Condition.of_field(field).names]
+    direct = {name.partition(".")[0] for name in names}.intersection(known_in(description))
+    return direct.union(*(list_inputs(description, name) for name in direct))
+
+
+def list_decisive(item: Mapping[str, Any]) -> set[str]:
+    """Return the questions that an approval needs, or on which documents and steps depend."""
+    names = list_approval_inputs(item)
+    for entry in (*item.get("documents", ()), *item.get("steps", ())):
+        names.update(Condition.of_entry(entry).names)
+        if "for_each" in entry:
+            names.add(entry["for_each"])
+    return names
 
 
 def names_in(description: Mapping[str, Any]) -> Iterator[str]:

@@ -13,10 +13,10 @@ from onehall.contracts.questions import Document, Form
 from services.cases.catalogue.automatic_approval import Automatic
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.joint_parts import Part, parts_of
-from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
+from services.cases.catalogue.result_fields import list_approval_inputs, names_in, schema_of_granted, schema_of_system
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.themes import themes_of
-from services.cases.rules import validation
+from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow.procedure import Procedure
 
 WITHDRAWN = "withdrawn"
@@ -229,11 +229,15 @@ class ServiceItem:
         return self.step_name(step.code) if step else {}
 
     def list_unanswered(self, form: Mapping[str, Any]) -> list[str]:
-        """Return the questions of the form that the item's result needs and that have no answer.
+        """Return the questions of the form that an approval needs and that have no answer.
 
-        A form that was filled in here has them all. That of a case from another system may lack some.
+        A form that was filled in here has them all. That of a case from another system may lack some, and so may
+        one whose online form was uploaded on the blank.
         """
-        stated = self.result.fields if self.result else ()
+        stated = list(self.result.fields if self.result else ())
+        if self.online_forms:
+            omissible = online_forms.list_questions(self.form).difference(form, stated)
+            stated += sorted(omissible & list_approval_inputs(self.description))
         # checking the form takes longer than all the rest of an officer's page
         if not any(name not in form and name in self._perhaps_required for name in stated):
             return []

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 from onehall.contracts.actors import Actor
-from onehall.contracts.questions import Condition, Document, Form
+from onehall.contracts.questions import Document, Form
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.states import COUNTER
 
@@ -30,16 +30,6 @@ def list_questions(form: Form) -> set[str]:
     """Return the questions that an uploaded blank can answer. It cannot say whether it is needed itself."""
     forms = (document for document in form.documents if document.is_filled_online)
     return {name for document in forms for name in document.questions if name not in document.asked_if.names}
-
-
-def list_decisive(item: Mapping[str, Any]) -> set[str]:
-    """Return the questions that the result states, or on which documents and steps depend."""
-    names = set(item.get("result", {}).get("fields", ()))
-    for entry in (*item.get("documents", ()), *item.get("steps", ())):
-        names.update(Condition.of_entry(entry).names)
-        if "for_each" in entry:
-            names.add(entry["for_each"])
-    return names
 
 
 def is_answered(document: Document, form: Form, answers: Mapping[str, Any]) -> bool:

@@ -23,6 +23,7 @@ from services.cases.catalogue.joint_form.renaming import (
     renamed_rule,
 )
 from services.cases.catalogue.question_meaning import has_new_meaning
+from services.cases.catalogue.result_fields import list_decisive
 from services.cases.catalogue.source.compiler import Description, Source, compile_item, split_by_region
 from services.cases.catalogue.source.translations import in_all_languages, with_note
 from services.cases.catalogue.validation.error_messages import item_error
@@ -225,7 +226,7 @@ class _Proposal:
         names = [name for name in part.questions if part.is_open(name)]
         included = set(part.entry.get("fields", ()))
         # in a bundle, the office's form stays an upload
-        uploaded = online_forms.list_questions(Form.of(part.item)) - online_forms.list_decisive(part.item)
+        uploaded = online_forms.list_questions(Form.of(part.item)) - list_decisive(part.item)
         new = set(names) - included - uploaded
         if not self._own.keys().isdisjoint(part.entry.get("fields", {}).values()):
             new = {name for name in new if is_required(part.questions[name])}

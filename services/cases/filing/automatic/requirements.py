@@ -17,6 +17,7 @@ from services.cases.catalogue.data_import.guide_mapping import NO_SITUATION
 from services.cases.catalogue.data_import.text_cleanup import fingerprint
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.licence_change import WHAT_CHANGES
+from services.cases.catalogue.result_fields import list_decisive
 from services.cases.catalogue.validation.automatic_rules import (
     is_provable,
     list_paid_answers,
@@ -132,7 +133,7 @@ def _hides_answers(document: Document, item: ServiceItem, form: Mapping[str, Any
     """Return whether only the uploaded blank has answers on which the result or other documents depend."""
     is_asked = any(asked.code == document.code for asked in item.form.documents_for(form))
     omitted = online_forms.list_omissible(item.form, form).intersection(document.questions).difference(form)
-    return is_asked and not omitted.isdisjoint(online_forms.list_decisive(item.description))
+    return is_asked and not omitted.isdisjoint(list_decisive(item.description))
 
 
 def _needs_ground(asked: ApplicableDocument, proofs: Proofs) -> bool:

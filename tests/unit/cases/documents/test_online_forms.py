@@ -13,7 +13,7 @@ from services.cases.core.grounds.domain import Check
 from services.cases.documents.confirmations.record import find_capacity, make_check_code
 from services.cases.documents.requirements import checklist, ways
 from services.cases.filing.application_payload import Application
-from services.cases.filing.automatic.requirements import check_application, list_proofs
+from services.cases.filing.automatic.requirements import Proofs, check_application, list_proofs
 from services.cases.filing.joint.application_checks import prepare
 from tests.support.cases.online_forms import FORM, make_item
 
@@ -59,3 +59,25 @@ def test_the_check_code_tells_colleagues_nothing_about_a_masked_number():
     forms = [{"id_number": f"{start}199001011234"} for start in ("511602", "110101")]
     assert len({make_check_code(item, "company:1", form) for form in forms}) == 1
     assert len({make_check_code(item, "ann", form) for form in forms}) == 2
+
+
+AMOUNT = {"title": "金额", "kind": "amount"}
+
+
+@pytest.mark.parametrize(
+    ("question", "keys"),
+    [
+        ({"kind": "date"}, {"result": {"validity": {"until": "asked"}}}),
+        ({"rows": {"plate": "车牌号"}}, {"result": {"annex": ["asked.plate"]}}),
+        ({}, {"counts_once": [{"answers": ["asked"]}]}),
+        (AMOUNT, {"result": {"asks": {"paid": AMOUNT | {"schema": {"x-at-most": "asked"}}}}}),
+        (AMOUNT, {"result": {"asks": {"paid": AMOUNT | {"product": ["asked", 2]}}}}),
+    ],
+    ids=["last-day", "annex", "counts-once", "limit", "formula"],
+)
+def test_an_uploaded_blank_does_not_answer_what_an_approval_needs(question, keys):
+    asks = {"情况": {"asked": {"title": "问题"} | question, "reason": "原因"}}
+    item = make_item("permit", {"questions": ["asked", "reason"]}, asks=asks, automatic={"unread": [FORM]}, **keys)
+    answers = {name: answer for name, answer in item.description["example"].items() if name not in asks["情况"]}
+    verdicts = check_application(item, answers, item.automatic, Proofs(uploads={FORM: True}), date(2026, 3, 2))
+    assert (item.list_unanswered(answers), verdicts[Check.DOCUMENTS].outcome) == (["asked"], None)
