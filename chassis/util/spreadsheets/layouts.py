@@ -155,6 +155,10 @@ class Layout:
         """Return whether the person is asked about a row, because it says of itself that it does not count."""
         return False
 
+    def may_correct_amount(self, cell: str, *, is_in_margin: bool) -> bool:
+        """Return whether the person is asked about a cell that is not read, because it may say 实发400."""
+        return False
+
     def may_end_table(self, cells: Sequence[str]) -> bool:
         """Return whether the person is asked about the rows below this skipped line, which may say 以下人员停发."""
         return False

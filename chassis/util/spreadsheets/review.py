@@ -18,7 +18,7 @@ Reason = Literal[
 FaultKind = Literal["lost-digits", "shifted"]
 DoubtKind = Literal[
     "sheet", "column", "hidden", "struck", "corrected", "unit", "merged", "rounded", "month", "zeros", "total",
-    "remark", "excluded",
+    "remark", "excluded", "noted-amount",
 ]  # fmt: skip
 
 

@@ -60,6 +60,7 @@ _QUESTIONS: Final[dict[DoubtKind, str]] = {
     "zeros": "“{title}” has only zeros after the 15th digit in {lines}. Spreadsheets do that to long numbers. If they"
     " are wrong, format the column as text, and enter them again.",
     "remark": "A remark stands between the rows in {lines}. If the rows below it do not count, delete them.",
+    "noted-amount": "A note may state another amount in {lines}. If it counts, correct the amount.",
     "total": "The total of “{title}” in {lines} is not the sum of the rows that are read. Correct the sheet, or go on"
     " with the rows.",
 }
@@ -77,6 +78,7 @@ _OPTIONS: Final = {
     "october": "October",
     "right": "I have checked them, and they are right",
     "rows": "The rows are right",
+    "without-notes": "The amounts are right as they are",
     "all": "The rows below count, too",
 }
 _TAKEN: Final[dict[DoubtKind, str]] = {

@@ -131,6 +131,7 @@ class SheetReader:
                     self._doubts.ask("remark", offer("all"), line=self._remarks.pop(0))
                 if self._amounts:
                     self._note_units_beside([cell if amounts.is_only_unit(cell) else "" for cell in cells])
+                    self._ask_about_notes(line, cells)
                 self.review["rows"] += 1
                 if self._count:
                     self._count.add(Decimal(1))
@@ -208,6 +209,15 @@ class SheetReader:
             if amount and not amount.unit:
                 column_sum.add(amount.number)
         return SheetRow(line, values, cells)
+
+    def _ask_about_notes(self, line: int, cells: list[str]) -> None:
+        """A margin has no heading. That on the left does not count, because it has the serial numbers."""
+        first = min(self._read_at)
+        for at, cell in enumerate(cells):
+            if cell and at not in self._read_at:
+                is_in_margin = at > first and not "".join(self.headings.texts[at : at + 1]).strip()
+                if self.layout.may_correct_amount(cell, is_in_margin=is_in_margin):
+                    self._doubts.ask("noted-amount", offer("without-notes"), line=line)
 
     def _continues_headings(self, values: dict[str, str]) -> bool:
         """Headings are merged into the next row if only a column that we do not read has two."""

@@ -30,6 +30,11 @@ _PLACE: Final = re.compile(r"[^,，:]{1,20}(?:[区县镇乡村组]|街道|办事
 _EXCLUDED: Final = re.compile(
     "[不未]通[过過]|不予|不符合|不合格|停[发發]|[暂暫][停缓緩]|取消|死亡|已故|去世|[注註][销銷]|[驳駁]回"
 )
+_NOTED_AMOUNT: Final = re.compile(
+    "(?:[实實应應补補少多只改减減增][际際]?[发發付领領]|扣|核[减減]|[改整][为為]).{0,4}[0-9百千佰仟]|[减減]半"
+    "|[\u4e00-\u9fff][:：]? ?[0-9.,]{1,12}[万萬]?元(?!/)"
+)
+_BARE_AMOUNT: Final = re.compile(r"-?[0-9,]{1,9}(?:\.[0-9]+)?万?元?")
 _PAGE: Final = re.compile("[第共][0-9]+页")
 _MONEY: Final = re.compile(f"{amounts.MULTIPLE}?元(?:/.*)?")
 _LIKE_NUMBER: Final = re.compile("[0-9]{6}[0-9A-Z*]{8}|E\\+", re.IGNORECASE)
@@ -100,6 +105,10 @@ class ListLayout(Layout):
     def is_excluded(self, cells: Sequence[str]) -> bool:
         """A list that is filtered to 通过 has all its rows again once it is saved as CSV or `.xls`."""
         return _EXCLUDED.search(" ".join(cells)) is not None
+
+    def may_correct_amount(self, cell: str, *, is_in_margin: bool) -> bool:
+        """A number below a heading is left to `rival_columns`."""
+        return bool(_NOTED_AMOUNT.search(cell) or (is_in_margin and _BARE_AMOUNT.fullmatch(cell.strip())))
 
     def may_end_table(self, cells: Sequence[str]) -> bool:
         """Places, signatures and the numbers of pages say nothing about who is paid."""

@@ -26,7 +26,9 @@ _NO_NAME: Final = re.compile(
     "|(?<![员生象人童工者]名)称|村居|委会|镇[街办]|学[校段]|机构|程度|能力|户籍|籍贯|性质|身份|来源"
     "|(?:复核|审批|录入|制表|责任)人|网格员)$|^是否"
 )
-_MAY_BE_PAID: Final = re.compile("[本当上][期月年次]|[实应补]发[本当上全][期月年次]|.*后标准")
+_MAY_BE_PAID: Final = re.compile(
+    "[本当上][期月年次]|[实应补]发[本当上全][期月年次]|.*后标准|.*[0-9一二三四五六七八九十]月份?|全年|[上下]?半年|每[月年]"
+)
 _LIKE_NAME: Final = re.compile("[\u4e00-\u9fff]{2,4}(?<![区县镇乡村组])|[\u4e00-\u9fff]+(?:[·•][\u4e00-\u9fff]+)+")
 _MAX_AMOUNT: Final = 10**9
 """Longer numbers are those of telephones and accounts."""

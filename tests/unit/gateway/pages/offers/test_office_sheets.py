@@ -279,3 +279,22 @@ def test_a_difference_is_accepted_last_and_only_for_the_sum_that_was_shown():
     (choices["0.total.amount"],) = list_doubts(found)["0.total.amount"]
     assert list_paid(read_texts(*rows, choices=choices)) == BOTH[:1]
     assert list(list_doubts(read_texts(*rows, choices=choices | {"0.excluded": "read"}))) == ["0.total.amount"]
+
+
+@pytest.mark.parametrize("other", ["1月", "十二月份", "1-3月", "全年", "上半年"])
+def test_the_sum_of_a_period_is_a_rival_of_the_amount(other):
+    assert list_doubts(read_texts([*HEADINGS, other], [*FIRST, 4])) == {"0.column.amount": ["D", "E"]}
+
+
+@pytest.mark.parametrize(
+    ("heading", "note"), [("备注", "实发400"), ("说明", "按4元发"), ("备注", "减半发放"), ("", "扣2"), ("", 4)]
+)
+def test_a_note_that_may_correct_the_amount_is_asked_about(read, heading, note):
+    rows = [[*HEADINGS, heading], FIRST, [*SECOND, note]]
+    assert [(doubt["id"], doubt["lines"]) for doubt in read(*rows).review["doubts"]] == [("0.noted-amount", [3])]
+    assert list_paid(read(*rows, choices={"0.noted-amount": "without-notes"})) == BOTH
+
+
+def test_serial_numbers_addresses_and_rates_correct_no_amount():
+    further = {"住址": "开发区3栋2单元", "金额标准": "5元/月", "单价": "5元", "备注": "3月新增", "": 13800138000}
+    assert list_paid(read_texts(["", *HEADINGS[1:], *further], [*FIRST, *further.values()])) == BOTH[:1]
