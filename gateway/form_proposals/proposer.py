@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -20,13 +21,14 @@ from gateway.form_proposals.situations import add_situations
 from gateway.form_proposals.sources import is_exclusion_unclear, iter_slots, make_code, write_source
 from gateway.form_proposals.titles import make_distinct, name_fields
 from gateway.form_proposals.units import apply_table_units
-from gateway.form_proposals.words import MAX_LABEL, make_title
+from gateway.form_proposals.words import MAX_LABEL, compact, make_title
 from onehall.contracts.responses.item_editing import MAX_QUESTIONS
 
 # a source takes 30 sections of 100 questions, and the service may have some of its own
 _MAX_ASKED_PARTS: Final = 20
 _MAX_IN_PART: Final = 80
 _MAX_STATEMENT: Final = 5000
+_COPIED_BY_HAND: Final = re.compile("(?:亲[笔自]|手[工写]?|[请须])抄|(?:抄录|[抄手]写)(?:[以如][上下]|[上下][列述]|：)")
 
 
 def propose(blank: Blank) -> Proposal:
@@ -51,6 +53,7 @@ def propose(blank: Blank) -> Proposal:
         questions=tuple(_make_question(field, codes[field.paragraph]) for field in proposed),
         statement=contents.statements[min(contents.statements)][:_MAX_STATEMENT] if contents.statements else "",
         pasted_documents=tuple(dict.fromkeys(contents.pasted_documents)),
+        signed_on_paper=_asks_for_handwriting(blank, parts),
         doubts=(*_iter_form_doubts(blank, contents, parts), *_iter_question_doubts(fields)),
     )
 
@@ -78,6 +81,13 @@ def propose_question(proposal: Proposal, paragraph: int) -> tuple[ProposedQuesti
     )
     part = next(part for part in proposal.parts if paragraph in part.paragraphs)
     return _make_question(field, part.code), tuple(iter_slots(field))
+
+
+def _asks_for_handwriting(blank: Blank, parts: Sequence[Part]) -> bool:
+    """A tick cannot stand for words that the applicant must copy out."""
+    printed = {paragraph for part in parts if part.use != "dropped" for paragraph in part.paragraphs}
+    lines = (Line.from_paragraph(paragraph) for paragraph in iter_paragraphs(blank.blocks) if paragraph.id in printed)
+    return any(_COPIED_BY_HAND.search(compact(line.text)) for line in lines)
 
 
 def _list_office_fields(outline: Outline, asked: Sequence[Field]) -> list[Field]:

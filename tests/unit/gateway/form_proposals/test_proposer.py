@@ -365,3 +365,11 @@ def test_a_note_gives_its_table_a_unit_or_a_doubt(note, units, doubts):
     questions = ask(drawing)
     assert [questions[title].get("unit") for title in ("面积", "租金", "工资", "利润")] == [*units, None, None]
     assert [doubt.reason for doubt in propose(draw_blank(drawing)).doubts] == ["unit"] * doubts
+
+
+@pytest.mark.parametrize(
+    ("text", "is_on_paper"),
+    [("请亲笔抄录：所填属实。", True), ("申请人抄写下列文字", True), ("他人可以查阅、抄录或者复印。", False)],
+)
+def test_words_that_are_copied_by_hand_need_paper(text, is_on_paper):
+    assert propose(draw_blank(f"#补贴申请表\n|姓名|\n{text}")).signed_on_paper is is_on_paper
