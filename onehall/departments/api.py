@@ -875,8 +875,8 @@ class CaseAction(TypedDict):
     result needs may be missing, and neither may its photo"""
     confirmed: NotRequired[list[str] | None]
     """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
-    `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed` and
-    `not-listed` stop the approval"""
+    `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,
+    `not-listed` and, after a correction, `form-missing` stop the approval"""
     confirmed_reason: NotRequired[str | None]
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""

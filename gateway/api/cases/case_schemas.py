@@ -188,8 +188,8 @@ class CaseAction(Body):
         default=None,
         max_length=100,
         description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
-        " `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed` and"
-        " `not-listed` stop the approval",
+        " `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,"
+        " `not-listed` and, after a correction, `form-missing` stop the approval",
         examples=[["unverified"]],
     )
     confirmed_reason: Note | None = Field(

@@ -49,7 +49,7 @@ from services.cases.documents.applicant_identity.beneficiary import has_benefici
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
-from services.cases.documents.requirements.confirming import lacks_form
+from services.cases.documents.requirements.confirming import lacks_corrected_form, lacks_form
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.warnings import list_licence_warnings
@@ -68,10 +68,10 @@ def require_confirmed(
 ) -> tuple[Change, Grounds]:
     """Return the approval with the confirmations that its history keeps, and its grounds. Raise `InvalidInput` with
     each warning that is not `confirmed`. API clients that send no list approve without any, unless a step was not
-    passed or the case lacks its row of a list."""
+    passed, or the case lacks its row of a list or the form with its corrected answers."""
     not_passed = list_not_passed(tx, change.case, item.procedure)
     is_unlisted = lacks_offer(tx, change.case, item)
-    if sent.confirmed is None and not not_passed and not is_unlisted:
+    if sent.confirmed is None and not (not_passed or is_unlisted or lacks_corrected_form(tx, item, change.case)):
         return change, _begin_grounds(tx, item, change.case)
     if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
         raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])

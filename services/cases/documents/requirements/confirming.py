@@ -20,6 +20,7 @@ from services.cases.documents.requirements.ways import Category
 from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import states
 from services.cases.rules.workflow.case import Case
+from services.cases.rules.workflow.correction_history import list_forms_to_redo
 from services.cases.rules.workflow.permissions import ANY_VERSION, Versions
 
 CONFIRM = "confirm"
@@ -79,6 +80,14 @@ def lacks_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     if case.joint or not item.online_forms:
         return False
     return not {form.code for form in item.online_forms}.isdisjoint(loaders.load_for_case(tx, case).due)
+
+
+def lacks_corrected_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
+    """Return whether a correction is why a form is missing. One that never came may be at the office on paper."""
+    if case.joint or not item.online_forms:
+        return False
+    affected = {code for entry in cases.load_history(tx.session, case.number) for code in list_forms_to_redo(entry)}
+    return bool(affected) and not affected.isdisjoint(loaders.load_for_case(tx, case).due)
 
 
 def list_unconfirmed_errors(documents: Iterable[str]) -> list[Fault]:

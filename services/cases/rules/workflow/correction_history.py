@@ -91,6 +91,12 @@ def fields_requested_last(history: Sequence[Any]) -> set[str]:
     return {thing.field for request in requests_in(history)[-1:] for thing in request.named if thing.field}
 
 
+def list_forms_to_redo(row: Any) -> list[str]:
+    """Return the forms that are confirmed or signed after this entry of a history."""
+    details = row.details or {}
+    return [*details.get(OUTDATED_FORMS, ()), *details.get(ADDED_FORMS, ())]
+
+
 def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
     """Return what staff may request again: the things that their first request for a correction named, and the answers
     that the applicant has changed unasked since, with their forms. The first request could not have named those.
@@ -109,8 +115,7 @@ def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
             known = {thing.field for thing in named}
             named += tuple(Missing(field=key) for key in details.get(UNREQUESTED, ()) if key not in known)
             known = {thing.document for thing in named}
-            forms = (*details.get(OUTDATED_FORMS, ()), *details.get(ADDED_FORMS, ()))
-            named += tuple(Missing(document=code) for code in forms if code not in known)
+            named += tuple(Missing(document=code) for code in list_forms_to_redo(row) if code not in known)
     return named
 
 

@@ -24,6 +24,7 @@ class SigningDriver(FormDriver):
         [
             make_item("online"),
             make_item("signed", SIGNED),
+            make_item("later", {"needed": "acceptance"}),
             make_item("optional", SIGNED, asks={"情况": OPTIONAL}),
             make_item("company", SIGNED, audience="organisation"),
             make_item("anybody", audience="any"),
@@ -113,15 +114,22 @@ def test_a_correction_confirms_no_answers_that_it_has_neither_sent_nor_read(city
         city.correct(number, None, confirmations=[FORM])
 
 
-def test_an_approval_warns_that_the_changed_answers_are_not_signed(city):
+def test_a_client_without_warnings_approves_a_case_whose_blank_the_office_has_on_paper(city):
+    number = city.file("later", replace(city.citizen, client="portal"), **UNANSWERED)
+    city.act(number, "accept")
+    assert city.act(number, "approve")["status"] == "closed"
+
+
+@pytest.mark.parametrize("details", [{"confirmed": ["unverified"]}, {}])
+def test_an_approval_warns_that_the_changed_answers_are_not_signed(city, details):
     number = city.file_uploaded("signed")
     city.act(number, "accept")
     city.request_answer(number)
     city.correct(number, city.example(reason="裁员"))
     with pytest.raises(InvalidInput, match="form-missing"):
-        city.act(number, "approve", confirmed=["unverified"])
+        city.act(number, "approve", **details)
     city.upload({"number": number}, FORM)
-    assert city.act(number, "approve", confirmed=["unverified"])["status"] == "closed"
+    assert city.act(number, "approve", **details)["status"] == "closed"
 
 
 def test_the_page_corrects_a_case_whose_form_was_uploaded_on_the_blank(city):
