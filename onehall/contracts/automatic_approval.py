@@ -32,6 +32,7 @@ REASONS: Final = (
     "open-case",
     "paid-before",
     "other-office",
+    "mixed-account",
     "typed-amount",
     "granted",
     "warning",

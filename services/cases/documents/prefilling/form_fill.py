@@ -9,6 +9,7 @@ from typing import Any
 from onehall.contracts.identity_documents import recognized
 from services.cases.catalogue.applicant_facts import (
     BANK_ACCOUNT,
+    CERTIFICATE,
     DERIVED,
     DOCUMENT,
     ID_NUMBER,
@@ -61,14 +62,21 @@ def fill(
     return {name: answer for name, answer in filled.items() if is_ahead or name in asked}
 
 
+def list_payment_questions(item: ServiceItem) -> dict[str, str]:
+    """Map the questions for the bank and the account number to their facts."""
+    marks = {name: question.schema.get(MARK, "") for name, question in item.form.questions.items()}
+    return {name: fact for name, fact in marks.items() if fact in OF_PAYMENT}
+
+
 def _find_payment(item: ServiceItem, known: Sequence[Known], given: Mapping[str, Any]) -> list[Known]:
     """Return the one source of bank and account number, if any: the first that has a number, and that agrees with what
     is `given` of them. If it lacks the bank, the form asks."""
-    marks = {name: field.get(MARK) for name, field in item.description["form"]["properties"].items()}
-    answered = {fact: given[name] for name, fact in marks.items() if fact in OF_PAYMENT and given.get(name) is not None}
+    marks = list_payment_questions(item)
+    answered = {fact: given[name] for name, fact in marks.items() if given.get(name) is not None}
     if BANK_ACCOUNT not in marks.values():
         return list(known)
-    for source in known:
+    # a certificate stays valid when its account is closed, so the newest case knows better
+    for source in sorted(known, key=lambda source: source.source == CERTIFICATE):
         if BANK_ACCOUNT in source.facts and all(source.facts.get(fact) == value for fact, value in answered.items()):
             return [source]
     return []

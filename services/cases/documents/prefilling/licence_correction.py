@@ -19,6 +19,7 @@ from services.cases.core import access_log, origins
 from services.cases.core import store as cases
 from services.cases.core.origins import Origin, State, is_same_answer
 from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.prefilling.licence_answers import load_answers
 from services.cases.documents.results.licences import choices
 from services.cases.rules import validation
@@ -73,6 +74,12 @@ def _list_followed(
         # the applicant has not asked to remove a value that they have never seen
         if answer is None or is_same_answer(answer, former.get(name)):
             followed[name] = stated.get(name)
+    payment = list_payment_questions(item)
+    if any(answers.get(name) not in (None, former.get(name), stated.get(name)) for name in payment if name in stated):
+        # a typed number keeps its bank, and a typed bank its number
+        followed = {name: value for name, value in followed.items() if name not in payment}
+    elif not followed.keys().isdisjoint(payment):
+        followed |= {name: None for name in payment if name in answers and name not in stated}
     for group in item.form.groups:
         if followed.get(group.name):
             followed[group.name] = _keep_row_ids(followed[group.name], answers.get(group.name, []))

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import origins
 from services.cases.core.grounds.domain import DocumentProof, Ground, Source
 from services.cases.core.holdings.domain import Holder
 from services.cases.core.holdings.queries import load_holdings
@@ -19,6 +20,7 @@ from services.cases.documents.evidence import store as evidence_store
 from services.cases.documents.evidence.domain import CERTIFICATE, USED, is_good
 from services.cases.documents.evidence.form_comparison import compare_document
 from services.cases.documents.evidence.source_lookup import sources_of
+from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.ways import Facts
 from services.cases.documents.results.queries import list_proved_fields
@@ -28,6 +30,7 @@ from services.cases.filing.eligibility.own_certificates import list_own_certific
 from services.cases.rules.answer_validation import DOCUMENT
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import DocumentComparison, Outcome
+from services.cases.rules.online_forms import is_on_pages
 from services.cases.rules.workflow.case import Case
 
 
@@ -59,7 +62,17 @@ def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[st
         uploads=_list_uploads(checklist.facts.files),
         answers=answers,
         certificates=_load_certificates(tx, case, item),
+        is_account_mixed=_is_account_mixed(tx, case, item),
     )
+
+
+def _is_account_mixed(tx: Transaction, case: Case, item: ServiceItem) -> bool:
+    """Pages ask for the bank again when a reused number is replaced, but what an API client omits stays."""
+    payment = list_payment_questions(item)
+    if len(payment) < 2 or is_on_pages(tx.actor):
+        return False
+    states = {origin.state for name, origin in origins.load(tx.session, case.number).items() if name in payment}
+    return states >= {origins.State.KEPT, origins.State.CHANGED}
 
 
 def list_confirmed_answers(tx: Transaction, item: ServiceItem, form: Mapping[str, Any]) -> set[str]:

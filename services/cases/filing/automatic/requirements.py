@@ -62,6 +62,8 @@ class Proofs:
     """The questions whose answers the account or a document confirms."""
     certificates: Mapping[str, bool] = field(default_factory=dict)
     """Whether the applicant holds a certificate, by its type."""
+    is_account_mixed: bool = False
+    """Whether the bank may be that of another account than the number."""
 
 
 def list_proofs(checklist: Checklist, item: ServiceItem, catalogue: Catalogue) -> Proofs:
@@ -171,6 +173,7 @@ def _check_answers(item: ServiceItem, form: Mapping[str, Any], proofs: Proofs) -
             "stated-company": proofs.is_company or not _is_for_company(item, form),
             "remark": all(form.get(name, "") in _NO_REMARK for name in (_REMARK, WHAT_CHANGES)),
             "doubt": not _has_doubts(item, form, proofs),
+            "mixed-account": not proofs.is_account_mixed,
             "typed-amount": all(name in proofs.answers for name in list_paid_answers(item)),
         }
     )

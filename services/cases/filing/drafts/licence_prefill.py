@@ -10,13 +10,15 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.prefilling.licence_answers import load_answers
 from services.cases.documents.results import holder
 from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.changes import split
 from services.cases.filing.drafts.domain import Draft, Prefill
-from services.cases.filing.drafts.prefills import drop_rejected, list_payment_questions
+from services.cases.filing.drafts.prefills import drop_rejected
+from services.cases.rules import online_forms
 
 
 def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
@@ -29,6 +31,10 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
     former = load_answers(tx, item, draft.applicant, before.form)
     changes: dict[str, Any] = {name: None for name in former if draft.list_sources(name) == {facts.CERTIFICATE}}
     stated = load_answers(tx, item, draft.applicant, draft.form)
+    if not choices.is_page(tx.actor):
+        # one answer would make all questions of a form required, which a client that uploads it does not know
+        omissible = online_forms.list_omissible(item.form, draft.form)
+        stated = {name: value for name, value in stated.items() if name not in omissible}
     if stated:
         access_log.log_personal_data_access(tx, draft.applicant, access.RESULT)
     current = _list_current(item, draft, stated)

@@ -11,6 +11,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import origins
 from services.cases.core.origins import Origin, State
 from services.cases.core.transaction import Transaction
+from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.prefilling.queries import is_rejected, known_answers
 from services.cases.documents.results.licences import choices
 from services.cases.filing.drafts import domain, store
@@ -47,12 +48,6 @@ def drop_rejected(tx: Transaction, draft: Draft) -> Draft:
         entries={name: entry for name, entry in draft.entries.items() if name not in payment},
         prefills={name: prefill for name, prefill in draft.prefills.items() if name not in payment},
     )
-
-
-def list_payment_questions(item: ServiceItem) -> dict[str, str]:
-    """Map the questions for the bank and the account number to their facts."""
-    marks = {name: question.schema.get(facts.MARK, "") for name, question in item.form.questions.items()}
-    return {name: fact for name, fact in marks.items() if fact in facts.OF_PAYMENT}
 
 
 def drop_unfitting(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft, typed: Collection[str]) -> Draft:

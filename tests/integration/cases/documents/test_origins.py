@@ -39,6 +39,8 @@ PAID = LICENCE | {"code": "stall-paid", "fields": ["full_name", "bank", "bank_ac
 CARD = PAID | {"code": "stall-card", "fields": ["full_name", "bank_account"]}
 YEARLY = {"code": "stall-yearly", "name": "年票", "form": "certificate", "electronic": True, "valid_months": 1}
 YEARLY |= {"fields": ["full_name", "id_number"]}
+NUMBERED = CARD | {"code": "stall-numbered", "fields": ["full_name"], "asks": {"licence_number": "许可证编号"}}
+ON_BLANK = {"quoted": {"title": "许可证编号", "optional": True}, "reason": "变更原因"}
 LEASE = {"lease": "摊位租赁合同"}
 BIRTH = {
     "child": {"title": "子女姓名", "known": "somebody-else"},
@@ -66,6 +68,14 @@ CATALOGUE = Catalogue(
         service("stall-card", applicant=["bank_account"], result=CARD | {"effect": "issues"}),
         service("stall-card-change", applicant=list(FIRST), result=CARD | {"effect": "replaces"}),
         service("stall-yearly", applicant=[*FIRST, "address"], result=YEARLY),
+        service("stall-aid", applicant=list(FIRST), automatic={"assurance": 2}, result={"effect": "pays"}),
+        service("stall-numbered", result=NUMBERED | {"effect": "issues"}),
+        service(
+            "stall-numbered-change",
+            asks={"变更": ON_BLANK},
+            documents={"form": {"name": "变更申请表", "filled_online": True, "questions": list(ON_BLANK)}},
+            result=NUMBERED | {"effect": "replaces"},
+        ),
         service("stall", asks={"摊点": STALL}, result=LICENCE | {"effect": "issues"}),
         service(
             "stall-change",
@@ -110,6 +120,17 @@ class Holder(Driver):
     def issue(self):
         number = self.apply("stall", place="北街5号", partner="钱小满", carts=[{"plate": "X1"}])
         return f"{self.decide(number)}-1"
+
+    def change_numbered(self, **changes):
+        """Return the number that a licence has after a change whose form is uploaded."""
+        issued = self.apply("stall-numbered")
+        self.act(issued, "accept")
+        self.act(issued, "approve", granted={"licence_number": "T001"})
+        draft = self.change(self.prefill("stall-numbered-change", held_licence=f"{issued}-1"), **changes)["id"]
+        self.upload({"draft": draft}, "form")
+        number = self.decide(self.call("submit_draft", draft)["number"])
+        ((_, content),) = self.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
+        return content.fields.get("licence_number")
 
     def apply_for_change(self, licence, **changes):
         draft = self.change(self.prefill("stall-change", held_licence=licence), **changes)
@@ -252,6 +273,48 @@ def test_a_page_drops_the_bank_of_a_replaced_number_and_the_api_keeps_what_it_om
     holder.apply("stall-refund", **FIRST)
     assert "bank" not in holder.change(holder.prefill("stall-refund"), bank_account=SECOND)["form"]
     assert client.change(client.prefill("stall-refund"), bank_account=SECOND)["form"]["bank"] == FIRST["bank"]
+
+
+@pytest.mark.parametrize("changes", [{}, {"bank_account": SECOND}, {"bank": "建设银行", "bank_account": SECOND}])
+def test_an_officer_decides_if_a_client_has_replaced_half_of_an_account(client, changes):
+    client.apply("stall-refund", **FIRST)
+    number = client.call("submit_draft", client.change(client.prefill("stall-aid"), **changes)["id"])["number"]
+    assert ("mixed-account" in str(client.read_case(number, OFFICER))) == (len(changes) == 1)
+
+
+def test_a_certificate_does_not_bring_back_an_account_that_a_later_case_has_replaced(holder):
+    holder.obtain("stall-paid", **FIRST)
+    holder.correct(holder.apply("stall-refund", **FIRST), bank="建设银行", bank_account=SECOND)
+    assert holder.known() == {"bank": "建设银行", "bank_account": SECOND}
+
+
+@pytest.mark.parametrize("typed", [{}, {"bank_account": "6222020200119999999"}])
+def test_bank_and_number_follow_another_licence_together_or_not_at_all(holder, typed):
+    other = {"bank": "建设银行", "bank_account": SECOND}
+    first = holder.obtain("stall-paid", **FIRST)
+    second = holder.obtain("stall-paid", **other)
+    number = holder.apply("stall-paid-change", held_licence=first, **FIRST | typed)
+    holder.act(number, "request_correction", missing=[{"field": "held_licence"}])
+    form = holder.read_case(number)["case"]["form"] | {"held_licence": second}
+    assert holder.call("get_followed_answers", number, form, first) == ({} if typed else other)
+
+
+def test_the_bank_is_asked_again_if_another_licence_brings_only_its_number(holder):
+    first = holder.obtain("stall-card", bank_account=FIRST["bank_account"])
+    second = holder.obtain("stall-card", bank_account=SECOND)
+    number = holder.apply("stall-card-change", held_licence=first, **FIRST)
+    holder.act(number, "request_correction", missing=[{"field": "held_licence"}])
+    form = holder.read_case(number)["case"]["form"] | {"held_licence": second}
+    assert holder.call("get_followed_answers", number, form, first) == {"bank": None, "bank_account": SECOND}
+
+
+@pytest.mark.parametrize("quoted", ["T002", None])
+def test_no_answer_changes_the_number_of_a_licence(holder, quoted):
+    assert holder.change_numbered(quoted=quoted, reason="搬迁") == "T001"
+
+
+def test_a_licence_does_not_begin_the_form_that_a_client_uploads(client):
+    assert client.change_numbered() == "T001"
 
 
 def test_a_form_about_a_relative_has_none_of_the_applicants_reused_values(holder):

@@ -17,7 +17,14 @@ from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT, Effect
-from services.cases.catalogue.result_fields import LICENCE_NUMBER, PUBLIC, VALID_UNTIL, Fields, granted_in
+from services.cases.catalogue.result_fields import (
+    LICENCE_NUMBER,
+    PUBLIC,
+    VALID_UNTIL,
+    Fields,
+    granted_in,
+    list_licence_numbers,
+)
 from services.cases.core import origins
 from services.cases.core import store as cases
 from services.cases.core.origins import Origins
@@ -172,7 +179,19 @@ def load_stated(tx: Transaction, licence: Licence) -> Stated:
 def apply_answers(tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> Stated:
     """Return what the licence states with the changes that are applied for."""
     personal = holder.list_agent_fields(item, licence.result.company) if is_company(licence.result.holder) else ()
-    return values.update(load_stated(tx, licence), values.list_fields(item, personal), answers)
+    asked = values.list_fields(item, {*personal, *_list_quoting(tx, item, licence)})
+    return values.update(load_stated(tx, licence), asked, answers)
+
+
+def _list_quoting(tx: Transaction, item: ServiceItem, licence: Licence) -> list[str]:
+    """Return the questions for the licence's own number. Most blanks ask for it, but only the office changes it."""
+    stated = load_stated(tx, licence).schemas
+    family = tx.catalogue.family_of(item.result.code) if item.result else []
+    issuers = [tx.item(licence.result.item, licence.result.item_version), *family]
+    names = {name for issuer in issuers for name in list_licence_numbers(issuer.description, stated)}
+    numbers = {name: stated[name] for name in names if name in stated}
+    asked = values.list_fields(item, granted_in(item.description))
+    return [name for name, field in asked.items() if values.match(numbers, {name: field})]
 
 
 def preview_successor(
@@ -190,13 +209,16 @@ def preview_successor(
         answers = holder.restate(item, answers, company)
     own = add_other_texts(item.form.questions, domain.stated(item.description["result"], answers), answers)
     own |= domain.in_order(granted_in(item.description), granted)
-    before = load_stated(tx, licence).without(approval.removals.fields)
-    return _restate_company(_state_successor(before, item, answers, own), company)
+    return _restate_company(_state_successor(tx, approval, licence, answers, own), company)
 
 
-def _state_successor(before: Stated, item: ServiceItem, given: Mapping[str, Any], own: Mapping[str, Any]) -> Stated:
+def _state_successor(
+    tx: Transaction, approval: Approval, licence: Licence, given: Mapping[str, Any], own: Mapping[str, Any]
+) -> Stated:
     """`own` is what the item's result would state without a predecessor."""
-    stated = values.update(before, values.list_fields(item), {**given, **own}, own)
+    item = approval.item
+    before = load_stated(tx, licence).without(approval.removals.fields)
+    stated = values.update(before, values.list_fields(item, _list_quoting(tx, item, licence)), {**given, **own}, own)
     # what the office grants wins over what was applied for
     return values.update(stated, values.list_fields(item, item.form.questions), own)
 
@@ -216,8 +238,8 @@ def insert_follower(
     is granted. Return the result as it was saved."""
     licence = approval.licence
     assert licence is not None  # noqa: S101
-    before = load_stated(tx, licence)
     if approval.effect == "ends":
+        before = load_stated(tx, licence)
         asked = values.list_fields(approval.item)
         # the decision says what was cancelled, whatever the form says
         own = {name: value for name, value in content.fields.items() if name not in values.match(before.schemas, asked)}
@@ -226,7 +248,7 @@ def insert_follower(
         stated = replace(stated, schemas={name: schema | {PUBLIC: False} for name, schema in stated.schemas.items()})
         store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
     else:
-        stated = _state_successor(before.without(approval.removals.fields), approval.item, given, content.fields)
+        stated = _state_successor(tx, approval, licence, given, content.fields)
         content = replace(content, annex=update_annex(licence.content.annex, content.annex, approval.removals.tables))
         result = replace(result, valid_from=_find_first_day(approval, licence.result, result))
         if VALID_UNTIL not in given:
