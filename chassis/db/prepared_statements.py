@@ -35,12 +35,13 @@ class Prepared:
         # this prefix tells `chassis.db.pipelining` that the statement needs no transaction
         name = name if needs_transaction(statement) else f"{READS}{name}"
         names = list(dict.fromkeys(_PARAMETER.findall(statement)))
-        numbered = _PARAMETER.sub(lambda found: f"${names.index(found[1]) + 1}", statement)
+        escaped = statement.replace("%", "%%")
+        numbered = _PARAMETER.sub(lambda found: f"${names.index(found[1]) + 1}", escaped)
         self._prepare: Final = f"PREPARE {name} AS {numbered}"
         self._execute: Final = (
             f"EXECUTE {name} ({', '.join(f'%({each})s' for each in names)})" if names else f"EXECUTE {name}"
         )
-        self._unprepared: Final = _PARAMETER.sub(lambda found: f"%({found[1]})s", statement.replace("%", "%%"))
+        self._unprepared: Final = _PARAMETER.sub(lambda found: f"%({found[1]})s", escaped)
 
     @classmethod
     def of(cls, name: str, statement: Select[Any]) -> Prepared:

@@ -141,3 +141,13 @@ def test_several_reads_are_sent_as_one(database: Database) -> None:
     assert found[0] == {"numbers": [{"n": 1, "twice": 2}, {"n": 2, "twice": 4}], "words": [{"words": "aba"}]}
     assert found[1] == {"numbers": [], "words": [{"words": "aba"}]}
     assert len(statements) == 2
+
+
+@pytest.mark.parametrize("is_direct", [True, False])
+def test_a_statement_may_contain_a_percent_sign(
+    database: Database, monkeypatch: pytest.MonkeyPatch, is_direct: bool
+) -> None:
+    monkeypatch.setattr(prepared_statements, "is_direct", lambda _: is_direct)
+    statement = Prepared("with_percent_sign", "SELECT CAST(:share AS text) || '%'")
+    with database.transaction() as session:
+        assert statement.execute(session, {"share": "5"}).scalar_one() == "5%"
