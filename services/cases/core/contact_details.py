@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple, TypedDict
 
 from sqlalchemy import text
 
+from chassis.db.prepared_statements import Prepared
 from onehall.contracts import typed
 from onehall.contracts.actors import Actor, is_company
 from services.cases.catalogue.applicant_facts import CASE, PHONE, POSTAL_ADDRESS, of_answers
@@ -28,13 +29,14 @@ _SAVE: Final = text(
     " SELECT * FROM unnest(CAST(:numbers AS text[]), CAST(:contents AS bytea[]))"
     " ON CONFLICT (number) DO UPDATE SET content = excluded.content"
 )
-_LOAD: Final = text(
+_LOAD: Final = Prepared(
+    "contact_details_of_cases",
     """
     SELECT number, form, content, content IS NOT NULL AND EXISTS (
         SELECT FROM case_history WHERE number = cases.number AND event IN ('case.corrected', 'case.supplied')
     )
     FROM cases LEFT JOIN case_addresses USING (number) WHERE number = ANY (CAST(:numbers AS text[]))
-    """
+    """,
 )
 _FILERS: Final = text(
     """
@@ -91,7 +93,7 @@ def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, ContactDetails]:
     of_companies = {case.number for case in cases if is_company(case.applicant)}
     counter_phones = _load_counter_phones(tx, sorted(of_companies))
     found = {}
-    for number, form, content, is_corrected in tx.session.execute(_LOAD, {"numbers": list(schemas)}) if cases else ():
+    for number, form, content, is_corrected in _LOAD.execute(tx.session, {"numbers": list(schemas)}) if cases else ():
         plain = tx.ciphers.addresses.decrypt_or_none(bytes(content), number.encode()) if content else None
         saved = ContactDetails(**json.loads(plain)) if plain else ContactDetails()
         facts: Mapping[str, Any] = {PHONE: counter_phones.get(number)}

@@ -117,7 +117,8 @@ _RETRY_AFTER_ERRORS = text(
 # which a provider was down goes to the end of the queue. It may be the cause itself, so another one must try the
 # provider after the backoff. A message that has only found the provider in its backoff keeps its place. One that has
 # failed keeps the time of its last attempt
-_SETTLE = text(
+_SETTLE = Prepared(
+    "settle_deliveries",
     """
     UPDATE deliveries AS d
     SET status = o.status,
@@ -138,12 +139,12 @@ _SETTLE = text(
         provider = COALESCE(o.provider, d.provider),
         reference = COALESCE(o.reference, d.reference),
         text_version = COALESCE(o.text_version, d.text_version)
-    FROM unnest(CAST(:ids AS uuid[]), CAST(:leases AS timestamptz[]), CAST(:statuses AS text[]),
+    FROM unnest(CAST(CAST(:ids AS text[]) AS uuid[]), CAST(:leases AS timestamptz[]), CAST(:statuses AS text[]),
                 CAST(:nexts AS timestamptz[]), CAST(:errors AS text[]), CAST(:providers AS text[]),
                 CAST(:references AS text[]), CAST(:versions AS int[]), CAST(:sent AS timestamptz[]))
         AS o (id, lease, status, next_attempt_at, error, provider, reference, text_version, sent_at)
     WHERE d.id = o.id AND d.status = 'pending' AND (d.locked_until = o.lease OR o.status = 'sent')
-    """
+    """,
 )
 
 # A deferral overwrites the reason for which a message was held all night. So the first three count from their retry:
@@ -208,7 +209,7 @@ def settle(session: Session, outcomes: Sequence[tuple[Claim, Outcome]]) -> None:
         "versions": [outcome.text_version for _, outcome in outcomes],
         "sent": [outcome.sent_at for _, outcome in outcomes],
     }
-    session.execute(_SETTLE, values)
+    _SETTLE.execute_with_next(session, values)
     settle_listed(session, [claim.id for claim, _ in outcomes if claim.event in DIGESTS])
 
 
