@@ -45,11 +45,13 @@ _BEGIN = text(
     """
 )
 _GET = text("SELECT revision, digest FROM calendar_in_force")
-# the same expression as in the index `schedule_calendar`
+# the same expression and order as in the index `schedule_calendar`. PostgreSQL uses no statistics of a partial index,
+# so without the order it expects to reach the limit soon, and parses every row of the table
 _OUTDATED = text(
     """
     SELECT name, key FROM schedule
-    WHERE name = ANY (:names) AND coalesce((data::jsonb ->> 'calendar')::integer, 0) < :revision LIMIT :limit
+    WHERE name = ANY (:names) AND coalesce((data::jsonb ->> 'calendar')::integer, 0) < :revision
+    ORDER BY name, coalesce((data::jsonb ->> 'calendar')::integer, 0) LIMIT :limit
     """
 )
 # lock the event first, as its handler does, so that `Recalculate` and the handler lock all rows in the same order

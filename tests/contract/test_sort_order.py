@@ -35,6 +35,8 @@ OTHER_KEYS = {
     # the index in an array
     "services/cases/integrations/legacy_import/store.py": {"place"},
     "services/notify/deliveries.py": {"place"},
+    # no key: the order only selects an index, and the rows become a set
+    "chassis/domain/deadline_recalculation.py": {"coalesce[]"},
 }
 """Last columns that make an order unique, although they are in none of our keys."""
 

@@ -199,3 +199,18 @@ def test_the_deadline_of_a_message_moves_too(rating_database, citizen, storm, is
     # the first start of a new release adds the mark to the existing limits
     assert due_on(UniformCalendars(WEEKDAYS, digest=str(uuid.uuid4()))) == ([1, 0], date(2026, 3, 5))
     assert due_on(storm) == ([1, 0], date(2026, 3, 6))
+
+
+def test_the_search_for_outdated_deadlines_uses_its_index(cases_database):
+    names = [deadline_timers.CLOCK, "declaration-check", "evidence-limit"]
+    values = {"names": names, "revision": 1, "limit": deadline_recalculation.BATCH_SIZE}
+    fill = """
+        CREATE TEMPORARY TABLE schedule (LIKE schedule INCLUDING ALL) ON COMMIT DROP;
+        INSERT INTO schedule (name, key, due_at, next_at, data)
+        SELECT :name, md5(CAST(key AS text)), now(), now(), '{"calendar": 1}' FROM generate_series(1, 6000) AS key;
+        ANALYZE schedule
+    """
+    with cases_database.transaction() as session:
+        session.execute(text(fill), {"name": deadline_timers.CLOCK})
+        plan = "\n".join(session.execute(text(f"EXPLAIN {deadline_recalculation._OUTDATED}"), values).scalars())
+    assert "Seq Scan" not in plan
