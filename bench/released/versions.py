@@ -6,6 +6,7 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -164,7 +165,8 @@ class Version:
             if name == PROGRAMS or (not is_ours(name) and name not in _MAKE_VARIABLES)
         }
         own = {"ONEHALL_STATE": str(self.state.folder), "ONEHALL_PORT": str(self.port), **self.settings}
-        return inherited | own
+        # two builds of one Python version can differ by a fifth in speed
+        return inherited | own | {"PYTHON": str(Path(sys.executable).resolve())}
 
 
 def all_versions(state: Path, port: int) -> list[Version]:

@@ -5,6 +5,7 @@ It watches the folder where a local platform puts them, so waiting causes no wor
 
 from __future__ import annotations
 
+import os
 import re
 from pathlib import Path
 
@@ -26,7 +27,7 @@ class Mails:
 
     def __init__(self, state: State) -> None:
         self._folder = state.mail / "new"
-        self._seen = set(self._folder.iterdir()) if self._folder.exists() else set[Path]()
+        self._seen = self._list_names() if self._folder.exists() else set[str]()
         self._written: list[float] = []
 
     def wait_for(self, count: int) -> float:
@@ -34,13 +35,17 @@ class Mails:
         wait_until(f"{count} mails are out", lambda: self._are_there(count), WAIT_TIMEOUT)
         return max(self._written)
 
+    def _list_names(self) -> set[str]:
+        return set(os.listdir(self._folder))  # noqa: PTH208 - making thousands of paths takes time from the platform
+
     def _are_there(self, count: int) -> bool:
-        new = set(self._folder.iterdir()) - self._seen
+        new = self._list_names() - self._seen
         # reading them takes time from the platform, so they are read only when they can be enough
         if len(new) < count - len(self._written):
             return False
         self._seen |= new
-        self._written += [path.stat().st_mtime for path in new if _is_about_case(path)]
+        paths = [self._folder / name for name in new]
+        self._written += [path.stat().st_mtime for path in paths if _is_about_case(path)]
         return len(self._written) >= count
 
 
