@@ -13,7 +13,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from cli.local import broker, database, demo_switch, health_check, monitoring
+from cli.local import broker, database, demo_switch, health_check, monitoring, seed_stamp
 from cli.local.console import Failure, LinePrinter, Stopwatch, silent, wait_until
 from cli.local.environment import (
     NONE_IF_EMPTY,
@@ -223,10 +223,7 @@ class Platform:
 
     def has_older_code(self) -> bool:
         """Whether a file that processes read at their start was changed after the platform was started."""
-        started = self.state.settings.stat().st_mtime
-        packages = (ROOT / name for name in ("chassis", "gateway", "onehall", "services"))
-        files = (file for package in packages for file in package.rglob("*"))
-        return any(file.stat().st_mtime > started for file in files if file.suffix in (".py", ".html", ".po", ".yaml"))
+        return _find_last_change() > self.state.settings.stat().st_mtime
 
     def _values(self) -> set[tuple[str, str, str]]:
         return {(each.name, name, value) for each in self.programs for name, value in each.environment.items()}
@@ -236,12 +233,18 @@ class Platform:
 
     # Steps of the methods above
 
+    def _make_seed_stamp(self, command: list[str]) -> str:
+        return seed_stamp.make_stamp(command, self._settings | self.environment, _find_last_change())
+
     def _seed(self) -> None:
         command = ["cli", "demo", "seed"]
-        if self.has_real_providers and self.state.filled.exists():
+        if self.has_real_providers:
             command.append("--no-sms")
         with self.stopwatch.phase("demo accounts ready"):
-            self._run("demo-seed", command, "the demo accounts cannot be created; read {log}")
+            stamp = self.state.seed_stamp
+            if not stamp.exists() or stamp.read_text() != self._make_seed_stamp(command):
+                self._run("demo-seed", command, "the demo accounts cannot be created; read {log}")
+                stamp.write_text(self._make_seed_stamp(command))
             self.state.seeded.touch()
 
     def _init(self) -> None:
@@ -376,6 +379,17 @@ class Platform:
         with self.state.lock.open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             yield
+
+
+def _find_last_change() -> float:
+    """Return the latest modification time of the files that processes read at their start."""
+    times = [0.0]
+    for package in ("chassis", "cli/demo", "gateway", "onehall", "services"):
+        for folder, subfolders, names in os.walk(ROOT / package):
+            subfolders[:] = set(subfolders) - {"__pycache__", "node_modules"}
+            sources = (name for name in names if name.endswith((".py", ".html", ".po", ".yaml")))
+            times += [Path(folder, name).stat().st_mtime for name in sources]
+    return max(times)
 
 
 class _Waiting:

@@ -64,6 +64,11 @@ class State:
         return self.folder / "seeded"
 
     @property
+    def seed_stamp(self) -> Path:
+        """The file that says from what the demo was last seeded (`cli.local.seed_stamp`)."""
+        return self.folder / "seed-stamp"
+
+    @property
     def filled(self) -> Path:
         """An empty file. It exists if `make run` has invented the demo's cases, or has found somebody's own."""
         return self.folder / "filled"

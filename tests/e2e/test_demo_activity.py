@@ -80,7 +80,8 @@ def test_a_real_provider_ends_the_text_messages_of_the_tour(platform: Platform, 
     assert count(platform, "notify", with_sms) == 1
 
     monkeypatch.setattr(Platform, "has_real_providers", True)
-    # as at a restart
+    # as at a restart after an interrupted fill
+    platform.state.filled.unlink()
     platform.state.seeded.unlink()
     platform.up()
     assert count(platform, "notify", with_sms) == 0
