@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import unicodedata
 from collections.abc import Iterable, Mapping
 from contextvars import ContextVar
@@ -15,8 +16,8 @@ from zoneinfo import ZoneInfo
 from babel import Locale
 from babel.core import get_global
 from babel.dates import format_date, format_skeleton, format_time, get_timezone_location
-from babel.messages.pofile import read_po
 
+from chassis.util.po_files import read_messages
 from gateway import city
 from gateway.city import CurrentCity
 
@@ -118,13 +119,16 @@ class Catalogue:
         every run."""
         messages: dict[str, str] = {}
         for path in sorted((_FOLDER / self.language).glob("*.po")):
-            with path.open("rb") as file:
-                added = {str(message.id): str(message.string) for message in read_po(file) if message.id}
+            added = read_messages(path)
             if duplicates := messages.keys() & added.keys():
                 keys = ", ".join(sorted(duplicates))
                 raise ValueError(f"{path.name} of {self.language} has texts that another file has, too: {keys}")
             messages |= added
         return messages
+
+    @cached_property
+    def digest(self) -> str:
+        return hashlib.sha256(repr(self._messages).encode()).hexdigest()
 
     def __call__(self, key: str, **values: Any) -> str:
         if key == SITE_NAME and self.own_site_name:

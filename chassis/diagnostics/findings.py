@@ -11,6 +11,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from chassis.util.po_files import read_messages
+
 ENGLISH = "en"
 _FOLDER = Path(__file__).parent / "locales"
 _SAME_FAULT = {
@@ -172,8 +174,4 @@ def format_duration(time: timedelta, language: str = ENGLISH) -> str:
 @cache
 def catalogue(language: str) -> Mapping[str, str]:
     """Return the texts of all findings by their keys."""
-    # imported here, because most commands need no texts, and would wait for it
-    from babel.messages.pofile import read_po
-
-    with (_FOLDER / language / "findings.po").open("rb") as file:
-        return {str(message.id): str(message.string) for message in read_po(file) if message.id}
+    return read_messages(_FOLDER / language / "findings.po")

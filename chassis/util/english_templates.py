@@ -6,6 +6,7 @@ from functools import cache, cached_property
 from pathlib import Path
 
 from chassis.util.chinese_scripts import to_traditional
+from chassis.util.po_files import read_messages
 
 _to_traditional = cache(to_traditional)
 
@@ -16,11 +17,7 @@ class TemplateCatalogue:
 
     @cached_property
     def chinese(self) -> dict[str, str]:
-        # imported here, because most processes translate nothing, and would wait for it
-        from babel.messages.pofile import read_po
-
-        with self._path.open("rb") as file:
-            return {str(message.id): str(message.string) for message in read_po(file) if message.id}
+        return read_messages(self._path)
 
     def translate(self, template: str, language: str) -> str:
         if language == "en":

@@ -9,6 +9,8 @@ from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 
+from chassis.util.po_files import read_messages
+
 ENGLISH = "en"
 _FOLDER = Path(__file__).parents[1] / "locales"
 _TRADITIONAL = ("hant", "tw", "hk", "mo")
@@ -27,11 +29,7 @@ def current_language(environment: Mapping[str, str] = os.environ) -> str:
 @cache
 def catalogue(language: str, name: str) -> Mapping[str, str]:
     """Return the texts of one file in `locales` by their keys."""
-    # imported here, because most commands need no texts, and would wait for it
-    from babel.messages.pofile import read_po
-
-    with (_FOLDER / language / f"{name}.po").open("rb") as file:
-        return {str(message.id): str(message.string) for message in read_po(file) if message.id}
+    return read_messages(_FOLDER / language / f"{name}.po")
 
 
 def translate(text: str, language: str | None = None) -> str:

@@ -35,6 +35,7 @@ from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
 from gateway.web.lang_attributes import with_lang
 from gateway.web.tab_bar import is_form, tab_of
+from gateway.web.template_cache import TemplateCache
 from gateway.web.template_optimizer import ConditionalOutput
 from onehall.contracts.telephones import telephone
 
@@ -217,6 +218,7 @@ def _environment(translate: Catalogue) -> Environment:
         auto_reload=False,
         # a `dict` of all templates, since the default LRU cache takes a lock for every import and include
         cache_size=-1,
+        bytecode_cache=TemplateCache(translate),
         extensions=[Scripts, InlineTranslations],
     )
     known: dict[str, Any] = {

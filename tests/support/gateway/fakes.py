@@ -28,9 +28,6 @@ from gateway.settings import GatewaySettings
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import MAX_BYTES
-from tests.support.gateway.template_cache import cache_templates
-
-cache_templates()
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})
