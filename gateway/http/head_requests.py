@@ -10,7 +10,7 @@ from contextvars import ContextVar
 from typing import Any
 
 import anyio
-from fastapi import Request
+from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 

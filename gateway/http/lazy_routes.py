@@ -14,21 +14,31 @@ from fastapi import APIRouter
 from fastapi.routing import APIRoute
 from starlette.routing import compile_path
 
+_OF_PATH = ("path_regex", "path_format", "param_convertors")
+
 
 class LazyRoute(APIRoute):
     """A proxy that has only what is needed to match a request. All other attributes come from the real route."""
 
     def __init__(self, path: str, endpoint: Callable[..., Any], methods: Iterable[str] | None, **options: Any) -> None:
         self.path = path
-        self.path_regex, self.path_format, self.param_convertors = compile_path(path)
         self.endpoint = endpoint
         self.methods = {method.upper() for method in methods or ["GET"]}
         self.build = cache(partial(APIRoute, path, endpoint, methods=self.methods, **options))
+
+    def with_prefix(self, prefix: str) -> LazyRoute:
+        """Return a copy at a longer path. Both share the real route."""
+        moved = LazyRoute(prefix + self.path, self.endpoint, self.methods)
+        moved.build = self.build
+        return moved
 
     def __getattr__(self, name: str) -> Any:
         # `copy` looks for special methods on an object that has no attributes yet
         if name.startswith("__"):
             raise AttributeError(name)
+        if name in _OF_PATH:
+            vars(self).update(zip(_OF_PATH, compile_path(self.path), strict=True))
+            return vars(self)[name]
         return getattr(self.build(), name)
 
 

@@ -5,14 +5,15 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from copy import copy
 from functools import cache
 from urllib.parse import quote
 
 from fastapi import APIRouter
 from fastapi.routing import APIRoute
-from starlette.routing import BaseRoute, Match, compile_path
+from starlette.routing import BaseRoute, Match
 from starlette.types import ASGIApp, Receive, Scope, Send
+
+from gateway.http.lazy_routes import LazyRoute
 
 _INDEXED_SEGMENTS = 3
 """How many segments at the beginning of a path are used to find its routes. `/api/v1/cases` has as many."""
@@ -120,17 +121,8 @@ def with_prefix(path: str, routers: Iterable[APIRouter]) -> Iterator[APIRoute]:
     """Yield all routes of these routers, with `path` put before their own paths."""
     for router in routers:
         for route in router.routes:
-            assert isinstance(route, APIRoute)  # noqa: S101 for the type checker; our routers have no others
-            yield _moved(route, path) if path else route
-
-
-def _moved(route: APIRoute, path: str) -> APIRoute:
-    """Return a copy of a route with `path` put before its own path. It is a copy, because FastAPI would analyse the
-    function of a new route again, which is slow."""
-    moved = copy(route)
-    moved.path = path + route.path
-    moved.path_regex, moved.path_format, moved.param_convertors = compile_path(moved.path)
-    return moved
+            assert isinstance(route, LazyRoute)  # noqa: S101 for the type checker; our routers have no others
+            yield route.with_prefix(path) if path else route
 
 
 @cache

@@ -44,7 +44,7 @@ then it looks for a minute."""
 SILENCE_SECONDS = 1.0
 """If calls wait for replies, and the broker has accepted nothing for this time, the gateway probes whether it still
 does. The replies may be stuck."""
-FIRST_BACKOFF, MAX_BACKOFF = 0.2, 3.0
+FIRST_BACKOFF, MAX_BACKOFF = 0.2, 1.0
 VERSION_ENTRY = "broker_version"
 """The entry at `/statusz` with the version of RabbitMQ at the last connection."""
 

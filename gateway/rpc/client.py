@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Any, Protocol
 
 from aio_pika.abc import AbstractChannel
-from fastapi import Request
+from starlette.requests import Request
 
 from chassis.runtime.rpc_spans import start_client_span
 from gateway import metrics
