@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path
 
 from bench.released.compare import ROUNDS, format_value
-from bench.released.measurements import MEMORY, START, Measured, measure_start
+from bench.released.measurements import MEMORY, START, Measured, measure_start, wait_until_idle
 from bench.released.ratios import Quantity, Rounds
 from bench.released.versions import SET_UP_TIMEOUT, START_TIMEOUT, Version
 from bench.startup_and_idle import SETTLING, measure_settled
@@ -108,6 +108,8 @@ def _measure_starts(version: Version) -> Measured:
     yield HELP, 1000 * _time(Version.print_help, version)
     yield GATEWAY, _time(_kill_and_await_gateway, version)
     yield from measure_start(version)
+    # the jobs that follow a start would slow down the other version's turn
+    wait_until_idle(version)
 
 
 def _time(action: Callable[[Version], None], version: Version) -> float:
@@ -125,6 +127,7 @@ def _time_first_page(version: Version) -> float:
 
 
 def _kill_and_await_gateway(version: Version) -> None:
+    """In every version, this includes up to two ticks of supervisor, of a second each."""
     supervisor = processes(version.state)[0]
     (gateway,) = (process for process in supervisor.children() if process.cmdline()[-2:] == ["-m", "gateway"])
     gateway.kill()
