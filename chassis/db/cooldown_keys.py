@@ -26,14 +26,17 @@ _MAX_CACHED = 1_000
 _CLAIM = Prepared(
     "claim_keys",
     """
-    INSERT INTO recently (key, until)
-    SELECT requested.key, :until FROM unnest(CAST(:keys AS bytea[])) AS requested (key)
-    WHERE NOT EXISTS (
-        SELECT FROM recently WHERE recently.key = requested.key AND recently.until > :now AND recently.until <= :latest
+    WITH taken AS (
+        SELECT key, until FROM recently WHERE key = ANY (CAST(:keys AS bytea[])) AND until > :now AND until <= :latest
+    ), claimed AS (
+        INSERT INTO recently (key, until)
+        SELECT requested.key, :until FROM unnest(CAST(:keys AS bytea[])) AS requested (key)
+        WHERE requested.key NOT IN (SELECT key FROM taken)
+        ORDER BY requested.key
+        ON CONFLICT (key) DO UPDATE SET until = excluded.until WHERE recently.until <= :now OR recently.until > :latest
+        RETURNING key, until
     )
-    ORDER BY requested.key
-    ON CONFLICT (key) DO UPDATE SET until = excluded.until WHERE recently.until <= :now OR recently.until > :latest
-    RETURNING key
+    SELECT key, until, true AS was_free FROM claimed UNION ALL SELECT key, until, false FROM taken
     """,
 )
 _PRUNE = text("DELETE FROM recently WHERE until <= :now")
@@ -48,8 +51,8 @@ def key_of(*parts: str) -> bytes:
 def claim(session: Session, keys: Iterable[bytes], window: timedelta, now: datetime) -> set[bytes]:
     """Claim keys, so that nobody else can claim them within `window`. Return those that were free.
 
-    Each connection caches the keys that it has claimed, and does not query them while they are taken. So somebody who
-    opens the same page again and again causes no transaction.
+    Each connection caches the keys that it has claimed or found taken, and does not query them until they expire. So
+    somebody who opens the same page again and again causes no transaction.
 
     A key that is taken for longer than `window` was claimed while a clock was wrong, and is free.
     """
@@ -58,15 +61,12 @@ def claim(session: Session, keys: Iterable[bytes], window: timedelta, now: datet
     candidates = sorted(key for key in set(keys) if not (key in cached and now < cached[key] <= latest))
     if not candidates:
         return set()
-    until = now + window
-    values = {"keys": candidates, "until": until, "now": now, "latest": latest}
-    claimed = {bytes(key) for key in _CLAIM.execute(session, values).scalars()}
-    if claimed:
-        if len(cached) >= _MAX_CACHED:
-            cached.clear()
-        # a transaction that fails claims nothing
-        after_commit(session, lambda: cached.update(dict.fromkeys(claimed, until)))
-    return claimed
+    rows = _CLAIM.execute(session, {"keys": candidates, "until": now + window, "now": now, "latest": latest}).all()
+    if len(cached) >= _MAX_CACHED:
+        cached.clear()
+    # a transaction that fails claims nothing
+    after_commit(session, lambda: cached.update({bytes(row.key): row.until for row in rows}))
+    return {bytes(row.key) for row in rows if row.was_free}
 
 
 def prune(session: Session, now: datetime) -> None:

@@ -1,4 +1,4 @@
-"""Deduplication: recent claims are cached by the connection that made them, and stored in the database. Both keep only
+"""Deduplication: recent claims are cached by the connections that saw them, and stored in the database. Both keep only
 what was committed."""
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from sqlalchemy.exc import IntegrityError
 
 from chassis.db import cooldown_keys
 from chassis.db.database import Database, Session
+from tests.support.checks.sql_counter import counting
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 WINDOW = timedelta(minutes=10)
@@ -54,3 +55,13 @@ def test_a_claim_made_with_a_clock_hours_ahead_does_not_block_the_key(cases_data
     assert not claim(cases_database, key)
     cases_database.dispose()
     assert not claim(cases_database, key), "also for a connection that does not remember it"
+
+
+def test_a_connection_remembers_a_claim_of_another_until_it_expires(cases_database: Database, key: bytes) -> None:
+    assert claim(cases_database, key)
+    cases_database.dispose()
+    assert not claim(cases_database, key, NOW + WINDOW / 2)
+    with counting(cases_database) as statements:
+        assert not claim(cases_database, key, NOW + WINDOW / 2)
+    assert not statements
+    assert claim(cases_database, key, NOW + WINDOW)
