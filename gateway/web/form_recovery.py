@@ -99,7 +99,8 @@ def with_opener(html: str, request: Request, visitor: Visitor) -> str:
     """Return the HTML of a page with a hidden field in each form that says, encrypted, who has opened the page."""
     opener = request.app.state.opener_cipher.close({"of": opener_of(visitor.actor)})
     html = _BEFORE_FILE.sub(lambda found: found[0] + _hidden(OPENER, opener, found[1]), html)
-    return POST_FORM.sub(lambda found: found[0] + _hidden(OPENER, opener), html)
+    field = _hidden(OPENER, opener)
+    return POST_FORM.sub(lambda found: found[0] + field, html)
 
 
 def _hidden(name: str, value: str, of_form: str = "") -> str:

@@ -84,7 +84,9 @@ def with_languages(html: str) -> str:
     # the staff's search box is on every page, and is none of its forms
     own_forms = (form for form in _forms(html) if "oh-topbar__search" not in form.attributes)
     forms = [form for form in own_forms if 'name="code"' not in form.content]
-    longest = max(forms, key=lambda form: len(_FILLED_IN.findall(form.content)), default=None)
+    if len(forms) > 1:
+        forms.sort(key=lambda form: -len(_FILLED_IN.findall(form.content)))
+    longest = next(iter(forms), None)
     if longest is None or not (own := _OWN_BUTTON.search(longest.content)):
         return html
     presses_enter = _PRESSES_ENTER.search(longest.content)
@@ -127,7 +129,21 @@ def with_lengths(html: str, translate: Catalogue) -> str:
         return html
     message = escape(translate("form.too-long"))
     script = f'<script src="{static_url("lengths.js")}" defer data-said="{message}"></script>\n</head>'
-    return _LIMITED.sub(lambda found: found[0] + _too_long(found, translate), html).replace("</head>", script, 1)
+    parts, done = [], 0
+    for field in _find_limited(html):
+        if error := _too_long(field, translate):
+            parts += [html[done : field.end()], error]
+            done = field.end()
+    return "".join((*parts, html[done:])).replace("</head>", script, 1)
+
+
+def _find_limited(html: str) -> Iterator[re.Match[str]]:
+    """Few fields have a limit, so look for the attribute, and not at every tag."""
+    position = 0
+    while (position := html.find('data-maxlength="', position + 1)) > 0:
+        if field := _LIMITED.match(html, html.rfind("<", 0, position)):
+            yield field
+            position = max(position, field.end())
 
 
 def _too_long(found: re.Match[str], translate: Catalogue) -> str:

@@ -296,7 +296,7 @@ class Correction:
     until: str
 
 
-def correction_of(file: CaseFile, translate: Catalogue, posted: FormData) -> Correction | None:
+def correction_of(file: CaseFile, form: Form, translate: Catalogue, posted: FormData) -> Correction | None:
     """Return the fields for requesting a correction, or `None` if no correction can be requested. At first, the missing
     documents are ticked, and the answers that the certificate needs. If the page is shown again, it keeps what staff
     have ticked."""
@@ -307,7 +307,7 @@ def correction_of(file: CaseFile, translate: Catalogue, posted: FormData) -> Cor
         things = [_thing_again(named, file["item"], translate) for named in file["again"]]
     else:
         things = _list_requestable(name, file, translate)
-        answers = Form.of(file["item"]).walk(file["case"].get("form") or {})
+        answers = form.walk(file["case"].get("form") or {})
         things += [
             ("missing_field", each.key, translate.pick(each.title)) for each in answers if not each.question.computed
         ]

@@ -118,7 +118,7 @@ def _confirmed_by(page: Page, entry: HistoryEntry, file: CaseFile) -> str:
 def _progress(file: CaseFile, page: Page) -> tuple[int, int] | None:
     """Return how far an open case is: the number of its present step, and the number of all steps. Return `None` for a
     case that has ended, or that has too few steps to count."""
-    steps = [each["state"] for each in workflow_steps.steps_of(file, page.translate)]
+    steps = [step.state for step in workflow_steps.steps_of(file, page.translate)]
     if file["case"]["status"] not in OPEN or "here" not in steps or len(steps) < _MIN_STEPS:
         return None
     return steps.index("here") + 1, len(steps)
@@ -128,7 +128,7 @@ def _ahead(file: CaseFile, page: Page) -> list[str]:
     """Return the names of the steps that an open case has not reached yet."""
     if file["case"]["status"] not in OPEN:
         return []
-    return [each["name"] for each in workflow_steps.steps_of(file, page.translate) if each["state"] == "ahead"]
+    return [step.name for step in workflow_steps.steps_of(file, page.translate) if step.state == "ahead"]
 
 
 def _live_updates_url(page: Page, case: CaseView) -> str:

@@ -88,7 +88,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     waiting = second_officer_panel.request_in(file, page.translate)
     # while somebody waits for a colleague, the page offers to confirm that, and not to begin the same again
     possible = (*actions, *second_officer_panel.needed_for(file)) if waiting is None else ()
-    correction = action_forms.correction_of(file, page.translate, posted)
+    correction = action_forms.correction_of(file, common["form"].definition, page.translate, posted)
     documents = [_with_views(each, correction) for each in common["documents"] if each["files"]]
     with_files = {each["code"] for each in documents}
     waived = set(file["documents"].get("waived", ())) - with_files - set(action_forms.requested_documents(file))
@@ -126,6 +126,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "for_callers": status_text.for_callers(file, page.translate),
         "waived": _explain_waivers(file, waived, page),
         "rows": (rows := _rows(common["form"], documents, file, correction, unknown)),
+        "has_papers": bool(documents or common["step_records"]),
         "row_documents": {each.row_title: each.papers[0]["code"] for each in rows if each.row_title},
         "tables": _tables(common["form"], rows, correction, unknown),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],

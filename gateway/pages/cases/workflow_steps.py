@@ -4,7 +4,7 @@ finished."""
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
@@ -26,6 +26,11 @@ class CurrentStep:
     is_visit: bool = False
     then_awaited: str = ""
     """The name of the next step, if that is the applicant's."""
+
+
+class ListedStep(NamedTuple):
+    name: str
+    state: str
 
 
 def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
@@ -74,7 +79,7 @@ def instructions_of(file: CaseFile) -> str:
     return (entry.get("note") or "") if entry and entry.get("actor") in ("clerk", "officer") else ""
 
 
-def steps_of(file: CaseFile, translate: Catalogue) -> list[dict[str, Any]]:
+def steps_of(file: CaseFile, translate: Catalogue) -> list[ListedStep]:
     """Return the usual steps of the procedure, without corrections. `state` says how far the case is: `done`, `here` or
     `ahead`."""
     current = _current(file)
@@ -84,7 +89,7 @@ def steps_of(file: CaseFile, translate: Catalogue) -> list[dict[str, Any]]:
         return []
     here = len(codes) if file["case"]["status"] == "closed" else codes.index(current)
     states = ("done" if n < here else "here" if n == here else "ahead" for n in range(len(steps)))
-    return [{"name": translate.pick(step["name"]), "state": state} for step, state in zip(steps, states, strict=True)]
+    return [ListedStep(translate.pick(step["name"]), state) for step, state in zip(steps, states, strict=True)]
 
 
 def _is_aside(step: dict[str, Any], file: CaseFile) -> bool:

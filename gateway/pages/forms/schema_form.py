@@ -40,6 +40,8 @@ class FilledForm:
     other_faults: tuple[str, ...] = ()
     row_changes: str = ""
     """What a correction has changed in rows so far (`gateway.pages.forms.full_form_parser`)."""
+    definition: Form | None = None
+    """The item's form that `filled` has read, so that a page need not read it again."""
 
     @classmethod
     def empty(cls, item: dict[str, Any], translate: Catalogue) -> FilledForm:
@@ -88,7 +90,8 @@ class FilledForm:
             Section(translate.pick(part.get("title")), tuple(fields[name] for name in part["fields"]))
             for part in item["layout"]
         )
-        return cls(sections, content, translate)._with_warnings(warnings_in(item, flat | computed, translate))
+        filled = cls(sections, content, translate, definition=stored)
+        return filled._with_warnings(warnings_in(item, flat | computed, translate))
 
     @classmethod
     def posted(cls, item: dict[str, Any], posted: Any, translate: Catalogue, *, is_whole: bool = True) -> FilledForm:

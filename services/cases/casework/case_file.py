@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any, TypedDict
+from typing import Any, Final, TypedDict
 
 from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
@@ -15,12 +15,12 @@ from onehall.contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from onehall.contracts.responses.form_versions import AnswerChangeList
 from services.cases.casework import earlier_cases, joint_case_file, offer_views
 from services.cases.casework.action_handlers import list_offered_actions
+from services.cases.casework.action_options import load_options
 from services.cases.casework.applicant_contact.queries import call_view
 from services.cases.casework.applicant_questions.queries import thread_of
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
-from services.cases.casework.standard_texts import queries as standard_texts
 from services.cases.casework.step_records.queries import records_for
 from services.cases.casework.undo_entry.undoable import find_undoable
 from services.cases.catalogue.blank_forms import with_blank_forms
@@ -69,6 +69,9 @@ from services.cases.rules.workflow.action_context import Missing
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.procedure import Procedure
 from services.cases.rules.workflow.states import AWAITING
+
+_ONLY_IN_GUIDE: Final = frozenset({"summary", "keywords", "questions", "commitment", "legal_basis", "cross_region"})
+"""The parts of an item that no page about a case shows. They would be a fifth of the response."""
 
 
 def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDetail:
@@ -170,18 +173,29 @@ def get_case_file(
     The access is logged if the reader is not the applicant. `language` is the reader's language. With `tells`, officers
     learn that another department has the case. An action on it reveals the same.
     """
-    found = _require_visible(tx, number, tells=tells)
+    loaded = store.load_with_history(tx.session, number) if is_case_number(number) else None
+    if loaded is None:
+        raise NotFound("case", number)
+    found, history = loaded
+    if tells and not roles.roles_of(tx.actor, found.case):
+        raise _explain_refusal(tx.actor, found.case)
+    roles.require_visible(tx.actor, found.case)
     access_log.log_access(tx, found.case, access.CASE, purpose)
-    return file_of(tx, found, purpose, language)
+    file = file_of(tx, found, history, purpose, language)
+    file["item"] = {name: part for name, part in file["item"].items() if name not in _ONLY_IN_GUIDE}
+    return file
 
 
 def file_of(
-    tx: Transaction, found: store.LoadedCase, purpose: str | None = None, language: str | None = None
+    tx: Transaction,
+    found: store.LoadedCase,
+    rows: Sequence[store.Entry],
+    purpose: str | None = None,
+    language: str | None = None,
 ) -> CaseFile:
     """The caller checks and logs the access."""
     case, form, number = found.case, found.form, found.case.number
     item = tx.item(case.item, case.item_version)
-    rows = store.load_history(tx.session, number)
     named = correction_history.requestable_again(rows)
     procedure = step_conditions.resolve(item.procedure, item.form, form)
     actions = list_offered_actions(tx, case, procedure, named)
@@ -365,14 +379,14 @@ def _for_staff(
         }
     procedure = step_conditions.resolve(item.procedure, item.form, form)
     choices = workflow_actions.choices(
-        case, requested_rows.with_cells(procedure, item.form, found.form if item.form.groups else {})
+        case, requested_rows.with_cells(procedure, item.form, found.form if item.form.groups else {}), actions
     )
-    colleagues = assignable_officers.list_colleagues(tx, case) if "assign" in actions else []
+    colleagues, texts = load_options(tx, case, actions, language)
     colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
     return {
-        "choices": {name: choices[name] for name in actions if name in choices} | {"assign": colleagues},
+        "choices": choices | {"assign": colleagues},
         "notes": notes.notes_for(tx, case) if found.has_notes else [],
-        "texts": standard_texts.list_for_case(tx, case, actions, language),
+        "texts": texts,
         **assignable_officers.assigned_view(case, tx.actor, names),
         **assignable_officers.system_view(tx, case),
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
@@ -402,13 +416,15 @@ def _is_viewing(colleague: dict[str, Any], reader: Actor) -> bool:
     return bool(colleague["is_looking"]) and colleague["subject"] != reader.subject
 
 
-def _require_visible(tx: Transaction, number: str, *, tells: bool = False) -> store.LoadedCase:
+def _explain_refusal(actor: Actor, case: Case) -> Exception:
+    refusal = roles.error_for_stranger(actor, case, "get_case_file")
+    is_other_department = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
+    return NotPermitted(*refusal.args, ELSEWHERE) if is_other_department else refusal
+
+
+def _require_visible(tx: Transaction, number: str) -> store.LoadedCase:
     found = store.load_to_show(tx.session, number) if is_case_number(number) else None
     if found is None:
         raise NotFound("case", number)
-    if tells and not roles.roles_of(tx.actor, found.case):
-        refusal = roles.error_for_stranger(tx.actor, found.case, "get_case_file")
-        is_other_department = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
-        raise NotPermitted(*refusal.args, ELSEWHERE) if is_other_department else refusal
     roles.require_visible(tx.actor, found.case)
     return found

@@ -80,7 +80,8 @@ def load_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any]) ->
     is_deciding = case.status in states.OPEN and states.OFFICER in roles.roles_of(tx.actor, case)
     if not is_deciding or not find_scope(tx.catalogue, case.item).is_indexed:
         return None
-    return load_for_case(tx, case, find_holder(tx, case, answers))
+    # an approval probes all open cases, and warns if one is unread
+    return load_for_case(tx, case, find_holder(tx, case, answers), probes_open=False)
 
 
 def describe_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings) -> EarlierCases:

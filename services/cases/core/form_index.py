@@ -49,14 +49,14 @@ _NEXT: Final = """
 """
 # The backfill ends with the oldest case and skips only open ones, and a replica whose catalogue lags has filed only the
 # newest. So the cases in between need not be read.
-_IS_BEHIND: Final = f"""
-    SELECT code FROM unnest(CAST(:items AS text[]), CAST(:departments AS text[]), CAST(:rules AS text[]))
+IS_BEHIND: Final = f"""
+    SELECT code FROM unnest(CAST(:probed AS text[]), CAST(:departments AS text[]), CAST(:rules AS text[]))
         AS asked (code, office, rule)
     CROSS JOIN LATERAL (
         (SELECT number FROM cases WHERE item = code ORDER BY number LIMIT 1)
         UNION (SELECT number FROM cases WHERE item = code ORDER BY number DESC LIMIT 50)
         UNION SELECT number FROM cases
-            WHERE department = office AND item = code AND handler IS NULL AND status IN {OPEN}
+            WHERE office IS NOT NULL AND department = office AND item = code AND handler IS NULL AND status IN {OPEN}
         UNION SELECT number FROM {{table}} JOIN cases USING (number) WHERE made_by = '' AND item = code
     ) AS probed
     WHERE NOT EXISTS (
@@ -95,7 +95,7 @@ class FormIndex:
         self._save = Prepared(f"save_{table}", f"{_SAVE.format(table=table)} {_UPSERT}")
         self._save_all = text(f"{_SAVE_ALL.format(table=table)} {_UPSERT}")
         self._next = text(_NEXT.format(table=table))
-        self._is_behind = Prepared(f"probe_{table}", _IS_BEHIND.format(table=table))
+        self._is_behind = Prepared(f"probe_{table}", IS_BEHIND.format(table=table))
 
     def save(self, session: Session, hashes: AnswerHashes, rule: Rule, number: str, form: FiledForm) -> None:
         hashed = [hashes.hash(answer) for answer in rule.list_texts(session, form)]
@@ -104,13 +104,7 @@ class FormIndex:
 
     def is_behind(self, session: Session, hashes: AnswerHashes, rules: Sequence[Rule]) -> bool:
         """Return whether a case of these items has no hashes yet, or none by today's rule and keys."""
-        values = {
-            "items": [rule.item.code for rule in rules],
-            "departments": [rule.item.department for rule in rules],
-            "rules": [rule.version for rule in rules],
-            "keys": list(hashes.ids),
-        }
-        return bool(rules and self._is_behind.execute(session, values).all())
+        return bool(rules and self._is_behind.execute(session, bind_probe(hashes, rules)).all())
 
     def backfill(
         self,
@@ -171,6 +165,17 @@ class FormIndex:
         ]
         session.execute(self._save_all, {"made_by": f"{hashes.id}.{rule.version}", "rows": json.dumps(rows)})
         return len(rows)
+
+
+def bind_probe(hashes: AnswerHashes, rules: Sequence[Rule], *, probes_open: bool = True) -> dict[str, list[str]]:
+    """Return the parameters of `IS_BEHIND`. Without `probes_open`, its cost does not grow with a department's backlog,
+    but it misses an unread open case that is not among the newest."""
+    return {
+        "probed": [rule.item.code for rule in rules],
+        "departments": [rule.item.department for rule in rules] if probes_open else [],
+        "rules": [rule.version for rule in rules],
+        "keys": list(hashes.ids),
+    }
 
 
 def lock_names(session: Session, names: Collection[str]) -> None:

@@ -184,6 +184,11 @@ _HISTORY = Prepared(
     "case_history",
     f"SELECT {', '.join(case_history.c.keys())} FROM case_history WHERE number = :number ORDER BY sequence",  # noqa: S608
 )
+_LOAD_WITH_HISTORY = Prepared(
+    "case_with_history",
+    f"SELECT *, (SELECT json_agg(entry ORDER BY sequence) FROM ({_HISTORY.statement}) AS entry)"  # noqa: S608
+    f" FROM ({_LOAD_TO_SHOW.statement}) AS shown",
+)
 
 
 def is_undone(entry: str) -> str:
@@ -286,6 +291,22 @@ class Filed(NamedTuple):
 
     case: Case
     draft: str | None
+
+
+class Entry(NamedTuple):
+    """A row of `case_history`."""
+
+    number: str
+    sequence: int
+    at: datetime
+    event: str
+    channel: str
+    actor: str
+    actor_subject: str
+    note: str | None
+    details: dict[str, Any] | None
+    hall: str | None
+    responsible: str | None
 
 
 class LoadedCase(NamedTuple):
@@ -395,8 +416,19 @@ def load_case_with_form(session: Session, number: str) -> tuple[Case, dict[str, 
 def load_to_show(session: Session, number: str) -> LoadedCase | None:
     """Return the case with its form and the other data that is shown with it."""
     row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
+    return None if row is None else _make_loaded(row)
+
+
+def load_with_history(session: Session, number: str) -> tuple[LoadedCase, list[Entry]] | None:
+    """Return what `load_to_show` and `load_history` do, with one round trip."""
+    row = _LOAD_WITH_HISTORY.execute(session, {"number": number}).one_or_none()
     if row is None:
         return None
+    history = [Entry(**entry | {"at": datetime.fromisoformat(entry["at"])}) for entry in row[-1] or ()]
+    return _make_loaded(row[:-1]), history
+
+
+def _make_loaded(row: Sequence[Any]) -> LoadedCase:
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row[:-1]
     company = Company(**copy) if copy else None
     case = Case(*columns)

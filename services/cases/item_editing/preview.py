@@ -92,7 +92,7 @@ def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> C
     found = LoadedCase(case_creation.begin(tx, case, item), answers, [], False, False, (), False, False)
     # reading a case records that the officer is looking at it
     with tx.session.begin_nested() as savepoint:
-        file = case_file.file_of(replace(tx, read_catalogue=lambda: catalogue), found)
+        file = case_file.file_of(replace(tx, read_catalogue=lambda: catalogue), found, [])
         savepoint.rollback()
     return file
 

@@ -38,14 +38,14 @@ pytestmark = pytest.mark.slow
 COSTS = {
     ("citizen", "/"): (1, 1),
     ("citizen", "/cases"): (1, 1),
-    ("citizen", "/cases/{open}"): (1, 3),
+    ("citizen", "/cases/{open}"): (1, 2),
     ("citizen", "/items/{item}"): (0, 0),
     ("citizen", "{form}"): (1, 2),
     ("citizen", "/cases/{closed}/rating"): (2, 5),
     ("citizen", "/inbox"): (2, 2),
     ("citizen", "/account/"): (0, 0),
     ("officer", "/work"): (1, 2),
-    ("officer", "/cases/{open}"): (1, 8),
+    ("officer", "/cases/{open}"): (1, 5),
 }
 """The cost of each page, by its reader and its path: how many RPCs and how many SQL statements it needs.
 

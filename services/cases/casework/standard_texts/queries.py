@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.util.timestamps import time_view
@@ -11,7 +11,6 @@ from onehall.contracts.errors import NotFound
 from services.cases.casework.standard_texts import domain, language_choice, store
 from services.cases.core import draft_access
 from services.cases.core.transaction import Transaction
-from services.cases.rules.workflow.case import Case
 
 
 def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = None) -> dict[str, Any]:
@@ -38,37 +37,24 @@ def get_text(tx: Transaction, text_id: str) -> dict[str, Any]:
     return view(tx, row)
 
 
-def list_for_case(tx: Transaction, case: Case, actions: Collection[str], reader: str | None) -> list[dict[str, Any]]:
-    """Return the texts that an officer can send to the applicant with one of these `actions`.
-
-    `reader` is the officer's language. Each text is in the language of the applicant, followed by the officer's own if
-    that is another one. Texts for the case's service item come first. If no action needs a text, the database is not
-    queried.
-    """
-    uses = domain.uses_now(actions)
-    if not uses:
-        return []
-    rows = store.list_fitting(tx.session, case.handed_over(tx.places.successors).handled_by, case.item, uses)
-    return _localized(rows, reader, case.language)
-
-
 def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> list[dict[str, Any]]:
     """Return the texts with which an officer can answer a message. Each text is in the language of the message's
     `writer`, followed by the officer's own (`reader`) if that is another one."""
     if not tx.actor.has_role("officer"):
         return []
     rows = store.list_fitting(tx.session, domain.require_reader(tx.actor), None, [domain.ANSWER])
-    return _localized(rows, reader, writer)
+    return localize(rows, reader, writer)
 
 
-def _localized(rows: Iterable[Any], reader: str | None, addressee: str | None) -> list[dict[str, Any]]:
-    found = [(row.item is None, language_choice.title_for(row.texts, reader), row) for row in rows]
+def localize(rows: Iterable[Mapping[str, Any]], reader: str | None, addressee: str | None) -> list[dict[str, Any]]:
+    """Return each text in the addressee's language, followed by the reader's. Those of one service item come first."""
+    found = [(row["item"] is None, language_choice.title_for(row["texts"], reader), row) for row in rows]
     return [
         {
-            "id": row.id,
-            "used_for": row.used_for,
+            "id": row["id"],
+            "used_for": row["used_for"],
             "title": title,
-            "text": language_choice.text_for(row.texts, reader, addressee),
+            "text": language_choice.text_for(row["texts"], reader, addressee),
         }
         for _, title, row in sorted(found, key=lambda each: each[:2])
     ]

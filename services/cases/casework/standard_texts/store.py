@@ -17,7 +17,7 @@ MAX_TEXTS: Final = 200
 """The largest number of standard texts that a department can have. Nobody finds anything in a longer list."""
 
 _COLUMNS = "CAST(id AS text) AS id, department, item, used_for, texts, revision, changed_at"
-_FITTING = Prepared(
+FITTING = Prepared(
     "standard_texts",
     "SELECT CAST(id AS text) AS id, item, used_for, texts FROM standard_texts WHERE department = :department"
     " AND (item IS NULL OR item = CAST(:item AS text))"
@@ -55,7 +55,7 @@ _REMOVE_OF_ITEM = text("DELETE FROM standard_texts WHERE item = :item")
 def list_fitting(session: Session, department: str, item: str | None, uses: Sequence[str]) -> Sequence[Any]:
     """List the texts for one of these `uses`. Without an `item`, list only texts that fit all service items."""
     values = {"department": department, "item": item, "uses": list(uses)}
-    return _FITTING.execute(session, values).all()
+    return FITTING.execute(session, values).mappings().all()
 
 
 def list_of_department(session: Session, department: str) -> Sequence[Any]:

@@ -3,7 +3,6 @@ its region."""
 
 from __future__ import annotations
 
-from dataclasses import asdict
 from typing import Any, Final
 
 from chassis.domain.places import UNKNOWN, Contact, Hall
@@ -28,7 +27,7 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
     hall = halls[0].contact if halls else UNKNOWN
     phone_contact = office if office.phone else hall
     contact = Contact(office.address or hall.address, phone_contact.phone, phone_contact.hours)
-    return {"office": asdict(contact), "halls": [_hall_view(each) for each in halls[:_MAX_HALLS]]}
+    return {"office": _contact_view(contact), "halls": [_hall_view(each) for each in halls[:_MAX_HALLS]]}
 
 
 def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:
@@ -43,4 +42,8 @@ def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:
 
 
 def _hall_view(hall: Hall) -> dict[str, Any]:
-    return {"code": hall.code, "name": hall.name} | asdict(hall.contact)
+    return {"code": hall.code, "name": hall.name} | _contact_view(hall.contact)
+
+
+def _contact_view(contact: Contact) -> dict[str, Any]:
+    return {"address": contact.address, "phone": contact.phone, "hours": contact.hours}

@@ -23,7 +23,7 @@ from onehall.contracts.actors import SYSTEM_SUBJECT, Actor
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.regions import area_of
 from services.cases.core.authorization_sql import is_unrelated
-from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME, in_order
+from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case, Change
@@ -85,10 +85,10 @@ _ASSIGNABLE = f"""
                 AND (post.department IS DISTINCT FROM :department OR 'officer' <> ALL (post.roles))
         )
 """  # noqa: S608 - the text is our own
-_COLLEAGUES = Prepared(
+COLLEAGUES = Prepared(
     "colleagues",
     f"""
-    SELECT subject, name, username, EXISTS (
+    SELECT subject, coalesce(nullif(name, ''), subject) AS name, username, EXISTS (
         SELECT FROM case_reservations AS kept WHERE kept.number = :number AND kept.sequence = :sequence
             AND kept.officer = case_staff.subject AND kept.until > :now
     ) AS is_looking {_ASSIGNABLE} ORDER BY is_system DESC, subject LIMIT 200
@@ -231,17 +231,6 @@ def assignment_for_system(case: Case, actor: Actor) -> AssignmentForSystem:
     return {"assigned": assigned(case, actor)} if is_system_actor else {}
 
 
-def list_colleagues(tx: Transaction, case: Case) -> list[dict[str, Any]]:
-    """Return the officers to whom the case can be assigned, each with `subject` and `name` (the subject if unknown).
-
-    `is_looking` says that the officer is probably looking at this case now, because "next case" has shown it to them
-    (`lists.next_case`).
-    """
-    values = {"sequence": case.sequence, "now": tx.now}
-    rows = _COLLEAGUES.execute(tx.session, _where(tx, case) | values)
-    return in_order({**row._mapping, "name": row.name or row.subject} for row in rows)
-
-
 class Officer(NamedTuple):
     subject: str
     name: str | None
@@ -258,7 +247,7 @@ def assigned_to_colleague(tx: Transaction, change: Change) -> Change:
     """Return the change by which a case was assigned. Raise `InvalidInput` unless the assignee is an officer or a
     system of the department and region that handle the case."""
     case = change.case
-    found = tx.session.execute(_IS_COLLEAGUE, _where(tx, case) | {"subject": case.assignee or ""}).one_or_none()
+    found = tx.session.execute(_IS_COLLEAGUE, bind_case(tx, case) | {"subject": case.assignee or ""}).one_or_none()
     if found is None:
         raise InvalidInput([Fault(pointer="/to", rule="colleague", value=True)])
     return with_system(change) if found.is_system else change
@@ -294,7 +283,7 @@ def list_takers(tx: Transaction, numbers: Collection[str], accounts: Collection[
     return takers
 
 
-def _where(tx: Transaction, case: Case) -> dict[str, Any]:
+def bind_case(tx: Transaction, case: Case) -> dict[str, Any]:
     """Return the parameters for queries about officers to whom the case can be assigned.
 
     The applicant and their agents are left out of the result, because nobody may work on their own case.

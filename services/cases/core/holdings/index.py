@@ -17,7 +17,7 @@ from services.cases.core.encryption import AnswerHashes
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
 from services.cases.core.holdings import domain, store
 from services.cases.core.holdings.questions import list_company_questions, list_other_questions, list_own_questions
-from services.cases.core.holdings.scope import Scope, find_scope
+from services.cases.core.holdings.scope import find_scope
 from services.cases.core.parties.stated_company import find_code
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -63,15 +63,10 @@ def backfill_holders(
     """Releases up to 0.6 stored no hashes, and a service may have begun to count (`FormIndex.backfill`)."""
     with database.transaction() as session:
         codes = store.list_items_with_cases(session, [item.code for item in catalogue.all()])
-    return _INDEX.backfill(database, hashes, _make_rules(catalogue, codes), keys, read)
+    return _INDEX.backfill(database, hashes, make_rules(catalogue, codes), keys, read)
 
 
-def is_complete(tx: Transaction, scope: Scope) -> bool:
-    """This costs nothing if the scope is not indexed."""
-    return not _INDEX.is_behind(tx.session, tx.ciphers.answers, _make_rules(tx.catalogue, scope.codes))
-
-
-def _make_rules(catalogue: Catalogue, codes: Collection[str]) -> list[Rule]:
+def make_rules(catalogue: Catalogue, codes: Collection[str]) -> list[Rule]:
     return [_make_rule(catalogue, code) for code in codes if find_scope(catalogue, code).is_indexed]
 
 

@@ -50,27 +50,28 @@ def lock_holder(tx: Transaction, holder: Holder) -> None:
     form_index.lock_names(tx.session, hashes | {f"automatic {account}" for account in holder.accounts})
 
 
-def load_for_case(tx: Transaction, case: Case, holder: Holder) -> Holdings:
+def load_for_case(tx: Transaction, case: Case, holder: Holder, *, probes_open: bool = True) -> Holdings:
     """Return the holder's other cases of this benefit or family."""
-    (found,) = load_holdings(tx, case.item, [holder])
+    (found,) = load_holdings(tx, case.item, [holder], probes_open=probes_open)
     return replace(found, cases=tuple(other for other in found.cases if other.number != case.number))
 
 
-def load_holdings(tx: Transaction, item: str, holders: Sequence[Holder]) -> list[Holdings]:
-    """Return each holder's cases of the item's benefit or family, with two statements however many they are."""
+def load_holdings(tx: Transaction, item: str, holders: Sequence[Holder], *, probes_open: bool = True) -> list[Holdings]:
+    """Return each holder's cases of the item's benefit or family, with one statement however many they are."""
     scope = find_scope(tx.catalogue, item)
-    # before the query, so that a backfill that ends between the two does not vouch for it
-    is_complete = bool(scope.items) and index.is_complete(tx, scope)
+    rules = index.make_rules(tx.catalogue, scope.codes)
     keys = [_Keys(tx, holder) for holder in holders]
-    rows = store.find(
+    found = store.find(
         tx.session,
         scope.codes,
         hashes={hashed for own in keys for hashed in (*own.of_person, *own.of_member, *own.of_company)},
         accounts={account for holder in holders for account in holder.accounts},
         credit_codes={code for holder in holders for code in holder.credit_codes},
+        probe=form_index.bind_probe(tx.ciphers.answers, rules, probes_open=probes_open),
     )
+    is_complete = bool(scope.items) and not found.is_behind
     by_key = defaultdict(list)
-    for row in rows:
+    for row in found.rows:
         if row.is_open or row.granted_at or row.was_refused:
             by_key[row.key].append(row)
     return [Holdings(_collect(tx, own, by_key), is_complete) for own in keys]

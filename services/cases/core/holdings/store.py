@@ -3,13 +3,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from typing import Any, Final
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from services.cases.core.form_index import IS_BEHIND
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OPEN
 
@@ -38,7 +39,8 @@ _FIND: Final = Prepared(
             OFFSET 0
         ) AS of_company
     )
-    SELECT key, number, item, item_version, applicant, status IN {OPEN} AS is_open, {WAS_REFUSED} AS was_refused,
+    SELECT is_behind, key, number, item, item_version, applicant, status IN {OPEN} AS is_open,
+        {WAS_REFUSED} AS was_refused,
         coalesce(
             (SELECT max(at) FROM case_history h WHERE h.number = cases.number AND event = 'case.approved'),
             CASE WHEN decision = 'approved' THEN updated_at END
@@ -49,7 +51,8 @@ _FIND: Final = Prepared(
         ) AS was_revoked,
         (SELECT CAST(list AS text) FROM offers o WHERE o.number = cases.number) AS offer_list,
         ({_DIFFERING.format(number="coalesce(cases.joint, cases.number)", item="cases.item")}) AS differing
-    FROM found JOIN cases USING (number) WHERE item = ANY (CAST(:items AS text[]))
+    FROM (SELECT EXISTS ({IS_BEHIND.format(table="case_holders")}) AS is_behind) AS probe
+    LEFT JOIN (found JOIN cases USING (number)) ON item = ANY (CAST(:items AS text[]))
     """,
 )
 _OF_COMPANY: Final = text(
@@ -62,6 +65,12 @@ _WITH_CASES: Final = text(
 )
 
 
+class Found(NamedTuple):
+    rows: Sequence[Row[Any]]
+    """A row for each case and each `key` that finds it: a hash, an account or a credit code."""
+    is_behind: bool
+
+
 def find(
     session: Session,
     items: Collection[str],
@@ -69,10 +78,12 @@ def find(
     hashes: Collection[str],
     accounts: Collection[str],
     credit_codes: Collection[str],
-) -> Sequence[Row[Any]]:
-    """Return a row for each case and each `key` that finds it: a hash, an account or a credit code."""
+    probe: Mapping[str, list[str]],
+) -> Found:
+    """One statement reads the index and probes it (`form_index.bind_probe`), so both see the same state."""
     values = {"items": list(items), "hashes": list(hashes), "accounts": list(accounts), "codes": list(credit_codes)}
-    return _FIND.execute(session, values).all()
+    rows = _FIND.execute(session, {**values, **probe}).all()
+    return Found([row for row in rows if row.number], rows[0].is_behind)
 
 
 def load_of_company(session: Session, case: Case) -> Row[Any]:

@@ -7,7 +7,7 @@ database.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -93,13 +93,13 @@ def _waits_twice(case: Case, procedure: Procedure) -> bool:
     return following is not None and procedure.waits(following)
 
 
-def choices(case: Case, procedure: Procedure) -> dict[str, list[str]]:
-    """Map each action that needs more than a note to its choices, such as the reasons for a suspension.
+def choices(case: Case, procedure: Procedure, names: Container[str] = ACTIONS) -> dict[str, list[str]]:
+    """Map each of these actions that needs more than a note to its choices, such as the reasons for a suspension.
 
     The choices for `assign` are added by the caller.
     """
     procedure = procedure.at(case.department)
-    listed = {name: action.list_choices(case, procedure) for name, action in ACTIONS.items()}
+    listed = {name: action.list_choices(case, procedure) for name, action in ACTIONS.items() if name in names}
     return {name: codes for name, codes in listed.items() if codes is not None}
 
 

@@ -102,11 +102,11 @@ class Procedure:
         """Return the procedure for a case that was transferred to another competent department."""
         return self if department == self.department else replace(self, department=department)
 
-    @property
+    @cached_property
     def has_step_rules(self) -> bool:
         return any(step.has_record or step.min_days or step.another_officer for step in self.steps.values())
 
-    @property
+    @cached_property
     def has_conditions(self) -> bool:
         return any(step.needed_if for step in self.steps.values())
 
@@ -154,12 +154,12 @@ class Procedure:
     def _first_of(self, path: Sequence[Step]) -> Step:
         return next((step for step in path if self.waits(step)), path[-1])
 
-    @property
+    @cached_property
     def after_acceptance(self) -> Step:
         """The step for accepted cases. If no other step needs work, it is the same as `acceptance`."""
         return self.usual_after(self.acceptance) or self.acceptance
 
-    @property
+    @cached_property
     def in_progress(self) -> Step:
         """The first step of staff after the acceptance.
 

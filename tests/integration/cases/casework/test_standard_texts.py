@@ -215,7 +215,7 @@ def test_texts_take_one_statement_of_officers_and_none_of_citizens(cases_databas
         call(case_file.get_case_file, actor, number)
         with counting(cases_database) as executed:
             shown = call(case_file.get_case_file, actor, number)
-        return shown, [each for each in executed if "standard_texts" in each]
+        return shown, [each for each in executed if "standard_texts" in each or "action_options" in each]
 
     shown, executed = statements(citizen)
     assert "texts" not in shown

@@ -16,6 +16,7 @@ from chassis.util.pagination import encode
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ELSEWHERE, ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
 from services.cases.casework import case_file, one_step_decision
+from services.cases.casework.action_options import load_options
 from services.cases.casework.progress import queries as progress
 from services.cases.city.cross_region.city_directory import EVERYWHERE_ONE_REGION
 from services.cases.core import store
@@ -370,7 +371,8 @@ def test_officers_with_the_same_name_are_distinguished_by_username(work, cases_d
         tx = transaction(session, COLLEAGUE)
         named = {each["subject"]: each["name"] for each in worklist.list_work(tx, *[None] * 4)["colleagues"]}
         shown = assignable_officers.names_of(tx, [OFFICER.subject])
-        choice = [each["name"] for each in assignable_officers.list_colleagues(tx, store.load_case(session, number))]
+        options = load_options(tx, store.load_case(session, number), ["assign"], None)
+        choice = [each["name"] for each in options.colleagues]
         # other tests name the same officers
         session.rollback()
     assert [named[each.subject] for each in twins] == ["王伟 (wang.wei)", "王伟 (wangwei2)"]

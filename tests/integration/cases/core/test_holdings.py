@@ -7,6 +7,7 @@ from dataclasses import replace
 from threading import Barrier
 
 import pytest
+from sqlalchemy import text
 
 from chassis.util import clock
 from onehall.contracts.actors import Actor
@@ -366,18 +367,18 @@ def test_until_an_upgrade_is_finished_an_earlier_grant_is_a_warning_that_release
     assert city.approve(ann.file("aid")) == [f"repeat:{first}"]
 
 
-def test_a_whole_list_costs_two_statements(city):
+def test_a_whole_list_costs_one_statement(city):
     ann = Person(city)
     number = city.grant(ann.file("aid"))
     holders = [Holder((f"H{row:08}",)) for row in range(20_000)]
     with opened(city.database, actor=SUPERVISOR, catalogue=city.catalogue) as tx, counting(city.database) as statements:
         *others, found = queries.load_holdings(tx, "aid", [*holders, Holder((ann.number,))])
-    assert len(statements) == 2
+    assert len(statements) == 1
     assert [grant.number for grant in found.grants] == [number]
     assert not any(other.cases for other in others)
 
 
-@pytest.mark.parametrize(("item", "costs"), [("note", [0, 0, 0]), ("aid", [1, 2, 3])])
+@pytest.mark.parametrize(("item", "costs"), [("note", [0, 0, 0]), ("aid", [1, 1, 2])])
 def test_only_services_that_pay_or_license_cost_statements(city, item, costs):
     def count(call, *arguments):
         with counting(city.database) as statements:
@@ -397,3 +398,13 @@ def test_the_page_of_a_first_licence_looks_its_holder_up_once(city):
     with counting(city.database) as statements:
         city.read_case(number)
     assert sum("holdings" in statement for statement in statements) == 1
+
+
+def test_an_approval_warns_of_an_unread_open_case_that_the_page_does_not_probe(city):
+    _, unread, *_, newest = [Person(city).file("aid") for _ in range(52)]
+    city.backfill()
+    with city.database.transaction() as session:
+        session.execute(text("DELETE FROM case_holders WHERE number = :number"), {"number": unread})
+    assert city.read_case(newest)["earlier_cases"]["is_complete"]
+    assert city.approve(newest) == ["history-unknown"]
+    assert city.backfill() == 1

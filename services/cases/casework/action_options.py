@@ -1,0 +1,36 @@
+"""The colleagues and the standard texts that staff choose from on the page of a case. One round trip reads both."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any, Final, NamedTuple
+
+from chassis.db.prepared_statements import CombinedQuery
+from services.cases.casework.standard_texts.domain import uses_now
+from services.cases.casework.standard_texts.queries import localize
+from services.cases.casework.standard_texts.store import FITTING
+from services.cases.core.handling.assignable_officers import COLLEAGUES, bind_case
+from services.cases.core.handling.staff_names import in_order
+from services.cases.core.transaction import Transaction
+from services.cases.rules.workflow.case import Case
+
+_OPTIONS: Final = CombinedQuery("action_options", colleagues=COLLEAGUES, texts=FITTING)
+
+
+class ActionOptions(NamedTuple):
+    colleagues: list[dict[str, Any]]
+    """The officers to whom the case can be assigned. `is_looking` says that "next case" has just shown it to one."""
+    texts: list[dict[str, Any]]
+
+
+def load_options(tx: Transaction, case: Case, actions: Collection[str], language: str | None) -> ActionOptions:
+    """Return only what these actions need. `language` is the reader's."""
+    uses = list(uses_now(actions))
+    if not uses and "assign" not in actions:
+        return ActionOptions([], [])
+    values = bind_case(tx, case) | {"sequence": case.sequence, "now": tx.now, "item": case.item, "uses": uses}
+    found = _OPTIONS.execute(tx.session, values)
+    return ActionOptions(
+        in_order(found["colleagues"]) if "assign" in actions else [],
+        localize(found["texts"], language, case.language) if uses else [],
+    )
