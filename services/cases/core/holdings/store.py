@@ -52,7 +52,9 @@ _FIND: Final = Prepared(
         (SELECT CAST(list AS text) FROM offers o WHERE o.number = cases.number) AS offer_list,
         ({_DIFFERING.format(number="coalesce(cases.joint, cases.number)", item="cases.item")}) AS differing
     FROM (SELECT EXISTS ({IS_BEHIND.format(table="case_holders")}) AS is_behind) AS probe
-    LEFT JOIN (found JOIN cases USING (number)) ON item = ANY (CAST(:items AS text[]))
+    LEFT JOIN (
+        found JOIN LATERAL (SELECT * FROM cases WHERE number = found.number OFFSET 0) AS cases USING (number)
+    ) ON item = ANY (CAST(:items AS text[]))
     """,
 )
 _OF_COMPANY: Final = text(
