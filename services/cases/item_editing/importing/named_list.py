@@ -42,13 +42,23 @@ class NamedList:
         no service of this list, or more of others. Without named lists there is no other."""
         if not self.known_names or self.is_new:
             return False
+        return not any(map(self.has, published_codes)) or self._is_mostly_foreign(published_codes)
+
+    def has_wrong_name(self, published_codes: Collection[str]) -> bool:
+        """Whether a file has no service of the list that it names, and mostly those of other named lists."""
+        if self.name not in self.known_names or any(map(self.has, published_codes)):
+            return False
+        named = [code for code in published_codes if self.lists.get(code, set()) - {UNNAMED, UNKNOWN}]
+        return len(named) > len(published_codes) / 2
+
+    def _is_mostly_foreign(self, published_codes: Collection[str]) -> bool:
         own = sum(map(self.has, published_codes))
         foreign = sum(map(self.is_in_another, self.select_foreign(published_codes)))
-        return not own or own < foreign or self.has_forgotten_name(published_codes)
+        return own < foreign or self.has_forgotten_name(published_codes)
 
     def select_immovable(self, codes: Collection[str], published_codes: Collection[str]) -> set[str]:
         """Return those of `codes` that a file must not hand over, which has the `published_codes`."""
-        return set(codes) if self.has_forgotten_name(published_codes) else self.select_foreign(codes)
+        return set(codes) if self._is_mostly_foreign(published_codes) else self.select_foreign(codes)
 
     @property
     def is_new(self) -> bool:

@@ -166,12 +166,33 @@ def test_a_forgotten_name_withdraws_nothing_although_the_lists_share_a_service(r
         assert "no other service counts as missing or moved" in notes
 
 
-def test_a_forgotten_name_hands_over_nothing_of_the_list_without_a_name(run):
-    place = {"区划": "广安区", "实施主体": "区船闸办"}
-    monthly, own = (place | {"事项名称": name} for name in ("船闸信息公开", "船舶过闸"))
-    run([monthly])
+@pytest.mark.parametrize("wrong_name", ["province", ""])
+def test_a_file_under_the_name_of_another_list_hands_over_nothing(run, wrong_name):
+    place = {"区划": "广安区", "实施主体": f"区船闸办{wrong_name}"}
+    monthly, own = (place | {"事项名称": name + wrong_name} for name in ("船闸信息公开", "船舶过闸"))
+    run([monthly], "--list", wrong_name)
     run([own], "--list", "city")
-    assert "1 new, 0 changed" in run([own, monthly | {"实施主体": "区航标办"}])[0]
+    assert "1 new, 0 changed" in run([own, monthly | {"实施主体": "区航标办"}], "--list", wrong_name)[0]
+
+
+def test_a_file_under_a_wrong_name_stays_out_of_a_list_with_other_departments(run):
+    monthly, added, own = (row | {"实施主体": "区锚地办"} for row in guides(3))
+    own["实施主体"] = "区引航办"
+    run([monthly], "--list", "province")
+    run([own], "--list", "city")
+    for file in ([own], [own, added]):
+        notes = run(file, "--list", "province", "--withdraw-missing")[1]
+        assert "0 services were withdrawn" in notes
+        assert "check the list's name" in notes
+
+
+def test_a_list_is_named_department_by_department(run):
+    first, kept, gone = (row | {"实施主体": "区堤防办"} for row in guides(3))
+    first["实施主体"] = "区泵站办"
+    run([first, kept, gone])
+    for file in ([first], [kept, gone]):
+        run(file, "--list", "province")
+    assert gone["实施编码"] in run([kept], "--list", "province", "--withdraw-missing", "--dry-run")[0]
 
 
 def test_a_new_list_does_not_call_the_services_of_another_gone(run):
