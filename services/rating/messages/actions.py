@@ -202,22 +202,27 @@ def _hand_on(ctx: ActionContext) -> None:
         # within its county a township's message stays its own, or the neighbours could read it
         township = find_township(ticket.region, ticket.township)
         stays = township and office_region(region) == office_region(ticket.region)
-        if stays and _sits_only_with_neighbours(ctx, department, region, township):
-            assignment |= {"region": office_region(region), "township": COUNTY}
+        if stays and (neighbour := _find_neighbour(ctx, department, region, township)):
+            assignment |= {"region": office_region(region), "township": neighbour}
         elif region != ticket.region and not stays:
             assignment |= {"region": region, "township": COUNTY}
         step = replace(ctx.step, to=ticket.status)
         emit(ctx.tx, _take(ctx.tx, ticket, "hand_on", step, ctx.text, **assignment), MessageHandedOn)
 
 
-def _sits_only_with_neighbours(ctx: ActionContext, department: str, region: str, township: str | None) -> bool:
-    """Nobody of such a department could open a message that stays with `township`."""
+def _find_neighbour(ctx: ActionContext, department: str, region: str, township: str | None) -> str | None:
+    """If a department sits only in other townships, nobody of it could open a message that stays with `township`.
+    Then return its township, or `COUNTY` if it has several."""
     halls = [hall for hall in ctx.tx.places.halls.values() if hall.hosts(department) and is_within(region, hall.region)]
-    served = {RegionCode(code).township for code in ctx.details["to"].get("service_regions", ())}
+    service_regions = ctx.details["to"].get("service_regions", ())
+    served = {RegionCode(code).township for code in service_regions if is_within(region, code)}
     if served and all(are_different_townships(other, township) for other in served):
         # a hall that lists no departments does not have those that serve only other townships
         halls = [hall for hall in halls if hall.departments or hall.township in served]
-    return bool(halls) and all(are_different_townships(hall.township, township) for hall in halls)
+    seats = {hall.township for hall in halls}
+    if not seats or not all(are_different_townships(seat, township) for seat in seats):
+        return None
+    return seats.pop() if len(seats) == 1 else COUNTY
 
 
 def _is_front_office(ctx: ActionContext, department: str) -> bool:

@@ -225,7 +225,7 @@ def test_a_department_that_sits_only_in_another_township_gets_what_is_handed_on_
 @pytest.mark.parametrize("has_lists", [True, False])
 @pytest.mark.parametrize(
     ("regions", "for_neighbour"),
-    [([NEIGHBOUR], 1), ([COUNTY], 0), ([NEIGHBOUR, COUNTY], 0), ([NEIGHBOUR, TOWNSHIP], 0)],
+    [([NEIGHBOUR], 1), ([COUNTY], 0), ([NEIGHBOUR, COUNTY], 0), ([NEIGHBOUR, TOWNSHIP], 0), ([NEIGHBOUR, "330127"], 1)],
 )
 def test_a_hall_without_a_list_has_no_department_of_another_township(city, regions, for_neighbour, has_lists):
     city.halls["main"] = Hall("main", COUNTY, {})
@@ -237,6 +237,8 @@ def test_a_hall_without_a_list_has_no_department_of_another_township(city, regio
     city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", {"to": to})
     neighbour = city.officer(city.successor, region=COUNTY, township=NEIGHBOUR)
     assert city.call(neighbour, count_work)["message"] == for_neighbour
+    with pytest.raises(NotPermitted):
+        city.call(city.officer(city.successor, region=COUNTY, township=f"{COUNTY}999"), messages.get_message, complaint)
 
 
 @pytest.mark.parametrize("where", [(TOWNSHIP, None), (COUNTY, TOWNSHIP)], ids=["region", "hall"])
