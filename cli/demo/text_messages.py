@@ -21,19 +21,20 @@ def enable(session: Session, citizen: str, locale: str) -> None:
     """Leave preferences alone that somebody has saved."""
     current = preferences.get(session, citizen, DEFAULT_ZONE)
     if current["locale"] is None and "sms" in current["offered"]:
-        _save(session, citizen, locale, _CHANNELS)
+        _save(session, citizen, locale, list(DEFAULT_CHANNELS), dict.fromkeys(_TOPICS, _CHANNELS))
 
 
 def disable() -> None:
-    """Undo `enable`, unless somebody has chosen other channels since."""
+    """Undo `enable`, and keep the other channels that somebody has chosen since."""
     with database_of("identity").transaction() as session:
         citizen = find(session, vault, "citizen")
     with database_of("notify").transaction() as session:
         current = preferences.get(session, citizen, DEFAULT_ZONE)
-        if all(current["topics"][topic] == _CHANNELS for topic in _TOPICS):
-            _save(session, citizen, current["locale"], list(DEFAULT_CHANNELS))
+        with_sms = [topic for topic in _TOPICS if "sms" in current["topics"][topic]]
+        if with_sms:
+            topics = {topic: [name for name in current["topics"][topic] if name != "sms"] for topic in with_sms}
+            _save(session, citizen, current["locale"], current["channels"], topics)
 
 
-def _save(session: Session, citizen: str, locale: str, channels: list[str]) -> None:
-    chosen = {"locale": locale, "channels": list(DEFAULT_CHANNELS), "topics": dict.fromkeys(_TOPICS, channels)}
-    preferences.save(session, citizen, chosen, DEFAULT_ZONE)
+def _save(session: Session, citizen: str, locale: str, channels: list[str], topics: dict[str, list[str]]) -> None:
+    preferences.save(session, citizen, {"locale": locale, "channels": channels, "topics": topics}, DEFAULT_ZONE)
