@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
+from gateway import city
 from gateway.event_words import list_event_groups
 from gateway.web.page import Page
 from onehall.contracts.event_catalogue import EVENT_TYPES, Audience
@@ -18,12 +19,21 @@ def describe_filter(
     """Return the parts of a filter in words, in the order in which pages show them. A part that is `*` is empty."""
     word: dict[str, Callable[[str], str]] = {
         "types": partial(page.word, "event"),
-        "departments": partial(page.translate.word, "department"),
+        "departments": partial(_describe_department, page),
         "items": lambda code: page.translate.pick(item_names.get(code, code)),
         "kinds": partial(page.translate.word, "kind"),
-        "regions": partial(page.translate.word, "region"),
+        # a filter compares whole codes, so a county is without its townships
+        "regions": lambda code: page.translate("public-figures.own", region=page.translate.word("region", code)),
     }
     return {part: [word[part](value) for value in parts[part] if value != ANY] for part in word}
+
+
+def _describe_department(page: Page, code: str) -> str:
+    name = partial(page.translate.word, "department")
+    entry = city.current().department(code)
+    if entry and entry.get("closed") and entry.get("successor"):
+        return page.translate("subscription.handed-over", department=name(code), successor=name(entry["successor"]))
+    return name(code)
 
 
 def describe_wildcard(page: Page, parts: Mapping[str, Sequence[str]], owner: str) -> str:

@@ -11,6 +11,7 @@ from pydantic import SecretStr
 from gateway.pages.department.subscriptions.snippets import find_broker_url, write_reader
 from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.errors import DeliveryNotFailed, ReplayTooSoon, SubscriptionNameTaken
+from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import ITEM
 from tests.support.gateway.sessions import signed_in
 
@@ -62,8 +63,8 @@ def department(subscription=SUBSCRIPTION, **responses):
         "create_subscription": subscription,
         "get_names": {"items": {ITEM["code"]: ITEM["name"]}},
     }
-    named = {f"cases.{method}": response for method, response in (usual | responses).items()}
-    return signed_in(named, roles=["officer"], department="civil-affairs")
+    by_method = {f"cases.{method}": response for method, response in (usual | responses).items()}
+    return signed_in(by_method, roles=["officer"], department="civil-affairs")
 
 
 def test_an_officer_sees_the_departments_subscriptions_in_words():
@@ -82,6 +83,16 @@ def test_the_wildcard_is_shown_with_what_it_leaves_out(path):
     left_out = client.get(path).text.partition("Every event except: ")[2].partition("<")[0]
     assert left_out.count(",") == 4
     assert "question" in left_out.lower()
+
+
+@pytest.mark.parametrize("path", ["/department/?lang=en", HERE])
+def test_a_filter_promises_neither_townships_nor_new_cases_of_a_closed_department(path):
+    _, client = department(SUBSCRIPTION | {"filter": WILDCARD | {"regions": ["511602"]}})
+    assert "Sichuan (own services)" in client.get(path).text
+    assert "earlier cases" not in client.get(path).text
+    closed = {"code": "civil-affairs", "name": named("Welfare"), "closed": True, "successor": "labour"}
+    set_city(departments=[closed, {"code": "labour", "name": named("Labour")}])
+    assert "Welfare (earlier cases only; new ones go to Labour)" in client.get(path).text
 
 
 def test_a_queue_shows_status_replay_and_dead_letters_and_guesses_no_count():
