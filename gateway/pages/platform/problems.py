@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Final
 
@@ -38,14 +38,15 @@ class Problem:
 def list_problems(snapshot: Snapshot, translate: Catalogue) -> list[Problem]:
     """Return all findings and alerts, with what is wrong first."""
     ours_first = sorted(snapshot.findings, key=lambda finding: bool(finding.more.get("is_theirs")))
-    problems = [_describe_finding(finding, translate.language) for finding in ours_first]
+    problems = [_describe_finding(finding, translate) for finding in ours_first]
     problems += _describe_alerts(snapshot.alerts, State.WRONG, translate)
     problems += _describe_alerts(snapshot.resolving, State.NOTE, translate)
     return sorted(problems, key=lambda problem: list(State).index(problem.state))
 
 
-def _describe_finding(finding: Finding, language: str) -> Problem:
-    line = finding.to_line(language)
+def _describe_finding(finding: Finding, translate: Catalogue) -> Problem:
+    names = {key: translate.word(key, finding.values[key]) for key in ("department", "region") if key in finding.values}
+    line = replace(finding, values={**finding.values, **names}).to_line(translate.language)
     return Problem(
         finding.state,
         finding.code,
@@ -55,7 +56,7 @@ def _describe_finding(finding: Finding, language: str) -> Problem:
         line.since,
         line.hurt,
         command=finding.next and next_steps.pasteable(finding.next),
-        advice=finding.find_remedy(language) if finding.next else line.next,
+        advice=finding.find_remedy(translate.language) if finding.next else line.next,
         dead_queue=finding.values.get("queue") if finding.values.get("dead") else None,
     )
 

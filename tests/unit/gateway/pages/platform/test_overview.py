@@ -15,6 +15,7 @@ from gateway.monitoring.alerts import Alert
 from gateway.monitoring.prometheus import Reading
 from gateway.pages.platform import overview
 from onehall.contracts.errors import ServiceUnavailable, SessionEnded
+from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import web_session
 from tests.support.gateway.platform_page import Shown, WatchedPlatform
 from tests.support.gateway.staff_admin import PAGE
@@ -113,6 +114,14 @@ def test_a_service_that_cannot_be_asked_for_its_checks_is_not_well(watched):
 def without_leader(watched):
     for entry in ("queues", "unsent"):
         del watched.statuses["relay-cases"][entry]
+
+
+def test_an_office_without_an_officer_is_named(watched):
+    set_city(regions=[{"code": "511603001", "name": named("Dongshan")}])
+    values = {"department": "civil-affairs", "region": "511603001000", "count": 1, "items": "permit", "cases": 2}
+    unstaffed = Finding(State.WRONG, "services-unstaffed", values)
+    watched.rpc.answers["cases.list_findings"] = {"findings": [to_record(unstaffed)]}
+    assert "Civil Affairs in Dongshan" in watched.look().text
 
 
 def late_outbox(watched):
