@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from onehall.contracts.actors import is_company
@@ -15,6 +15,7 @@ from services.cases.documents.results import holder
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.licences import choices, values
 from services.cases.documents.results.licences.values import Stated
+from services.cases.rules import online_forms
 
 
 def load_answers(tx: Transaction, item: ServiceItem, applicant: str, form: Mapping[str, Any]) -> dict[str, Any]:
@@ -22,16 +23,20 @@ def load_answers(tx: Transaction, item: ServiceItem, applicant: str, form: Mappi
     chosen = choices.load_chosen(tx, item, applicant, form)
     if chosen is None:
         return {}
-    answers = list_answers(tx, item, chosen.result, chosen.content)
+    # one answer would make all questions of a form required, which a client that uploads it does not know
+    unknown = set() if choices.is_page(tx.actor) else online_forms.list_omissible(item.form, dict(form))
+    answers = list_answers(tx, item, chosen.result, chosen.content, unknown)
     if choices.find_effect(item, form) == "renews":
         return answers
     days = values.keep_days(item, chosen.result)
-    return answers | {name: day for name, day in days.items() if name in item.form.questions}
+    return answers | {name: day for name, day in days.items() if name in item.form.questions and name not in unknown}
 
 
-def list_answers(tx: Transaction, item: ServiceItem, result: Result, content: Content) -> dict[str, Any]:
+def list_answers(
+    tx: Transaction, item: ServiceItem, result: Result, content: Content, without: Collection[str] = ()
+) -> dict[str, Any]:
     """Return what a licence states as answers to this form. A company's name and its member are those of today."""
-    left_out = {*granted_in(item.description), *values.find_day_fields(item).values()}
+    left_out = {*without, *granted_in(item.description), *values.find_day_fields(item).values()}
     left_out |= holder.list_marked(item, (facts.AGE,))
     if is_company(result.holder):
         left_out |= holder.list_agent_fields(item, result.company)
@@ -40,4 +45,5 @@ def list_answers(tx: Transaction, item: ServiceItem, result: Result, content: Co
     if (allowed := list_allowed_facts(tx.actor)) is not None:
         asked = {name: field for name, field in asked.items() if field.get(facts.MARK) in (None, *allowed)}
     stated = Stated.of(content, tx.item(result.item, result.item_version))
-    return values.carry(stated, asked) | values.carry_rows(content, item)
+    tables = {name: rows for name, rows in values.carry_rows(content, item).items() if name not in without}
+    return values.carry(stated, asked) | tables

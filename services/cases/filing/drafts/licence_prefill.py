@@ -18,7 +18,6 @@ from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.changes import split
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.filing.drafts.prefills import drop_rejected
-from services.cases.rules import online_forms
 
 
 def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
@@ -31,10 +30,6 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
     former = load_answers(tx, item, draft.applicant, before.form)
     changes: dict[str, Any] = {name: None for name in former if draft.list_sources(name) == {facts.CERTIFICATE}}
     stated = load_answers(tx, item, draft.applicant, draft.form)
-    if not choices.is_page(tx.actor):
-        # one answer would make all questions of a form required, which a client that uploads it does not know
-        omissible = online_forms.list_omissible(item.form, draft.form)
-        stated = {name: value for name, value in stated.items() if name not in omissible}
     if stated:
         access_log.log_personal_data_access(tx, draft.applicant, access.RESULT)
     current = _list_current(item, draft, stated)

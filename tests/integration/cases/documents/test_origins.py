@@ -41,6 +41,8 @@ YEARLY = {"code": "stall-yearly", "name": "年票", "form": "certificate", "elec
 YEARLY |= {"fields": ["full_name", "id_number"]}
 NUMBERED = CARD | {"code": "stall-numbered", "fields": ["full_name"], "asks": {"licence_number": "许可证编号"}}
 ON_BLANK = {"quoted": {"title": "许可证编号", "optional": True}, "reason": "变更原因"}
+LIMITED = NUMBERED | {"code": "stall-limited", "asks": {"q1": ON_BLANK["quoted"], "q2": "核定范围"}}
+PLACE_TITLES = {"twin": "经营地点", "new": "经营地点：变更后登记内容", "wanted": "经营地点：申请变更登记事项"}
 LEASE = {"lease": "摊位租赁合同"}
 BIRTH = {
     "child": {"title": "子女姓名", "known": "somebody-else"},
@@ -75,6 +77,21 @@ CATALOGUE = Catalogue(
             asks={"变更": ON_BLANK},
             documents={"form": {"name": "变更申请表", "filled_online": True, "questions": list(ON_BLANK)}},
             result=NUMBERED | {"effect": "replaces"},
+        ),
+        service("stall-limited", result=LIMITED | {"effect": "issues"}),
+        service(
+            "stall-limited-change",
+            asks={"变更": ON_BLANK | {"scope": {"title": "核定范围", "optional": True}}},
+            result=LIMITED | {"effect": "replaces", "asks": {}},
+        ),
+        *(
+            service(
+                f"stall-{code}",
+                asks={"摊点": {"own": "经营地点"}, "申请表": {"on_blank": title}},
+                documents={"form": {"name": "变更申请表", "filled_online": True, "questions": ["on_blank"]}},
+                result=LICENCE | {"effect": "replaces", "fields": ["full_name", "own"], "annex": []},
+            )
+            for code, title in PLACE_TITLES.items()
         ),
         service("stall", asks={"摊点": STALL}, result=LICENCE | {"effect": "issues"}),
         service(
@@ -311,6 +328,30 @@ def test_the_bank_is_asked_again_if_another_licence_brings_only_its_number(holde
 @pytest.mark.parametrize("quoted", ["T002", None])
 def test_no_answer_changes_the_number_of_a_licence(holder, quoted):
     assert holder.change_numbered(quoted=quoted, reason="搬迁") == "T001"
+
+
+def test_no_empty_answer_removes_what_the_office_has_granted(holder):
+    granted = {"q1": "T001", "q2": "仅限白天"}
+    issued = holder.apply("stall-limited")
+    holder.act(issued, "accept_and_approve", granted=granted)
+    draft = holder.prefill("stall-limited-change", held_licence=f"{issued}-1")
+    holder.change(draft, quoted=None, scope=None, reason="搬迁")
+    number = holder.decide(holder.call("submit_draft", draft["id"])["number"])
+    ((_, content),) = holder.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
+    assert content.fields.items() >= granted.items()
+
+
+@pytest.mark.parametrize(("code", "own"), [("twin", "南街"), ("new", "北街5号"), ("wanted", "北街5号")])
+def test_a_licence_states_the_new_place_of_its_blank(holder, code, own):
+    draft = holder.prefill(f"stall-{code}", held_licence=holder.issue(), own=own, on_blank="南街")["id"]
+    holder.upload({"draft": draft}, "form")
+    assert holder.approved(holder.call("submit_draft", draft)["number"])[0] == "南街"
+
+
+@pytest.mark.parametrize("code", PLACE_TITLES)
+def test_a_blank_takes_no_prefilled_answer_from_a_client_that_uploads_it(client, code):
+    form = client.prefill(f"stall-{code}", held_licence=client.issue())["form"]
+    assert (form.get("own"), form.get("on_blank")) == ("北街5号", None)
 
 
 def test_a_licence_does_not_begin_the_form_that_a_client_uploads(client):

@@ -227,8 +227,9 @@ def _restate_company(stated: Stated, company: HoldingCompany | None) -> Stated:
     """A result names the company as it is at the decision, also if its own form does not ask for the name."""
     if company is None:
         return stated
-    names = [name for name, schema in stated.schemas.items() if schema.get(facts.MARK) == facts.COMPANY_NAME]
-    return replace(stated, values=stated.values | dict.fromkeys(names, company["name"]))
+    known = {facts.COMPANY_NAME: company["name"], facts.CREDIT_CODE: company["credit_code"]}
+    marks = {name: schema.get(facts.MARK, "") for name, schema in stated.schemas.items()}
+    return replace(stated, values=stated.values | {name: known[fact] for name, fact in marks.items() if fact in known})
 
 
 def insert_follower(

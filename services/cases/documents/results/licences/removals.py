@@ -11,6 +11,7 @@ from typing import Any
 
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import list_licence_numbers
 from services.cases.core.origins import Origins, State
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Licence
@@ -63,7 +64,12 @@ def _list_required(tx: Transaction, item: ServiceItem, licence: Licence) -> set[
     issuers = [member for member in family if member.result and "issues" in member.result.effects]
     own = [member for member in issuers if member.code == licence.result.item]
     local = [member for member in issuers if member.region == item.region]
-    return {name for issuer in own or local or issuers for name in issuer.description["form"].get("required", ())}
+    required: set[str] = set()
+    for issuer in own or local or issuers:
+        description = issuer.description
+        required.update(description["form"].get("required", ()), list_licence_numbers(description, {}))
+        required.update(description["result"].get("granted", {}).get("required", ()))
+    return required
 
 
 def _identifies_holder(schema: Mapping[str, Any]) -> bool:

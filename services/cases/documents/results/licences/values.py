@@ -19,7 +19,11 @@ from services.cases.documents.results.domain import Content, Result
 
 _ASKED_AS: Final = "x-asked-as"
 """The Chinese title of the question, where `x-title` is the official label."""
-_NEW_VALUE: Final = re.compile("^(?:拟?变更后|新)的?|[（(]变更后[）)]$")
+_ON_BLANK: Final = "x-on-blank"
+"""Marks the questions of an online form, which often repeat those of the service."""
+_NEW_VALUE: Final = re.compile(
+    "^(?:拟?变更后|新)[的：]?|[（(]变更后[）)]$|：(?:拟?变更后|申请变更)的?(?:登记)?(?:内容|事项|信息)?$"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,16 +62,24 @@ def keep_days(item: ServiceItem, result: Result) -> dict[str, str]:
 
 def list_fields(item: ServiceItem, without: Collection[str] = ()) -> Fields:
     """Return the fields that an item asks for or grants, under the titles that a result prints."""
-    return {
+    fields = {
         name: field | {"x-title": label_of(item.description, name), _ASKED_AS: field["x-title"]["zh-Hans"]}
         for name, field in known_in(item.description).items()
         if name not in without and field.get("x-kind") != "rows"
     }
+    for document in item.online_forms:
+        for name in fields.keys() & document.questions:
+            fields[name][_ON_BLANK] = True
+    return fields
 
 
 def match(stated: Fields, asked: Fields) -> dict[str, str]:
     """Return the stated field that each asked one is about. What is ambiguous has no match."""
-    pairs = [(_rank(stated[old], asked[new]), old == new, old, new) for old in stated for new in asked]
+    pairs = [
+        (_rank(stated[old], asked[new]), (old == new, _ON_BLANK not in asked[new]), old, new)
+        for old in stated
+        for new in asked
+    ]
     pairs = sorted((pair for pair in pairs if pair[0]), reverse=True)
     matched: dict[str, str] = {}
     while pairs:

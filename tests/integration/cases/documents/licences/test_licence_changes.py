@@ -11,6 +11,7 @@ from onehall.contracts.errors import NotPermitted
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.links.model import Links, ResultLink
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.documents.results import store as results
 from services.cases.documents.results.queries import list_certificates
 from services.cases.filing.drafts.licence_changes import list_licence_changes, prepare_licence_changes
 from services.cases.filing.drafts.queries import get_draft, list_drafts
@@ -30,6 +31,13 @@ COMPANY = {"name": "示例餐饮有限公司", "address": "幸福路5号", "repr
 def service(code, name, effect, licence="cn-food-business-licence", **keys):
     links = Links(results={code: ResultLink((("", effect),), licence, is_unlimited=True)})
     return ServiceItem(compile_item(GUIDE | {"code": code, "name": name} | keys, code, online=True, links=links))
+
+
+def written(effect, fields, **keys):
+    result = {"code": "shop-permit", "name": "店铺证", "form": "certificate", "electronic": True}
+    source = GUIDE | {"code": effect, "name": effect, "generated": False, "documents": {}} | keys
+    source["result"] = result | {"effect": effect, "fields": fields}
+    return ServiceItem(compile_item(source, effect, online=True))
 
 
 SITUATIONS = [{"code": "name", "name": "变更名称"}, {"code": "seat", "name": "变更住所"}]
@@ -158,3 +166,18 @@ def test_more_licences_take_no_more_statements(company):
             assert len(company.list()) == len(counts) + 1
         counts.append(len(statements))
     assert counts[0] == counts[1]
+
+
+def test_no_answer_puts_another_credit_code_on_a_companys_licence(company):
+    company.catalogue = Catalogue(
+        [
+            written("issues", ["credit_code"], applicant=["company_name", "credit_code"]),
+            written("replaces", ["full_name"], asks={"企业": {"q1": "统一社会信用代码"}}),
+        ]
+    )
+    issued = company.file("issues")
+    company.act(issued, "accept_and_approve")
+    number = company.file("replaces", held_licence=f"{issued}-1", q1="91511602762974500G")
+    company.act(number, "accept_and_approve")
+    ((_, content),) = company.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
+    assert content.fields["credit_code"] == company.account["company"]["credit_code"]
