@@ -23,7 +23,7 @@ VALID_UNTIL: Final = "valid_until"
 """The granted field with the last day of a result. It is no part of the content, because that day may change."""
 LICENCE_NUMBER: Final = "licence_number"
 """The granted field that a confirmed family adds, beside `VALID_UNTIL`."""
-_TITLE_OF_NUMBER: Final = re.compile("(?:许可证?|证书|证照|执照|登记证|备案)(?:编号|号码?)$")
+_TITLE_OF_NUMBER: Final = re.compile("(?:许可证?|证书|证照|执照|登记证|备案|(?<!身份)证)(?:编号|号码?)$")
 
 Fields = dict[str, dict[str, Any]]
 

@@ -76,6 +76,8 @@ class Stalls(Driver):
                 "stall-month", CERTIFICATE | {"name": "摊点证", "valid_months": 1, "renewable_days_before_end": 60}
             ),
             service("stall-decision", {}),
+            service("stall-edited", CERTIFICATE | {"name": "摊点证", "asks": {"q1": "许可证编号"}}),
+            service("stall-titled", CERTIFICATE | {"name": "摊点证", "asks": {"q1": "摊点证号"}}),
             service("stall-firm", CERTIFICATE | {"name": "摊点证"}, applicant=["company_name", "credit_code"]),
         ]
     )
@@ -416,3 +418,9 @@ def test_an_officer_enters_the_cancelled_number_and_a_released_client_need_not(o
     assert office.faults(case, granted={}, confirmed=["unverified"]) == [("required", True)]
     assert office.faults(case, PROGRAM, granted={}, confirmed=["unverified"]) == []
     assert "所注销证照的编号" not in office.printed(case)
+
+
+@pytest.mark.parametrize("item", ["stall-edited", "stall-titled"])
+def test_a_number_from_the_editor_makes_no_other_licence(office, item):
+    first = office.get(item, q1="摊1")
+    assert office.warnings(office.apply(item), q1="摊2") == [f"same-licence:{first}-1"]
