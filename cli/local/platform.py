@@ -242,9 +242,11 @@ class Platform:
             command.append("--no-sms")
         with self.stopwatch.phase("demo accounts ready"):
             stamp = self.state.seed_stamp
-            if not stamp.exists() or stamp.read_text() != self._make_seed_stamp(command):
+            # the stamp would miss a replaced database, and text messages that a restore has enabled again
+            may_skip = self.has_own_databases and not self.has_real_providers
+            if not (may_skip and stamp.exists() and stamp.read_text() == self._make_seed_stamp(command)):
                 self._run("demo-seed", command, "the demo accounts cannot be created; read {log}")
-                stamp.write_text(self._make_seed_stamp(command))
+                stamp.write_text(self._make_seed_stamp(command) if may_skip else "")
             self.state.seeded.touch()
 
     def _init(self) -> None:
