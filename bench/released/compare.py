@@ -70,7 +70,7 @@ def compare(table: Table, measured: Collection[Rounds], versions: Sequence[str])
 def _list_aims(measured: Iterable[Rounds]) -> Iterator[Result]:
     for rounds in measured:
         if aim := rounds.quantity.aim:
-            yield Result(rounds.quantity.name, f"{rounds.ratio(TODAY, RELEASED[:1]):.2f}", f"{aim:.2f}")
+            yield Result.at_least(rounds.quantity.name, rounds.ratio(TODAY, RELEASED[:1]), aim)
 
 
 def format_value(value: float) -> str:

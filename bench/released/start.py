@@ -32,7 +32,7 @@ GATEWAY = Quantity("return of a killed gateway", "s")
 HELP = Quantity("onehall --help", "ms")
 IDLE_CPU = Quantity("CPU of the idle platform", "% of a core")
 NOTIFY_CPU = Quantity("of that: notify and its sender", "% of a core")
-AIMS = {FIRST_PAGE: "0.65", START: "0.80", GATEWAY: "0.60", MEMORY: "1.00", HELP: "0.15"}
+AIMS = {FIRST_PAGE: 0.65, START: 0.80, GATEWAY: 0.60, MEMORY: 1.00, HELP: 0.15}
 
 TURNS = 3
 """How often the versions restart in turn. A single restart can take twice as long as the next."""
@@ -64,7 +64,7 @@ def report_start(table: Table, state: Path, port: int, rounds: int = ROUNDS) -> 
 
 def list_ratios(measured: Mapping[Quantity, Rounds]) -> Iterator[Result]:
     for quantity, rounds in measured.items():
-        yield Result(quantity.name, f"{1 / rounds.ratio(LATEST, [BASELINE]):.2f}", AIMS.get(quantity, "-"))
+        yield Result.at_most(quantity.name, 1 / rounds.ratio(LATEST, [BASELINE]), AIMS.get(quantity))
 
 
 def _make_version(name: str, folder: Path, port: int) -> Version:

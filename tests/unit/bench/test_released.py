@@ -66,7 +66,7 @@ def test_an_aim_is_shown_beside_the_ratio_to_the_first_release(capsys: pytest.Ca
 
     compare(Table(), [rounds(FILINGS, **values)], list(values))
 
-    assert capsys.readouterr().out.split()[-2:] == ["1.50", "1.40"]
+    assert capsys.readouterr().out.split()[-3:] == ["1.50", ">=", "1.40"]
 
 
 def test_measurement_without_a_baseline_is_a_failure(capsys: pytest.CaptureFixture[str]) -> None:
