@@ -34,7 +34,7 @@ CANCELLED_BEFORE: Final = "cancelled-before"
 EARLIER_CASE: Final = "earlier-case"
 """Stands for any of these three if the officer may not open that case."""
 HISTORY_UNKNOWN: Final = "history-unknown"
-"""Older cases are still being indexed, so one of them may have granted this, or have been revoked."""
+"""Older cases are still being indexed, or only an upload has an ID number. So a grant or revocation may be missed."""
 HOLDS_LICENCE: Final = "holds-licence"
 """Followed by the number of a licence of the same type that the applicant or the person in the form holds, and that the
 approval leaves valid."""

@@ -88,7 +88,7 @@ def act_on_case(
             at=tx.now,
             note=text,
             details=parsed,
-            named=outstanding_requests.load_requestable(tx.session, case) if rule.only_once else (),
+            named=outstanding_requests.load_requestable(tx, case) if rule.only_once else (),
             versions=applicant_version_conflicts.versions_read(case, action, versions, unread),
             procedure=requested_rows.with_cells(procedure, item.form, answers),
             calendar=tx.calendars.of(case.region),
@@ -101,7 +101,7 @@ def act_on_case(
         _follow_request(tx, change.case, rule, parsed, text)
         change = handler.prepare(change)
     except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
-        named = outstanding_requests.load_requestable(tx.session, case)
+        named = outstanding_requests.load_requestable(tx, case)
         raise type(error)(*error.args, list_offered_actions(tx, case, procedure, named)) from error
     if rule.brings_form:
         change = _apply_answer(tx, item, case, change, form, handler.list_missing_errors(form))

@@ -46,7 +46,7 @@ from services.cases.documents.attachments.views import attachment_view
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import queries as declaration_queries
 from services.cases.documents.evidence.queries import evidence_of
-from services.cases.documents.requirements import loaders
+from services.cases.documents.requirements import loaders, outstanding_requests
 from services.cases.documents.requirements.checklist import Bring, Checklist
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule, waivers_view
 from services.cases.documents.requirements.ways import Visit
@@ -196,7 +196,7 @@ def file_of(
     """The caller checks and logs the access."""
     case, form, number = found.case, found.form, found.case.number
     item = tx.item(case.item, case.item_version)
-    named = correction_history.requestable_again(rows)
+    named = outstanding_requests.list_requestable(item, form, rows)
     procedure = step_conditions.resolve(item.procedure, item.form, form)
     actions = list_offered_actions(tx, case, procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)

@@ -71,7 +71,7 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
     except ActionNotAllowed as refusal:
         procedure, named = (
             tx.item(case.item, case.item_version).procedure,
-            outstanding_requests.load_requestable(tx.session, case),
+            outstanding_requests.load_requestable(tx, case),
         )
         raise ActionNotAllowed(*refusal.args, list_offered_actions(tx, case, procedure, named)) from refusal
     return present_after(tx, number, photos.ASK)
@@ -121,5 +121,5 @@ def _refusal(tx: Transaction, case: Case, name: str, parts: list[str], procedure
     refusal = error_by_state(tx.actor, case, first, parts, procedure.at(case.department), ())
     if isinstance(refusal, NotPermitted):
         return refusal
-    named = outstanding_requests.load_requestable(tx.session, case)
+    named = outstanding_requests.load_requestable(tx, case)
     return ActionNotAllowed(name, case.status, list_offered_actions(tx, case, procedure, named))

@@ -104,9 +104,15 @@ def list_approval_inputs(description: Mapping[str, Any]) -> set[str]:
     names = [*result.get("fields", ()), *result.get("annex", ()), *result.get("validity", {}).values()]
     names += [name for counted in description.get("counts_once", ()) for name in counted["answers"]]
     for name, field in granted_in(description).items():
-        names += [name, field.get(AT_MOST, name), *Condition.of_field(field).names]
-    direct = {name.partition(".")[0] for name in names}.intersection(known_in(description))
-    return direct.union(*(list_inputs(description, name) for name in direct))
+        names += [name, field.get(AT_MOST, name)]
+    known = known_in(description)
+    found: set[str] = set()
+    while names:
+        name = names.pop().partition(".")[0]
+        if name in known and name not in found:
+            found.add(name)
+            names += [*list_inputs(description, name), *Condition.of_field(known[name]).names]
+    return found
 
 
 def list_decisive(item: Mapping[str, Any]) -> set[str]:

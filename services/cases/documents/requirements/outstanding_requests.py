@@ -23,9 +23,20 @@ from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import Request, empty_fields, requestable_again, requests_in
 
 
-def load_requestable(session: Session, case: Case) -> tuple[Missing, ...]:
+def load_requestable(tx: Transaction, case: Case) -> tuple[Missing, ...]:
     """Return what staff may name in another request for a correction. Before the first, the history is not read."""
-    return () if case.asked_at is None else requestable_again(store.load_history(session, case.number))
+    if case.asked_at is None:
+        return ()
+    item = tx.item(case.item, case.item_version)
+    form = store.load_form(tx.session, case.number) if item.online_forms else {}
+    return list_requestable(item, form, store.load_history(tx.session, case.number))
+
+
+def list_requestable(item: ServiceItem, form: Mapping[str, Any], history: Sequence[Any]) -> tuple[Missing, ...]:
+    """Answers that only an uploaded blank has can always be requested. Otherwise the case could only be refused."""
+    named = requestable_again(history)
+    unanswered = item.list_unanswered(form) if item.online_forms and requests_in(history) else []
+    return (*named, *(Missing(field=name) for name in unanswered if all(name != thing.field for thing in named)))
 
 
 def answer_errors(tx: Transaction, case: Case, item: ServiceItem, form: object, seen: Collection[str]) -> list[Fault]:

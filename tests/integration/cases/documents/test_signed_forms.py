@@ -16,6 +16,7 @@ from tests.support.gateway.item_editing import HEADERS, PageForm
 SIGNED = {"signed_on_paper": True}
 CAUSE = {"cause": {"title": "类别", "choices": {"quit": "辞职", "fired": "辞退"}}}
 OPTIONAL = {name: {"title": title, "optional": True} for name, title in (("employer", "原单位"), ("reason", "原因"))}
+DEAD = {"dead": {"title": "死者身份证号码", "kind": "id-number", "known": "somebody-else"}}
 IF_FIRED = {"if": {"cause": "fired"}}
 
 
@@ -27,6 +28,8 @@ class SigningDriver(FormDriver):
             make_item("later", {"needed": "acceptance"}),
             make_item("optional", SIGNED, asks={"情况": OPTIONAL}),
             make_item("company", SIGNED, audience="organisation"),
+            make_item("stated", result={"fields": ["employer"]}),
+            make_item("funeral", {"questions": ["dead"]}, name="丧葬补助", kind="benefit", asks={"死者": DEAD}),
             make_item("anybody", audience="any"),
             make_item("if-fired", IF_FIRED | {"questions": []}, asks={"情况": CAUSE}),
             make_item("circular", IF_FIRED | {"questions": ["cause"]}, asks={"情况": CAUSE}),
@@ -130,6 +133,25 @@ def test_an_approval_warns_that_the_changed_answers_are_not_signed(city, details
         city.act(number, "approve", **details)
     city.upload({"number": number}, FORM)
     assert city.act(number, "approve", **details)["status"] == "closed"
+
+
+def test_an_answer_that_the_approval_needs_can_be_requested_after_the_first_correction(city):
+    portal = replace(city.citizen, client="portal")
+    number = city.file_uploaded("stated", portal, **UNANSWERED)
+    city.request_answer(number)
+    city.correct(number, None, portal)
+    assert [thing["field"] for thing in city.read_case(number, city.officer)["again"]] == ["full_name", "employer"]
+    city.act(number, "request_correction", missing=[{"field": "employer"}])
+    city.correct(number, city.example("stated"), confirmations=[FORM])
+    assert city.act(number, "accept_and_approve")["status"] == "closed"
+
+
+def test_a_payment_warns_if_only_the_upload_says_whom_it_is_for(city):
+    city.act(city.file_confirmed("funeral"), "accept_and_approve", confirmed=["unverified"])
+    number = city.file_uploaded("funeral", replace(city.citizen, client="portal"), dead=None)
+    with pytest.raises(InvalidInput, match="history-unknown"):
+        city.act(number, "accept_and_approve", confirmed=["unverified"])
+    assert city.act(number, "accept_and_approve")["status"] == "closed"
 
 
 def test_the_page_corrects_a_case_whose_form_was_uploaded_on_the_blank(city):

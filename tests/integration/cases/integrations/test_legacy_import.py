@@ -281,7 +281,7 @@ def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(r
         with pytest.raises(InvalidInput):
             contact_commands.name_missing(tx, unnamed, " \n ")
         contact_commands.name_missing(tx, unnamed, "居住证明\n\n照片")
-        again = outstanding_requests.load_requestable(tx.session, cases.load_case(tx.session, unnamed))
+        again = outstanding_requests.load_requestable(tx, cases.load_case(tx.session, unnamed))
     assert read(unnamed) == ("unreached", ["居住证明", "照片"])
     assert {"居住证明", "照片"} < {each.text for each in again}, "these may be requested again"
     for row in system.tables[ACCEPT]:

@@ -81,3 +81,13 @@ def test_an_uploaded_blank_does_not_answer_what_an_approval_needs(question, keys
     answers = {name: answer for name, answer in item.description["example"].items() if name not in asks["情况"]}
     verdicts = check_application(item, answers, item.automatic, Proofs(uploads={FORM: True}), date(2026, 3, 2))
     assert (item.list_unanswered(answers), verdicts[Check.DOCUMENTS].outcome) == (["asked"], None)
+
+
+def test_an_approval_needs_the_answer_that_says_whether_there_is_a_last_day():
+    asks = {
+        "term": {"title": "类型", "choices": {"short": "临时", "long": "长期"}},
+        "until": {"title": "截止日期", "kind": "date", "if": {"term": "short"}},
+    }
+    item = make_item("permit", {"questions": list(asks)}, asks={"情况": asks}, result={"validity": {"until": "until"}})
+    own = {name: answer for name, answer in item.description["example"].items() if name not in asks}
+    assert [item.list_unanswered(own | answers) for answers in ({}, {"term": "long"})] == [["term"], []]
