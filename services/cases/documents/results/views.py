@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, replace
 from datetime import date
@@ -9,6 +10,7 @@ from typing import Any, Final
 
 from chassis.util.timestamps import time_view
 from onehall.contracts.collection import PAYMENT
+from onehall.contracts.id_numbers import id_number
 from onehall.contracts.questions import Question, decimals
 from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue import applicant_facts
@@ -261,11 +263,15 @@ def _with_public_number(result: Result, content: Content, item: ServiceItem) -> 
         return content
     is_licence = result.form == domain.CERTIFICATE and item.result is not None and item.result.effect is not None
     names = [LICENCE_NUMBER] if is_licence else []
-    if _is_new(content):
+    known = {**known_in(item.description), **content.schemas}
+    stated = (known[name] for name in content.fields if name in known)
+    if _is_new(content) and not any(holder.is_own_question(field, holder.NAME_OF_PERSON) for field in stated):
         names += list_licence_numbers(item.description, content.schemas)
     schemas = dict(content.schemas)
     for name in content.fields.keys() & names:
-        number = schemas.get(name) or known_in(item.description)[name] | {"x-title": label_of(item.description, name)}
+        if any(map(id_number, re.findall("(?=([0-9]{17}[0-9Xx]))", str(content.fields[name])))):
+            continue
+        number = schemas.get(name) or known[name] | {"x-title": label_of(item.description, name)}
         schemas[name] = {PUBLIC: True} | number
     return replace(content, schemas=schemas)
 

@@ -452,6 +452,21 @@ def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_da
         assert [field["value"] for field in verified["fields"]] == public
 
 
+@pytest.mark.parametrize(("stated", "value"), [("driver", "资3"), ("company_name", "川11010118900101014701")])
+def test_a_persons_number_is_not_public_if_a_company_has_applied(cases_database, stated, value):
+    result = {"name": "驾驶员从业资格证", "fields": [stated], "asks": {"q1": "从业资格证号"}}
+    keys = {"applicant": ["company_name", "credit_code"], "asks": {"驾驶员": {"driver": "驾驶员姓名"}}}
+    office = Ponds(cases_database, [service("pond-driver", result, audience="any", **keys)])
+    company = {"name": "东塘公司", "credit_code": new_credit_code(), "is_deregistered": False}
+    company |= {"address": "幸福路5号", "representative": "王建国"}
+    office.citizen = replace(office.citizen, subject=f"company:{uuid.uuid4()}", act="bob")
+    office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
+    number = office.accepted("pond-driver", company_name=company["name"], credit_code=company["credit_code"])
+    office.act(number, "approve", granted={"q1": value})
+    ((_, verified),) = office.documents(number)
+    assert [field["value"] for field in verified["fields"]] == [result["name"]]
+
+
 @pytest.mark.parametrize("is_company", [False, True])
 def test_a_result_on_paper_is_named_and_only_a_companys_number_is_public(cases_database, is_company):
     result = {"name": "养殖证", "asks": {"q9": "许可证编号", "q8": "负责人资格证书编号"}}
