@@ -22,6 +22,7 @@ from onehall.contracts.approval_warnings import (
     RENEWAL_UNDATED,
     SAME_LICENCE,
     SHORTENS_LICENCE,
+    UNUSED_ANSWER,
 )
 
 _WITH_DAY: Final = {
@@ -40,6 +41,7 @@ _OTHERS: Final = {
     DEAD_APPLICANT: "licence.dead-applicant",
     CANCELLED_BEFORE: "licence.cancelled-before",
 }
+_WITH_FIELDS: Final = {RENEWAL_CHANGES: "licence.renewal-changes", UNUSED_ANSWER: "licence.unused-answer"}
 _WITHOUT_FIELD: Final = {"annex": "licence-detail.annex", "holder_name": "licence-detail.holder_name"}
 ABOUT_THE_CASE: Final = (HOLDS_LICENCE, CANCELLED_BEFORE, RENEWAL_EARLY, RENEWAL_EXPIRED, RENEWAL_UNDATED)
 """The warnings that do not depend on what the officer enters."""
@@ -49,19 +51,19 @@ async def describe_licence_warnings(page: Page, number: str, warnings: Sequence[
     """Return the sentences of the warnings about a licence. One sentence names all that a renewal changes."""
     translate = page.translate
     sentences = {}
-    changed = {}
+    by_sentence: dict[str, dict[str, str]] = {}
     for warning in warnings:
         kind, _, about = warning.partition(":")
         if kind in _WITH_DAY:
             sentences[warning] = translate(_WITH_DAY[kind], day=translate.day(about))
         elif kind in _OTHERS:
             sentences[warning] = translate(_OTHERS[kind], number=about)
-        elif kind == RENEWAL_CHANGES:
-            changed[warning] = about
-    if changed:
-        titles = await _load_titles(page, number)
+        elif kind in _WITH_FIELDS:
+            by_sentence.setdefault(_WITH_FIELDS[kind], {})[warning] = about
+    titles = await _load_titles(page, number) if by_sentence else {}
+    for key, changed in by_sentence.items():
         details = translate("list.comma").join(_name(name, titles, translate) for name in changed.values())
-        sentences |= dict.fromkeys(changed, translate("licence.renewal-changes", details=details))
+        sentences |= dict.fromkeys(changed, translate(key, details=details))
     return sentences
 
 

@@ -24,6 +24,7 @@ VALID_UNTIL: Final = "valid_until"
 LICENCE_NUMBER: Final = "licence_number"
 """The granted field that a confirmed family adds, beside `VALID_UNTIL`."""
 _TITLE_OF_NUMBER: Final = re.compile("(?:许可证?|证书|证照|执照|登记证|备案|(?<!身份)证)(?:编号|号码?)$")
+_TITLE_OF_REFERENCE: Final = re.compile("^编号$|文号$")
 
 Fields = dict[str, dict[str, Any]]
 
@@ -56,6 +57,16 @@ def list_licence_numbers(description: Mapping[str, Any], stated: Mapping[str, di
         # 负责人资格证书编号 is the number of another document, and a person's
         if name == LICENCE_NUMBER or (ending and title[: ending.start()] in result_name):
             names.append(name)
+    return names
+
+
+def list_office_numbers(description: Mapping[str, Any], stated: Mapping[str, dict[str, Any]]) -> set[str]:
+    """Return the result's own numbers, and other references that only the office gives. These are not public."""
+    names = set(list_licence_numbers(description, stated))
+    for name, granted in granted_in(description).items():
+        field = stated.get(name, granted)
+        if NUMBER in field or _TITLE_OF_REFERENCE.search(field["x-title"].get("zh-Hans", "")):
+            names.add(name)
     return names
 
 

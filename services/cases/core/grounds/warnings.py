@@ -30,6 +30,7 @@ PRINTED: Final = frozenset(
         warnings.RENEWAL_UNDATED,
         warnings.RENEWAL_CHANGES,
         warnings.NO_CHANGE,
+        warnings.UNUSED_ANSWER,
         warnings.LATE_RENEWAL,
         warnings.DEEMED_RENEWED,
         warnings.NOT_PASSED,

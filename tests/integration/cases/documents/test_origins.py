@@ -1,6 +1,7 @@
 """A reused value or file keeps its origin: what goes together, what was emptied, and what is not offered again."""
 
 import uuid
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import timedelta
 
@@ -43,6 +44,8 @@ NUMBERED = CARD | {"code": "stall-numbered", "fields": ["full_name"], "asks": {"
 ON_BLANK = {"quoted": {"title": "许可证编号", "optional": True}, "reason": "变更原因"}
 LIMITED = NUMBERED | {"code": "stall-limited", "asks": {"q1": ON_BLANK["quoted"], "q2": "核定范围"}}
 PLACE_TITLES = {"twin": "经营地点", "new": "经营地点：变更后登记内容", "wanted": "经营地点：申请变更登记事项"}
+SERIAL = {"title": "流水号", "schema": {"x-number": "摊{count}"}}
+COUNTED = YEARLY | {"code": "stall-counted", "asks": {"q1": SERIAL}}
 LEASE = {"lease": "摊位租赁合同"}
 BIRTH = {
     "child": {"title": "子女姓名", "known": "somebody-else"},
@@ -77,6 +80,12 @@ CATALOGUE = Catalogue(
             asks={"变更": ON_BLANK},
             documents={"form": {"name": "变更申请表", "filled_online": True, "questions": list(ON_BLANK)}},
             result=NUMBERED | {"effect": "replaces"},
+        ),
+        service("stall-counted", result=COUNTED | {"effect": "issues"}),
+        service(
+            "stall-counted-change",
+            asks={"变更": {"quoted": {"title": "流水号", "optional": True}, "new_id": "证件号码：变更后内容"}},
+            result=COUNTED | {"effect": "replaces", "asks": {}},
         ),
         service("stall-limited", result=LIMITED | {"effect": "issues"}),
         service(
@@ -328,6 +337,39 @@ def test_the_bank_is_asked_again_if_another_licence_brings_only_its_number(holde
 @pytest.mark.parametrize("quoted", ["T002", None])
 def test_no_answer_changes_the_number_of_a_licence(holder, quoted):
     assert holder.change_numbered(quoted=quoted, reason="搬迁") == "T001"
+
+
+@pytest.mark.parametrize("quoted", ["摊888", None])
+def test_no_answer_changes_a_number_of_a_series(holder, quoted):
+    draft = holder.prefill("stall-counted-change", held_licence=holder.obtain("stall-counted"))
+    holder.change(draft, quoted=quoted)
+    number = holder.decide(holder.call("submit_draft", draft["id"])["number"])
+    ((_, content),) = holder.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
+    assert content.fields.get("q1") == draft["form"]["quoted"]
+
+
+def test_any_answer_that_changes_the_holders_number_is_a_warning(holder):
+    licence = holder.obtain("stall-counted")
+    number = holder.apply("stall-counted-change", held_licence=licence, new_id=MOTHER["id_number"])
+    with pytest.raises(InvalidInput, match="other-holder"):
+        holder.act(number, "accept_and_approve", confirmed=["unverified"])
+
+
+@pytest.mark.parametrize(
+    ("code", "own", "on_blank", "is_unused"),
+    [
+        ("twin", "北街5号", "南街", True),
+        ("twin", "南街", "南街", False),
+        ("new", "南街", "北街5号", True),
+        ("new", "北街5号", "南街", False),
+    ],
+)
+def test_a_new_value_that_the_licence_would_not_state_is_a_warning(holder, code, own, on_blank, is_unused):
+    draft = holder.prefill(f"stall-{code}", held_licence=holder.issue(), own=own, on_blank=on_blank)["id"]
+    holder.upload({"draft": draft}, "form")
+    number = holder.call("submit_draft", draft)["number"]
+    with pytest.raises(InvalidInput, match="unused-answer:place") if is_unused else nullcontext():
+        holder.act(number, "accept_and_approve", confirmed=["unverified", "no-change"])
 
 
 def test_no_empty_answer_removes_what_the_office_has_granted(holder):

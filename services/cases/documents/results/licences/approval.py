@@ -23,7 +23,7 @@ from services.cases.catalogue.result_fields import (
     VALID_UNTIL,
     Fields,
     granted_in,
-    list_licence_numbers,
+    list_office_numbers,
 )
 from services.cases.core import origins
 from services.cases.core import store as cases
@@ -188,7 +188,7 @@ def _list_quoting(tx: Transaction, item: ServiceItem, licence: Licence) -> list[
     stated = load_stated(tx, licence).schemas
     family = tx.catalogue.family_of(item.result.code) if item.result else []
     issuers = [tx.item(licence.result.item, licence.result.item_version), *family]
-    names = {name for issuer in issuers for name in list_licence_numbers(issuer.description, stated)}
+    names = {name for issuer in issuers for name in list_office_numbers(issuer.description, stated)}
     numbers = {name: stated[name] for name in names if name in stated}
     asked = values.list_fields(item, granted_in(item.description))
     return [name for name, field in asked.items() if values.match(numbers, {name: field})]

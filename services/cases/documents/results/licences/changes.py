@@ -7,11 +7,12 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import granted_in
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Licence
-from services.cases.documents.results.licences import approval
+from services.cases.documents.results.licences import approval, values
 from services.cases.documents.results.stated_details import select_annex
-from services.cases.documents.results.views import annex_view, stated_fields
+from services.cases.documents.results.views import annex_view, describe_values, stated_fields
 from services.cases.rules.workflow.case import Case
 
 
@@ -48,6 +49,21 @@ def find_changes(
             if table["title"]["zh-Hans"] in planned.removals.tables
         ],
     )
+
+
+def list_unused(tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> list[str]:
+    """Return the fields for which the form has a new value that another question overrules, or makes ambiguous."""
+    before = approval.load_stated(tx, licence)
+    used = _read_values(before) | _read_values(approval.apply_answers(tx, item, licence, answers))
+    unused: set[tuple[str, str]] = set()
+    for name, field in values.list_fields(item, granted_in(item.description)).items():
+        if name in answers and values.match(before.schemas, {name: field}):
+            unused |= _read_values(approval.apply_answers(tx, item, licence, {name: answers[name]})) - used
+    return sorted({name for name, _ in unused})
+
+
+def _read_values(stated: values.Stated) -> set[tuple[str, str]]:
+    return {(field["name"], read_value(field)) for field in describe_values(stated.schemas, stated.values)}
 
 
 def list_changed_tables(item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> list[dict[str, str]]:

@@ -11,7 +11,7 @@ from typing import Any
 
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import list_licence_numbers
+from services.cases.catalogue.result_fields import list_office_numbers
 from services.cases.core.origins import Origins, State
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Licence
@@ -67,7 +67,7 @@ def _list_required(tx: Transaction, item: ServiceItem, licence: Licence) -> set[
     required: set[str] = set()
     for issuer in own or local or issuers:
         description = issuer.description
-        required.update(description["form"].get("required", ()), list_licence_numbers(description, {}))
+        required.update(description["form"].get("required", ()), list_office_numbers(description, {}))
         required.update(description["result"].get("granted", {}).get("required", ()))
     return required
 

@@ -11,7 +11,7 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, list_licence_numbers
+from services.cases.catalogue.result_fields import UNIQUE, granted_in, list_office_numbers
 from services.cases.core import store as cases
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
@@ -106,8 +106,8 @@ def _is_followed(tx: Transaction, item: ServiceItem, case: Case, answers: Mappin
 def _differs(before: Stated, item: ServiceItem, given: Mapping[str, Any]) -> bool:
     days = values.find_day_fields(item).values()
     granted = granted_in(item.description)
-    numbers = [name for name, field in granted.items() if field.keys() & {NUMBER, UNIQUE}]
-    numbers += list_licence_numbers(item.description, {})
+    numbers = [name for name, field in granted.items() if UNIQUE in field]
+    numbers += list_office_numbers(item.description, {})
     asked = {
         name: field
         for name, field in values.list_fields(item, [*days, *numbers]).items()

@@ -24,6 +24,7 @@ from onehall.contracts.approval_warnings import (
     RENEWAL_UNDATED,
     SAME_LICENCE,
     SHORTENS_LICENCE,
+    UNUSED_ANSWER,
 )
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -37,8 +38,8 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results import holder, validity
 from services.cases.documents.results.domain import VALID, Licence
 from services.cases.documents.results.licences import choices, values
-from services.cases.documents.results.licences.approval import Approval
-from services.cases.documents.results.licences.changes import find_changes
+from services.cases.documents.results.licences.approval import Approval, load_stated
+from services.cases.documents.results.licences.changes import find_changes, list_unused
 from services.cases.documents.results.licences.held import Held, list_stated_numbers, load_held
 from services.cases.documents.results.licences.on_paper import PaperCase, may_have_relatives_number
 from services.cases.documents.results.licences.sameness import list_doubles
@@ -112,8 +113,13 @@ def _warn_of_successor(
     # an officer who enters a later day needs no warning of it
     asked = validity.find_period(approval.item, answers, {}).last
     before = licence.result
-    if _names_other_holder(tx, approval.item, licence, answers):
+    marks = {name: schema.get(facts.MARK) for name, schema in load_stated(tx, licence).schemas.items()}
+    if facts.ID_NUMBER in map(marks.get, changed) or _names_other_holder(tx, approval.item, licence, answers):
         yield OTHER_HOLDER
+    if approval.item.online_forms:
+        # a blank repeats the service's questions, but its 姓名 is often that of a contact
+        unused = list_unused(tx, approval.item, licence, answers)
+        yield from (f"{UNUSED_ANSWER}:{name}" for name in unused if marks[name] not in _OF_HOLDER)
     if approval.effect == "renews":
         yield from _warn_of_time(tx, licence, case)
         yield from _warn_of_gap(tx, licence, period.first)

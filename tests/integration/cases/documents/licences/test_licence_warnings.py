@@ -77,6 +77,7 @@ class Stalls(Driver):
             ),
             service("stall-decision", {}),
             service("stall-edited", CERTIFICATE | {"name": "摊点证", "asks": {"q1": "许可证编号"}}),
+            service("stall-filed", CERTIFICATE | {"name": "摊点证", "asks": {"q1": "批准文号"}}),
             service("stall-titled", CERTIFICATE | {"name": "摊点证", "asks": {"q1": "摊点证号"}}),
             service("stall-firm", CERTIFICATE | {"name": "摊点证"}, applicant=["company_name", "credit_code"]),
         ]
@@ -420,7 +421,7 @@ def test_an_officer_enters_the_cancelled_number_and_a_released_client_need_not(o
     assert "所注销证照的编号" not in office.printed(case)
 
 
-@pytest.mark.parametrize("item", ["stall-edited", "stall-titled"])
+@pytest.mark.parametrize("item", ["stall-edited", "stall-titled", "stall-filed"])
 def test_a_number_from_the_editor_makes_no_other_licence(office, item):
     first = office.get(item, q1="摊1")
     assert office.warnings(office.apply(item), q1="摊2") == [f"same-licence:{first}-1"]

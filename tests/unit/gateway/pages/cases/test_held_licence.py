@@ -127,6 +127,7 @@ def test_one_sentence_names_all_that_a_renewal_changes() -> None:
         ("renewal-undated", "no last day"),
         ("same-licence:OH-0-1", "already has OH-0-1"),
         ("holds-licence:OH-0-1", "has certificate OH-0-1"),
+        ("unused-answer:annex", "has different answers for"),
         ("no-change", "Nothing changes"),
         ("extends-licence:2036-03-02", "to 2 March 2036"),
         ("other-holder", "may name the wrong person"),
