@@ -203,7 +203,8 @@ def _hand_on(ctx: ActionContext) -> None:
         township = find_township(ticket.region, ticket.township)
         stays = township and office_region(region) == office_region(ticket.region)
         if stays and (neighbour := _find_neighbour(ctx, department, region, township)):
-            assignment |= {"region": office_region(region), "township": neighbour}
+            # lists show work whose region is a county to all its townships
+            assignment |= {"region": office_region(region) if neighbour == COUNTY else neighbour, "township": neighbour}
         elif region != ticket.region and not stays:
             assignment |= {"region": region, "township": COUNTY}
         step = replace(ctx.step, to=ticket.status)

@@ -237,8 +237,10 @@ def test_a_hall_without_a_list_has_no_department_of_another_township(city, regio
     city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", {"to": to})
     neighbour = city.officer(city.successor, region=COUNTY, township=NEIGHBOUR)
     assert city.call(neighbour, count_work)["message"] == for_neighbour
+    third = city.officer(city.successor, region=COUNTY, township=f"{COUNTY}999")
+    assert city.listed(third, messages.list_department_messages, None) == []
     with pytest.raises(NotPermitted):
-        city.call(city.officer(city.successor, region=COUNTY, township=f"{COUNTY}999"), messages.get_message, complaint)
+        city.call(third, messages.get_message, complaint)
 
 
 @pytest.mark.parametrize("where", [(TOWNSHIP, None), (COUNTY, TOWNSHIP)], ids=["region", "hall"])
