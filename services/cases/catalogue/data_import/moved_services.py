@@ -35,10 +35,12 @@ def recognise_moved(
     for item in unlisted:
         if (names := _without_department(item)) in new:
             namesakes[names].append(item)
-    covered = {_office(source) for _, source in listed}
+    own = (codes & published.keys()).difference(foreign_codes)
+    # beside other lists, a file without a service of this one may have been given the wrong name
+    covered = {_office(source) for _, source in listed} if own or not foreign_codes else set()
     # one equal name shows little, unless this list has been imported before
     missing = [item for item in unlisted if item["code"] not in foreign_codes]
-    min_count = 1 if len((codes & published.keys()).difference(foreign_codes)) > len(missing) else 2
+    min_count = 1 if len(own) > len(missing) else 2
     sizes = Counter(map(_office, missing))
     found = Counter(_office(item) for item in missing if _without_department(item) in new)
     covered |= {office for office, count in found.items() if count >= min_count and count > sizes[office] / 2}

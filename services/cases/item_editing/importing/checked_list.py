@@ -93,7 +93,8 @@ def check_list(
         differences = list_differences(session, catalogue, read, plan, own)
     in_file = [change for change in differences if change.after or change.before["code"] in read.cancelled]
     published = read.lines.keys() & plan.current.keys()
-    is_doubtful = own.has_wrong_name(published) or (len(in_file) < len(differences) and own.may_be_another(published))
+    lacks_services = len(in_file) < len(differences)
+    is_doubtful = own.has_wrong_name(read.lines, published) or (lacks_services and own.may_be_another(published))
     # a service that a filter hides is not gone, nor one that is compared with another list
     if is_doubtful or report.is_partial:
         differences = in_file

@@ -74,14 +74,15 @@ def list_differences(
 def _list_gone(
     session: Session, catalogue: Catalogue, read: ReadList, plan: Plan, own: NamedList
 ) -> Iterator[Difference]:
-    """A service is missing only if this list had it, and still has others of its department and region. Those of the
-    stored versions count, because the list of a successor need not have the services that it has inherited."""
+    """A service is missing only if this list had it, and still has others of its department and region. Both its
+    stored department and today's count, because after a handover the list of either may lack it."""
     offices = {(source["department"], source["region"]) for source in read.sources}
-    regions = {region for _, region in offices}
+    successors = catalogue.handovers.successors
+    current_offices = {(successors.current(department, region), region) for department, region in offices}
     unlisted = [
         item.code
         for item in catalogue.all()
-        if item.code not in read.lines and item.region in regions and own.has(item.code)
+        if item.code not in read.lines and (item.department, item.region) in current_offices and own.has(item.code)
     ]
     codes = store.list_ever_imported(session, unlisted) | read.cancelled
     published = [(code, plan.current[code].version) for code in codes if not plan.current[code].is_withdrawn]

@@ -44,10 +44,13 @@ class NamedList:
             return False
         return not any(map(self.has, published_codes)) or self._is_mostly_foreign(published_codes)
 
-    def has_wrong_name(self, published_codes: Collection[str]) -> bool:
+    def has_wrong_name(self, codes: Collection[str], published_codes: Collection[str]) -> bool:
         """Whether a file has no service of the list that it names, and mostly those of other named lists."""
-        if self.name not in self.known_names or any(map(self.has, published_codes)):
+        if self.is_new or any(map(self.has, published_codes)):
             return False
+        if not self.name:
+            # new services count here, because this may be the first import of the list without a name
+            return self.has_forgotten_name(codes)
         named = [code for code in published_codes if self.lists.get(code, set()) - {UNNAMED, UNKNOWN}]
         return len(named) > len(published_codes) / 2
 

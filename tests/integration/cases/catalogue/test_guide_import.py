@@ -10,7 +10,8 @@ import openpyxl
 import pytest
 from sqlalchemy import text
 
-from services.cases.catalogue import cache, store
+from onehall.contracts.successors import Handover, Successors
+from services.cases.catalogue import cache, handovers, store
 from services.cases.catalogue.source import publishing
 from tests.support.factories.official_lists import as_csv, imported
 from tests.support.servers.command_line import call_command
@@ -184,6 +185,38 @@ def test_a_file_under_a_wrong_name_stays_out_of_a_list_with_other_departments(ru
         notes = run(file, "--list", "province", "--withdraw-missing")[1]
         assert "0 services were withdrawn" in notes
         assert "check the list's name" in notes
+
+
+@pytest.mark.parametrize("wrong_name", ["province", ""])
+def test_one_namesake_does_not_make_a_new_file_the_list_that_it_names(run, wrong_name):
+    place = {"区划": "广安区", "实施主体": f"区港务办{wrong_name}"}
+    common, monthly, own = (place | {"事项名称": name + wrong_name} for name in ("港务公开", "港口经营", "岸线使用"))
+    run(guides(1), "--list", "county")
+    run([common, monthly], "--list", wrong_name)
+    for _ in range(2):
+        printed, notes = run([own, common | {"实施主体": "区海事办"}], "--list", wrong_name, "--withdraw-missing")
+        assert "0 services were withdrawn" in notes
+        assert "0 changed" in printed
+
+
+def test_a_list_still_withdraws_after_its_name_was_forgotten_once(run):
+    kept, gone, added = (row | {"实施主体": "区航道办"} for row in guides(3))
+    run([kept, gone], "--list", "province")
+    run([kept, gone, added])
+    assert "1 services were withdrawn" in run([kept, added], "--list", "province", "--withdraw-missing")[1]
+
+
+@pytest.mark.parametrize("is_merger", [False, True])
+def test_a_departments_list_does_not_withdraw_the_service_that_it_has_handed_over(cases_database, run, is_merger):
+    kept, missing = (row | {"实施主体": f"区驳运办{is_merger}"} for row in guides(2))
+    run([kept, missing])
+    item = cache.published(cases_database).get(missing["实施编码"])
+    handover = Handover(item.department, "", "" if is_merger else item.code, "civil-affairs")
+    with cases_database.transaction() as session:
+        handovers.save(session, handovers.Handovers(Successors([handover])))
+        store.increment_revision(session)
+    run([kept], "--withdraw-missing")
+    assert versions(cases_database)[item.code].is_withdrawn == is_merger
 
 
 def test_a_list_is_named_department_by_department(run):
