@@ -25,6 +25,7 @@ from gateway.rpc_methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
+from onehall.contracts.region_code import RegionCode
 
 router = Router()
 
@@ -62,7 +63,7 @@ async def show_new_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     await Owner(page, f"{CLIENTS}/new/{template}").call(identity.get_operator)
     entered = _read_new(FormData([("scopes", scope) for scope in TEMPLATES[template].usual_scopes]), template)
-    return _new_page(page, entered, await choices(page), {})
+    return _new_page(page, entered, await _list_workplaces(page), {})
 
 
 @router.post(CLIENTS + "/new/{template}")
@@ -70,7 +71,7 @@ async def show_new_client(page: ThisPage, template: str) -> Response:
 async def add_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     operator, entered = Owner(page, f"{CLIENTS}/new/{template}"), _read_new(await page.form(), template)
-    workplaces = await choices(page)
+    workplaces = await _list_workplaces(page)
     if wrong := unknown(workplaces, entered):
         await operator.call(identity.get_operator)
         return _new_page(page, entered, workplaces, dict.fromkeys(wrong, page.translate("operator.not-listed")), 422)
@@ -81,6 +82,15 @@ async def add_client(page: ThisPage, template: str) -> Response:
     except TooManyAttempts as error:
         return _new_page(page, entered, workplaces, {"name": page.translate("second.wait", seconds=error.args[0])}, 429)
     return _secret_page(page, added, is_new=True)
+
+
+async def _list_workplaces(page: Page) -> Choices:
+    """Leave out the halls of townships, because a client with such a hall reads the whole county."""
+    workplaces = await choices(page)
+    for hall in city.current().open_halls:
+        if RegionCode(hall["region"]).township:
+            workplaces["hall"].pop(hall["code"], None)
+    return workplaces
 
 
 def _require_template(template: str) -> None:

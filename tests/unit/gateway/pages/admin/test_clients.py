@@ -8,6 +8,7 @@ from chassis.domain.responses.clients import ClientKind, ClientStatus
 from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.errors import InvalidInput, SignInTooOld
+from tests.support.gateway.city import named, set_city
 from tests.support.gateway.staff_admin import at
 
 PAGE = {"accept": "text/html", "accept-language": "en"}
@@ -63,6 +64,15 @@ def test_each_template_asks_for_an_owner_and_offers_no_scope_of_the_platform(tem
     assert 'value="cases"' in page
     assert 'value="codes"' not in page
     assert 'value="contacts"' not in page
+
+
+@pytest.mark.parametrize(("region", "is_offered"), [("511602", True), ("511602001", False), ("511602001003", False)])
+def test_a_system_gets_no_hall_of_a_township_because_it_would_read_the_county(region, is_offered):
+    _, gateway = at("operator", add_client=WITH_SECRET)
+    set_city(halls=[{"code": "east", "region": region, "name": named("East")}])
+    url = "/operator/clients/new/system"
+    assert ('value="east"' in gateway.get(url, headers=PAGE).text) == is_offered
+    assert gateway.post(url, data={"name": "Permits", "hall": "east"}, headers=PAGE).is_success == is_offered
 
 
 @pytest.mark.parametrize("url", ["/operator/clients/new/website", f"{HERE}/rotate", f"{HERE}/replace"])
