@@ -119,7 +119,7 @@ def _warn_of_successor(
     if approval.item.online_forms:
         # a blank repeats the service's questions, but its 姓名 is often that of a contact
         unused = list_unused(tx, approval.item, licence, answers)
-        yield from (f"{UNUSED_ANSWER}:{name}" for name in unused if marks[name] not in _OF_HOLDER)
+        yield from (f"{UNUSED_ANSWER}:{name}" for name in unused if marks.get(name) not in _OF_HOLDER)
     if approval.effect == "renews":
         yield from _warn_of_time(tx, licence, case)
         yield from _warn_of_gap(tx, licence, period.first)
