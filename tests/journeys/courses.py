@@ -77,7 +77,7 @@ def _visit(journey: Journey) -> None:
 
 
 def _approve_on_page(journey: Journey) -> None:
-    """One press approves, unless the applicant is in doubt. API clients are not asked to confirm."""
+    """One press approves, unless the applicant is in doubt. API clients are not asked to confirm that."""
     staff = journey.city.staff_api
     url = f"/cases/{journey.number}"
     press = {"action": "approve", "_version": staff.read(url)["sequence"]}
@@ -92,7 +92,11 @@ def _approve_on_page(journey: Journey) -> None:
         # nobody has signed the corrected answers
         is_warned = translate("approval-warning.form-missing") in page.text
         journey.record("print.unsigned", is_warned and not is_approved, page)
-    elif journey.doubt:
+        reason = {"confirmed_reason": "已核实。"} if journey.doubt == "deregistered" else {}
+        journey.city.desk.submit(page.form("/actions"), reason).require_ok()
+        _require_status(journey, "closed")
+        return
+    if journey.doubt:
         journey.record("identity.confirmation", not is_approved, f"one press approves, although {journey.doubt}")
     elif not is_approved:
         raise DeadEnd(f"one press does not approve: {page}")
