@@ -100,7 +100,7 @@ class CurrentCity:
         return self._halls.get(code or "")
 
     def region_name(self, code: str | None) -> Text | None:
-        if found := RegionCode(code or "").find_in(self._regions):
+        if found := self.region(code):
             return found["name"]
         return self.unlisted_cities.get(code) if code and code.endswith("00") else None
 
