@@ -13,7 +13,7 @@ import click
 from sqlalchemy import select
 
 from cli.common.dates import end_of_day
-from cli.common.directory_warnings import warn_of_unlisted
+from cli.common.directory_warnings import warn_of_township, warn_of_unlisted
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import identity_database, operator_settings
 from cli.common.suggestions import Choice, suggesting
@@ -122,6 +122,7 @@ def add(
     with suggesting(lambda: SCOPES, *new.scopes), identity_database().transaction() as session:
         commands.add_client(session, new)
         note_change(session, "client", client_id, "added")
+    warn_of_township(new.department, new.hall)
     click.echo(json.dumps(_printable(new, secret), ensure_ascii=False, indent=2))
 
 
@@ -198,6 +199,7 @@ def grant(client_id: str, scope: str, hall: str | None) -> None:
     ):
         granted = commands.grant_to_client(session, client_id, scope.split(), hall)
         note_change(session, "client", client_id, f"granted {scope}{f' at {hall}' if hall else ''}")
+    warn_of_township(granted.department, granted.hall)
     click.echo(f"{client_id} may have {' '.join(granted.scopes)}")
 
 

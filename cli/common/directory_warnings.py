@@ -1,5 +1,5 @@
-"""Warns when a command names a department, hall or region that the city's directory does not have. Scripts rely on
-these commands, so they go on, also if the directory cannot be read."""
+"""Warns when a command names a department, hall or region that the city's directory does not have, or a hall that
+limits less than it seems to. Scripts rely on these commands, so they go on, also if the directory cannot be read."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import Any
 import click
 
 from onehall.contracts.fuzzy_lookup import Spellings
+from onehall.contracts.region_code import RegionCode
 from onehall.contracts.regions import is_within
 
 log = logging.getLogger(__name__)
@@ -23,8 +24,19 @@ def warn_of_unlisted(departments: Codes = (), halls: Codes = (), owners: Codes =
     named = [
         sorted({code for code in codes if code and code != "*"}) for codes in (departments, halls, owners, regions)
     ]
+    if any(named):
+        _print(_warnings(*named))
+
+
+def warn_of_township(department: str | None, hall: str | None) -> None:
+    """Print a warning if a department's client has the hall of a township, because clients work by county."""
+    if department and hall:
+        _print(_check_township(hall))
+
+
+def _print(pending: Iterator[str]) -> None:
     try:
-        warnings = list(_warnings(*named)) if any(named) else []
+        warnings = list(pending)
     except (Exception, SystemExit) as error:  # these commands need no `cases`, whose missing setting would exit
         log.debug("the directory cannot be read: %s", type(error).__name__)
         return
@@ -52,6 +64,15 @@ def _warnings(
     for code in regions:
         if not any(is_within(entry["code"], code) for entry in city["directory"]["regions"]):
             yield f"the city's directory has no region within {code}. Add it at /operator/city."
+
+
+def _check_township(code: str) -> Iterator[str]:
+    from cli.common import city_context  # as in `_warnings`
+
+    for hall in city_context.current_city()["directory"]["halls"]:
+        region = RegionCode(hall["region"])
+        if hall["code"] == code and region.township:
+            yield f"the hall {code} is in a township, but this client has access to the whole county {region.county}"
 
 
 def _check(kind: str, code: str, known: Spellings[Any], accepted: Sequence[str]) -> Iterator[str]:
