@@ -222,6 +222,22 @@ def test_a_department_that_sits_only_in_another_township_gets_what_is_handed_on_
     assert "answer" in city.call(officer, messages.get_message, complaint)["actions"]
 
 
+def test_a_department_in_several_other_townships_reads_in_each_and_no_other_department_does(city):
+    seats = (NEIGHBOUR, f"{COUNTY}203")
+    city.add_hall(TOWNSHIP, city.former)
+    for seat in seats:
+        city.add_hall(seat, city.successor)
+    complaint = city.complain(Case(city.database, department=city.former, region=TOWNSHIP))
+    own = city.officer(city.former, region=COUNTY, township=TOWNSHIP)
+    city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", {"to": {"department": city.successor}})
+    for seat in seats:
+        officer, other = (city.officer(code, region=COUNTY, township=seat) for code in (city.successor, city.former))
+        assert "answer" in city.call(officer, messages.get_message, complaint)["actions"]
+        assert city.listed(other, messages.list_department_messages, None) == []
+        with pytest.raises(NotPermitted):
+            city.call(other, messages.get_message, complaint)
+
+
 @pytest.mark.parametrize("has_lists", [True, False])
 @pytest.mark.parametrize(
     ("regions", "for_neighbour"),
