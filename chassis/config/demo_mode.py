@@ -17,6 +17,14 @@ ON: Final = ("on", "true", "yes", "1")
 OFF: Final = ("off", "false", "no", "0")
 PASSWORD: Final = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
 CLIENT_SECRET: Final = "onehall-demo-secret"  # noqa: S105 (likewise)
+SMS_ACCOUNT: Final = "onehall-local"
+"""The account at the fake provider of text messages."""
+ACCOUNT_PHONES: Final = tuple(f"+861990000{serial:04}" for serial in range(100))
+_LOGIN_PHONES: Final = ("+8613900001001", "+8613900001002")
+_EXAMPLE_PHONES: Final = ("+8613800000000", "+8613800138000", "+8613912340987")
+PHONES: Final = (*ACCOUNT_PHONES, *_LOGIN_PHONES, *_EXAMPLE_PHONES)
+"""The made-up numbers of the accounts, of the people at the fake 浙里办, and of the forms' examples, which sample cases
+have. Strangers may own them, so only the fake provider sends to them."""
 
 
 def is_demo(environment: Mapping[str, str] | None = None) -> bool:

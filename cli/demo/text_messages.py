@@ -1,4 +1,4 @@
-"""The text messages of `citizen` on the tour. The number is made up, so only the fake provider may send them."""
+"""The text messages of `citizen` on the tour. The number is made up, so with a real provider they would all fail."""
 
 from __future__ import annotations
 

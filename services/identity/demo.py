@@ -67,8 +67,7 @@ PARTICULARS = {
     account.username: Particulars(
         # the number has a valid check digit, but its day of birth is so long ago that it belongs to no living person
         id_number=with_check_digit(f"11010118900101{serial:03}"),
-        # the number looks like a Chinese one. Local platforms send no real messages
-        phone=f"+861990000{serial:04}",
+        phone=demo_mode.ACCOUNT_PHONES[serial],
         email=f"{account.username}@example.org",
     )
     for serial, account in enumerate(ACCOUNTS, start=1)

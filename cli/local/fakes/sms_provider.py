@@ -22,10 +22,11 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
+from chassis.config import demo_mode
 from services.notify.channels.tencent_signature import authorization
 
-SECRET_ID = "onehall-local"  # noqa: S105 (known to all, and good here only)
-SECRET_KEY = "onehall-demo-sms"  # noqa: S105
+SECRET_ID = demo_mode.SMS_ACCOUNT
+SECRET_KEY = "onehall-demo-sms"  # noqa: S105 (known to all, and good here only)
 APP_ID = "1400000000"
 SIGN_NAME = "一网通办"
 TEMPLATES = {

@@ -28,7 +28,13 @@ from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Not
 from services.notify.sender.cross_post_content import Bulletins
 from services.notify.sender.digest_rendering import Digests
 from services.notify.sender.night_hours import Night
-from services.notify.sender.provider_factory import fallbacks, list_daily_limits, open_channels, warn_of_missing_sms
+from services.notify.sender.provider_factory import (
+    fallbacks,
+    list_daily_limits,
+    list_demo_numbers,
+    open_channels,
+    warn_of_missing_sms,
+)
 from services.notify.sender.quiet_hours import STAFF
 from services.notify.sender.receipt_listener import ReceiptListener
 from services.notify.sender.settings import SenderSettings
@@ -70,6 +76,7 @@ async def run(database: Database, configuration: SenderSettings) -> None:
         lease_seconds=configuration.mail_lease_seconds,
         fallbacks=fallbacks(channels),
         daily_limits=list_daily_limits(configuration),
+        demo_numbers=list_demo_numbers(configuration),
         mark_unreachable=directory.mark_unreachable,
     )
     if configuration.imap_host:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 import httpx2
 
+from chassis.config import demo_mode
 from chassis.net.ca_bundle import authorities, authorities_for
 from chassis.net.proxy_transport import AsyncProxied
 from services.notify.channels.aliyun import Aliyun
@@ -91,6 +92,14 @@ def list_daily_limits(settings: SenderSettings) -> dict[str, DailyLimit]:
         Tencent.name: DailyLimit(settings.sms_a_day, settings.sms_a_day_per_number),
         Aliyun.name: DailyLimit(settings.aliyun_a_day),
     }
+
+
+def list_demo_numbers(settings: SenderSettings) -> dict[str, Sequence[str]]:
+    """Return the made-up numbers that each real provider of text messages must not get."""
+    if not settings.is_demo:
+        return {}
+    fake = Tencent.name if settings.sms_secret_id == demo_mode.SMS_ACCOUNT else None
+    return {name: demo_mode.PHONES for name in settings.sms_order if name != fake}
 
 
 def warn_of_missing_sms(settings: SenderSettings) -> None:

@@ -59,12 +59,18 @@ class SendResult:
 
 class Route:
     """Gives each message to a provider. `channels` has the providers of each channel, the preferred one first. The
-    sender keeps `states` up to date."""
+    sender keeps `states` up to date. `demo_numbers` has, by provider, the numbers that it must not get."""
 
-    def __init__(self, channels: Mapping[str, Sequence[Provider]], daily_limits: DailyLimits) -> None:
+    def __init__(
+        self,
+        channels: Mapping[str, Sequence[Provider]],
+        daily_limits: DailyLimits,
+        demo_numbers: Mapping[str, Sequence[str]],
+    ) -> None:
         everyone = [provider for each in channels.values() for provider in each]
         self._channels = channels
         self._daily_limits = daily_limits
+        self._demo_numbers = demo_numbers
         self.states = {provider.name: ProviderState() for provider in everyone}
         # codes have slots of their own, so that they do not wait for other messages
         self._slots = {
@@ -84,6 +90,9 @@ class Route:
         unavailable: dict[str, float] = {}
         errors: list[NotSent] = []
         for provider in self._channels[channel]:
+            if message.address in self._demo_numbers.get(provider.name, ()):
+                errors.append(Refused("DemoNumber"))
+                continue
             async with self._slots[provider.name, is_urgent]:
                 if time.monotonic() > start_by:
                     return SendResult(unavailable=unavailable)

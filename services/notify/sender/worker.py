@@ -136,6 +136,7 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
         lease_seconds: int,
         fallbacks: Sequence[str] = (),
         daily_limits: Mapping[str, DailyLimit] | None = None,
+        demo_numbers: Mapping[str, Sequence[str]] | None = None,
         mark_unreachable: Callable[[Mapping[str, datetime]], None] = lambda accounts: None,
         turn_seconds: float = TURN_SECONDS,
         seconds_each: float = SECONDS_EACH,
@@ -156,7 +157,7 @@ class DeliverySender(DeliveryWorker[Claim, Attempt]):
         taken a mail for somebody else, because only this shows that the address was the cause."""
         limits = {provider.name: provider.per_minute for each in channels.values() for provider in each}
         self._providers = CircuitBreaker(limits | {API: None})
-        self._route = Route(channels, DailyLimits(database, daily_limits or {}))
+        self._route = Route(channels, DailyLimits(database, daily_limits or {}), demo_numbers or {})
         self._words = [DeliveryType(kind, channel).stored_value for kind in contents for channel in channels]
         for word in self._words:
             metrics.deliveries.labels(word, FAILED)

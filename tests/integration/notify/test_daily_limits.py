@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from chassis.domain.working_days import LOCAL
 from chassis.util import clock
+from services.identity.demo import PARTICULARS
 from services.notify import store
 from services.notify.channels.base import Message, Refused, Unavailable
 from services.notify.rendering import CODE, Text
@@ -49,9 +50,11 @@ class Texts:
 
 
 class Post(Office):
-    def start(self, limit, *providers):
+    def start(self, limit, *providers, **options):
         contents = {"": Texts(Notifications), CODE: Texts(Codes)}
-        self.replicas = [self.sender({"sms": providers}, contents, daily_limits={"first": limit}) for _ in range(2)]
+        self.replicas = [
+            self.sender({"sms": providers}, contents, daily_limits={"first": limit}, **options) for _ in range(2)
+        ]
 
     def add(self, event, count, recipient=None, **columns):
         channel = "code-sms" if event == CODE else "sms"
@@ -100,6 +103,18 @@ def test_held_messages_go_on_the_next_day_and_are_not_late(post):
     post.make_due()
     post.send(*post.replicas)
     assert len(provider.sent) == 8
+
+
+def test_a_made_up_number_gets_nothing_from_a_real_provider_and_uses_none_of_its_limit(post):
+    real, fake = Recorder("first"), Recorder("second")
+    phone = PARTICULARS["citizen"].phone
+    for providers in ([real], [real, fake]):
+        post.start(DailyLimit(total=4), *providers, demo_numbers={"first": [phone]})
+        post.add("case.approved", 1, phone)
+        post.add(CODE, 1, phone)
+    post.add("offer.made", 2)
+    assert (real.sent, fake.sent) == (["offer.made"] * 2, ["case.approved", CODE])
+    assert post.list_waiting() == []
 
 
 def test_next_provider_takes_what_is_over_the_limit(post):

@@ -1,12 +1,17 @@
 """Every wrong setting ends in one line that names it, and no process starts with one."""
 
+import re
+from importlib.resources import files
+
 import pytest
 
 from chassis.config.settings import database_url, load
+from cli.local.fakes import sms_provider, zheliban
 from gateway.settings import GatewaySettings
 from services.cases.settings import CasesSettings
+from services.identity.demo import PARTICULARS
 from services.notify.channels.approved_sms_templates import by_language
-from services.notify.sender.provider_factory import open_channels
+from services.notify.sender.provider_factory import list_demo_numbers, open_channels
 from services.notify.sender.settings import SenderSettings
 from services.rating.settings import RatingSettings
 
@@ -121,6 +126,27 @@ def test_providers_of_text_messages_have_an_order(given, named, order):
     settings = load(SenderSettings)
     assert settings.sms_order == order
     assert [provider.name for provider in open_channels(settings, print, print)["sms"]] == order
+
+
+@pytest.mark.parametrize(
+    ("changes", "real"),
+    [
+        ({}, []),
+        ({"ONEHALL_SMS_SECRET_ID": "id"}, ["tencent"]),
+        ({"ONEHALL_SMPP_HOST": "smsc", "ONEHALL_ALIYUN_KEY_ID": "id"}, ["aliyun", "smpp"]),
+        ({"ONEHALL_SMS_SECRET_ID": "id", "ONEHALL_DEMO": "off"}, []),
+    ],
+)
+def test_the_demo_keeps_its_numbers_from_real_providers(given, changes, real):
+    given(NOTIFY | sms_provider.SETTINGS | changes)
+    numbers = list_demo_numbers(load(SenderSettings))
+    assert list(numbers) == real
+    texts = [path.read_text() for path in files("services.cases.catalogue").rglob("*.yaml")]
+    texts += [person["phone"] for person in zheliban.demo_people().values()]
+    made_up = {f"+86{number}" for number in re.findall(r"\b1[3-9][0-9]{9}\b", " ".join(texts))}
+    made_up |= {person.phone for person in PARTICULARS.values()}
+    for name in real:
+        assert made_up <= set(numbers[name])
 
 
 def test_without_an_account_there_is_no_provider_of_text_messages(given):
