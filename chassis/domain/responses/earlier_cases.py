@@ -36,4 +36,4 @@ class EarlierCases(TypedDict):
     more: int
     """How many are left out."""
     is_complete: bool
-    """False while older cases are being indexed."""
+    """False while older cases are being indexed, or if only an upload says whom a payment is for."""

@@ -40,6 +40,7 @@ from onehall.contracts.approval_warnings import (
     STATED_COMPANY,
     UNKNOWN_LIMIT,
     UNKNOWN_VALUE,
+    UNREAD_FORM,
     UNVERIFIED,
 )
 from onehall.contracts.errors import InvalidInput
@@ -59,6 +60,7 @@ _TEXTS: Final = {
     NOT_PASSED: "approval-warning.not-passed",
     PERIOD_OVER: "approval-warning.period-over",
     FORM_MISSING: "approval-warning.form-missing",
+    UNREAD_FORM: "approval-warning.unread-form",
     NEGATIVE: "approval-warning.negative",
     DEREGISTERED: "approval-warning.deregistered",
     STATED_COMPANY: "approval-warning.stated-company",
@@ -78,7 +80,7 @@ _OF_HISTORY: Final = (GRANTED_BEFORE, REVOKED_BEFORE, EARLIER_CASE, HISTORY_UNKN
 _OF_HOLDER: Final = (MEMBER_AS_HOLDER, NO_HOLDER, *licence_warnings.ABOUT_THE_CASE)
 _ABOUT_THE_CASE: Final = frozenset(
     (*_IDENTITY_TITLES, *_OF_HISTORY, *_OF_HOLDER, *NEED_REASON, UNKNOWN_VALUE, LISTED_NAME, NOT_LISTED, REPEAT)
-) | {FORM_MISSING}
+) | {FORM_MISSING, UNREAD_FORM}
 """The warnings that do not depend on what the officer enters."""
 
 

@@ -25,6 +25,7 @@ from onehall.contracts.approval_warnings import (
     STATED_COMPANY,
     UNKNOWN_LIMIT,
     UNKNOWN_VALUE,
+    UNREAD_FORM,
     UNVERIFIED,
 )
 from onehall.contracts.doubts.numbers import find_negative
@@ -49,7 +50,7 @@ from services.cases.documents.applicant_identity.beneficiary import has_benefici
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
-from services.cases.documents.requirements.confirming import lacks_corrected_form, lacks_form
+from services.cases.documents.requirements.confirming import has_unread_form, lacks_corrected_form, lacks_form
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.warnings import list_licence_warnings
@@ -89,8 +90,7 @@ def require_confirmed(
         warnings.append(approval.holder_warning)
     if not_passed:
         warnings.insert(0, NOT_PASSED)
-    if lacks_form(tx, item, change.case):
-        warnings.append(FORM_MISSING)
+    warnings += _form_warnings(tx, item, change.case)
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
@@ -153,6 +153,13 @@ def _names_other_person(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     differing = load_differing(tx.session, case.joint or case.number, case.item)
     questions = filter(None, map(item.form.question, differing))
     return any(question.schema.get(MARK) == ID_NUMBER or question.kind == "id-number" for question in questions)
+
+
+def _form_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterator[str]:
+    if lacks_form(tx, item, case):
+        yield FORM_MISSING
+    elif has_unread_form(tx, item, case):
+        yield UNREAD_FORM
 
 
 def _company_warnings(tx: Transaction, case: Case) -> Iterator[str]:

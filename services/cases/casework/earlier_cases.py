@@ -24,10 +24,8 @@ from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import describe_office
 from services.cases.core.holdings.domain import Holding, Holdings
 from services.cases.core.holdings.queries import find_holder, load_for_case, lock_holder
-from services.cases.core.holdings.questions import list_other_questions
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.transaction import Transaction
-from services.cases.rules import online_forms
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
@@ -69,19 +67,7 @@ def list_warnings(tx: Transaction, item: ServiceItem, case: Case, others: Collec
         # an employer's newer case for somebody else must not hide the one for this employee
         latest.setdefault((found.finding, kind, found.holding.is_by_id_number), f"{kind}:{other.number}")
     warnings = list(latest.values())
-    is_known = earlier.is_complete and not _hides_person(tx, item, case, answers)
-    return warnings if is_known else [HISTORY_UNKNOWN, *warnings]
-
-
-def _hides_person(tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> bool:
-    """Return whether only an uploaded blank has the number of somebody for whom a relative may have been paid."""
-    if not item.online_forms or not find_scope(tx.catalogue, case.item).pays:
-        return False
-    omissible = (
-        online_forms.list_questions(item.form) if case.joint else online_forms.list_omissible(item.form, answers)
-    )
-    uploaded = {name for asked in item.form.documents_for(answers) for name in asked.document.questions} & omissible
-    return any(name in uploaded and name not in answers for name in list_other_questions(item))
+    return warnings if earlier.is_complete else [HISTORY_UNKNOWN, *warnings]
 
 
 def _needs_check(tx: Transaction, case: Case) -> bool:

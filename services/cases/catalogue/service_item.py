@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -243,6 +243,14 @@ class ServiceItem:
             return []
         needed = {each["pointer"] for each in validation.errors_in(form, self.validator) if each["rule"] == "required"}
         return [name for name in stated if f"/form/{validation.escaped(name)}" in needed]
+
+    def list_unread(self, form: Mapping[str, Any], confirmed: Collection[str] = ()) -> list[str]:
+        """Return the questions, also optional ones, that an approval would use if it could read the uploaded blank."""
+        unread = online_forms.list_unread(self.form, form, confirmed)
+        # any answer may replace what the chosen licence states
+        if unread and not (self.result and self.result.effect_for(form) == "replaces"):
+            unread &= list_approval_inputs(self.description)
+        return sorted(name for name in unread if not self.form.questions[name].computed)
 
     @cached_property
     def _perhaps_required(self) -> frozenset[str]:

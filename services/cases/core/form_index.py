@@ -70,7 +70,7 @@ _LOCK: Final = text(
     "SELECT pg_advisory_xact_lock(hashtextextended(name, 0)) FROM unnest(CAST(:names AS text[])) AS name"
 )
 _HOLD: Final = text("SELECT number FROM cases WHERE number = ANY (:numbers) FOR SHARE SKIP LOCKED")
-_FORMS: Final = text("SELECT number, item_version, applicant, form FROM cases WHERE number = ANY (:numbers)")
+_FORMS: Final = text("SELECT number, item_version, applicant, form, joint FROM cases WHERE number = ANY (:numbers)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +78,7 @@ class FiledForm:
     item_version: int
     applicant: str
     answers: Mapping[str, Any]
+    joint: str | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,4 +186,4 @@ def lock_names(session: Session, names: Collection[str]) -> None:
 
 def _load_forms(session: Session, numbers: Collection[str]) -> dict[str, FiledForm]:
     rows = session.execute(_FORMS, {"numbers": list(numbers)})
-    return {row.number: FiledForm(row.item_version, row.applicant, row.form) for row in rows}
+    return {row.number: FiledForm(row.item_version, row.applicant, row.form, row.joint) for row in rows}

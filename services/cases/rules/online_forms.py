@@ -64,6 +64,22 @@ def list_omissible(form: Form, answers: object, confirmed: Collection[str] = ())
     return names
 
 
+def list_unread(
+    form: Form, answers: Mapping[str, Any], confirmed: Collection[str] = (), *, is_in_bundle: bool = False
+) -> set[str]:
+    """Return the questions whose answers, if there are any, only an uploaded blank has."""
+    omissible = list_questions(form) if is_in_bundle else list_omissible(form, dict(answers), confirmed)
+    omitted = omissible.difference(answers)
+    if not omitted:
+        return set()
+    omitted &= {name for asked in form.documents_for(answers) for name in asked.document.questions}
+    unread: set[str] = set()
+    for answer in form.walk(answers):
+        if answer.key in omitted and (answer.is_asked or unread.intersection(answer.question.asked_if.names)):
+            unread.add(answer.key)
+    return unread
+
+
 def keep_unknown_answers(form: Form, filed: Mapping[str, Any], sent: dict[str, Any]) -> dict[str, Any]:
     """A client that does not know a form's questions must not erase their answers with its correction."""
     kept = {name: filed[name] for name in list_omissible(form, sent) if name in filed and name not in sent}

@@ -24,7 +24,7 @@ def index_answers(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> No
     if tx.catalogue.counts_once(case.item):
         # the published version says which answers count only once, even if the case was filed with an older one
         rule = _make_rule(tx.catalogue.get(case.item))
-        form = FiledForm(case.item_version, case.applicant, answers)
+        form = FiledForm(case.item_version, case.applicant, answers, case.joint)
         _INDEX.save(tx.session, tx.ciphers.answers, rule, case.number, form)
 
 

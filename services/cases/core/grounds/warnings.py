@@ -19,6 +19,7 @@ PRINTED: Final = frozenset(
         warnings.UNKNOWN_LIMIT,
         warnings.PERIOD_OVER,
         warnings.FORM_MISSING,
+        warnings.UNREAD_FORM,
         warnings.NEGATIVE,
         warnings.SHORTENS_LICENCE,
         warnings.EXTENDS_LICENCE,

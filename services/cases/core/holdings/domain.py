@@ -21,6 +21,10 @@ class Holder:
     id_numbers: tuple[str, ...] = ()
     credit_codes: tuple[str, ...] = ()
     accounts: tuple[str, ...] = ()
+    names_others: bool = False
+    """A payment is claimed for somebody else, whom an earlier case may name only on an uploaded blank."""
+    hides_person: bool = False
+    """Such a person's number is missing here, because only an uploaded blank has it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +59,7 @@ class Holdings:
 
     cases: tuple[Holding, ...]
     is_complete: bool
-    """False while older cases are being indexed. More may exist then, so nothing shows that there is none."""
+    """False while older cases are being indexed, or if only an upload has a number. More may exist then."""
 
     @property
     def grants(self) -> list[Holding]:
@@ -99,6 +103,11 @@ def make_person_text(number: str) -> str:
 def make_member_text(number: str) -> str:
     """The applicant's number in a company's form is hashed apart, because it counts only if it `names_employee`."""
     return f"holder\0member\0{number}"
+
+
+def make_unread_text(item: str) -> str:
+    """This stands for any number that only an uploaded blank of this item has."""
+    return f"holder\0unread\0{item}"
 
 
 def make_company_text(credit_code: str) -> str:

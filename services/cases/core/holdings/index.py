@@ -20,10 +20,11 @@ from services.cases.core.holdings.questions import list_company_questions, list_
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.parties.stated_company import find_code
 from services.cases.core.transaction import Transaction
+from services.cases.rules import online_forms
 from services.cases.rules.workflow.case import Case
 
 _INDEX: Final = FormIndex("case_holders")
-_TEXT_VERSION: Final = 1
+_TEXT_VERSION: Final = 2
 """Raise it whenever the same form gives other texts: older cases are then read again."""
 
 
@@ -46,10 +47,22 @@ def read_numbers(catalogue: Catalogue, filed: ServiceItem, answers: Mapping[str,
     return FormNumbers(domain.list_numbers(own, answers), domain.list_numbers(others, answers), code)
 
 
+def hides_person(catalogue: Catalogue, filed: ServiceItem, answers: Mapping[str, Any], joint: str | None) -> bool:
+    """Return whether only an uploaded blank has the number of somebody for whom a relative can be paid, too."""
+    if not find_scope(catalogue, filed.code).pays:
+        return False
+    # before a blank had questions, everybody uploaded it
+    item = filed if list_other_questions(filed) else catalogue.get(filed.code)
+    if not item.online_forms:
+        return False
+    unread = online_forms.list_unread(item.form, answers, is_in_bundle=joint is not None)
+    return not unread.isdisjoint(list_other_questions(item))
+
+
 def index_holder(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> None:
     """Index a new or corrected case. This costs nothing if its service neither pays nor licenses."""
     if find_scope(tx.catalogue, case.item).is_indexed:
-        form = FiledForm(case.item_version, case.applicant, answers)
+        form = FiledForm(case.item_version, case.applicant, answers, case.joint)
         _INDEX.save(tx.session, tx.ciphers.answers, _make_rule(tx.catalogue, case.item), case.number, form)
 
 
@@ -78,10 +91,13 @@ def _make_rule(catalogue: Catalogue, code: str) -> Rule:
 
 
 def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledForm) -> list[str]:
-    numbers = read_numbers(catalogue, VERSIONS.get(session, catalogue, code, form.item_version), form.answers)
+    filed = VERSIONS.get(session, catalogue, code, form.item_version)
+    numbers = read_numbers(catalogue, filed, form.answers)
     make_own_text = domain.make_member_text if is_company(form.applicant) else domain.make_person_text
     texts = [*map(make_own_text, numbers.own), *map(domain.make_person_text, numbers.others)]
     if numbers.credit_code:
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
+    if hides_person(catalogue, filed, form.answers, form.joint):
+        texts.append(domain.make_unread_text(code))
     return texts

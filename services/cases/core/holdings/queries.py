@@ -40,7 +40,13 @@ def find_holder(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> Hold
     elif tx.account and tx.actor.subject == case.applicant:
         # an earlier form may have another of the applicant's documents, which only their own calls bring along
         own = list(dict.fromkeys([*own, *(number for _, number in tx.account.get("documents", ()))]))
-    return Holder((*own, *numbers.others), tuple(dict.fromkeys(filter(None, codes))), accounts)
+    return Holder(
+        id_numbers=(*own, *numbers.others),
+        credit_codes=tuple(dict.fromkeys(filter(None, codes))),
+        accounts=accounts,
+        names_others=bool(numbers.others),
+        hides_person=index.hides_person(tx.catalogue, item, answers, case.joint),
+    )
 
 
 def lock_holder(tx: Transaction, holder: Holder) -> None:
@@ -61,15 +67,20 @@ def load_holdings(tx: Transaction, item: str, holders: Sequence[Holder], *, prob
     scope = find_scope(tx.catalogue, item)
     rules = index.make_rules(tx.catalogue, scope.codes)
     keys = [_Keys(tx, holder) for holder in holders]
+    unread = []
+    if any(holder.names_others for holder in holders):
+        unread = [hashed for code in scope.codes for hashed in tx.ciphers.answers.hashes(domain.make_unread_text(code))]
     found = store.find(
         tx.session,
         scope.codes,
         hashes={hashed for own in keys for hashed in (*own.of_person, *own.of_member, *own.of_company)},
         accounts={account for holder in holders for account in holder.accounts},
         credit_codes={code for holder in holders for code in holder.credit_codes},
+        unread=unread,
         probe=form_index.bind_probe(tx.ciphers.answers, rules, probes_open=probes_open),
     )
-    is_complete = bool(scope.items) and not found.is_behind
+    is_unread = found.has_unread_grant or any(holder.hides_person for holder in holders)
+    is_complete = bool(scope.items) and not found.is_behind and not is_unread
     by_key = defaultdict(list)
     for row in found.rows:
         if row.is_open or row.granted_at or row.was_refused:

@@ -21,6 +21,10 @@ WAS_REFUSED: Final = """(
 )"""
 """A condition in SQL. Giving a case up after a request for a correction counts, because it forestalls a refusal."""
 
+_GRANTED_AT: Final = """coalesce(
+    (SELECT max(at) FROM case_history h WHERE h.number = cases.number AND event = 'case.approved'),
+    CASE WHEN decision = 'approved' THEN updated_at END
+)"""
 _DIFFERING: Final = "SELECT fields FROM account_differences d WHERE d.number = {number} AND d.item = {item}"
 # `OFFSET 0` makes each key one lookup in an index, however many keys there are and however many cases an item has
 _FIND: Final = Prepared(
@@ -38,20 +42,25 @@ _FIND: Final = Prepared(
             UNION ALL SELECT number FROM cases WHERE applicant = (SELECT account FROM companies WHERE credit_code = key)
             OFFSET 0
         ) AS of_company
+    ), unread AS MATERIALIZED (
+        SELECT number FROM unnest(CAST(:unread AS text[])) AS key, LATERAL (
+            SELECT number FROM case_holders WHERE hashes @> ARRAY[key] OFFSET 0
+        ) AS marked
     )
-    SELECT is_behind, key, number, item, item_version, applicant, status IN {OPEN} AS is_open,
+    SELECT is_behind, has_unread_grant, key, number, item, item_version, applicant, status IN {OPEN} AS is_open,
         {WAS_REFUSED} AS was_refused,
-        coalesce(
-            (SELECT max(at) FROM case_history h WHERE h.number = cases.number AND event = 'case.approved'),
-            CASE WHEN decision = 'approved' THEN updated_at END
-        ) AS granted_at,
+        {_GRANTED_AT} AS granted_at,
         EXISTS (
             SELECT FROM results r WHERE r.number = cases.number AND r.decision = 'approved' AND r.status = 'revoked'
                 AND end_reason NOT IN ('at-request', 'reopened') OFFSET 0
         ) AS was_revoked,
         (SELECT CAST(list AS text) FROM offers o WHERE o.number = cases.number) AS offer_list,
         ({_DIFFERING.format(number="coalesce(cases.joint, cases.number)", item="cases.item")}) AS differing
-    FROM (SELECT EXISTS ({IS_BEHIND.format(table="case_holders")}) AS is_behind) AS probe
+    FROM (
+        SELECT EXISTS ({IS_BEHIND.format(table="case_holders")}) AS is_behind, EXISTS (
+            SELECT FROM unread WHERE (SELECT {_GRANTED_AT} FROM cases WHERE number = unread.number) IS NOT NULL
+        ) AS has_unread_grant
+    ) AS probe
     LEFT JOIN (
         found JOIN LATERAL (SELECT * FROM cases WHERE number = found.number OFFSET 0) AS cases USING (number)
     ) ON item = ANY (CAST(:items AS text[]))
@@ -71,6 +80,8 @@ class Found(NamedTuple):
     rows: Sequence[Row[Any]]
     """A row for each case and each `key` that finds it: a hash, an account or a credit code."""
     is_behind: bool
+    has_unread_grant: bool
+    """A case with one of the `unread` hashes was granted."""
 
 
 def find(
@@ -80,12 +91,13 @@ def find(
     hashes: Collection[str],
     accounts: Collection[str],
     credit_codes: Collection[str],
+    unread: Collection[str],
     probe: Mapping[str, list[str]],
 ) -> Found:
     """One statement reads the index and probes it (`form_index.bind_probe`), so both see the same state."""
     values = {"items": list(items), "hashes": list(hashes), "accounts": list(accounts), "codes": list(credit_codes)}
-    rows = _FIND.execute(session, {**values, **probe}).all()
-    return Found([row for row in rows if row.number], rows[0].is_behind)
+    rows = _FIND.execute(session, {**values, **probe, "unread": list(unread)}).all()
+    return Found([row for row in rows if row.number], rows[0].is_behind, rows[0].has_unread_grant)
 
 
 def load_of_company(session: Session, case: Case) -> Row[Any]:

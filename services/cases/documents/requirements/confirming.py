@@ -82,6 +82,17 @@ def lacks_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     return not {form.code for form in item.online_forms}.isdisjoint(loaders.load_for_case(tx, case).due)
 
 
+def has_unread_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
+    """Return whether the result may lack what an uploaded blank says. Without a required answer, none is issued."""
+    if not item.online_forms:
+        return False
+    answers = cases.load_form(tx.session, case.number)
+    if not item.list_unread(answers) or item.list_unanswered(answers):
+        return False
+    confirmed = [confirmation.document for confirmation in store.list_for_case(tx, case)]
+    return bool(item.list_unread(answers, confirmed))
+
+
 def lacks_corrected_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     """Return whether a correction is why a form is missing. One that never came may be at the office on paper."""
     if case.joint or not item.online_forms:

@@ -35,7 +35,9 @@ def load_requestable(tx: Transaction, case: Case) -> tuple[Missing, ...]:
 def list_requestable(item: ServiceItem, form: Mapping[str, Any], history: Sequence[Any]) -> tuple[Missing, ...]:
     """Answers that only an uploaded blank has can always be requested. Otherwise the case could only be refused."""
     named = requestable_again(history)
-    unanswered = item.list_unanswered(form) if item.online_forms and requests_in(history) else []
+    if not item.online_forms or not requests_in(history):
+        return named
+    unanswered = dict.fromkeys([*item.list_unanswered(form), *item.list_unread(form)])
     return (*named, *(Missing(field=name) for name in unanswered if all(name != thing.field for thing in named)))
 
 

@@ -30,6 +30,8 @@ class SigningDriver(FormDriver):
             make_item("company", SIGNED, audience="organisation"),
             make_item("stated", result={"fields": ["employer"]}),
             make_item("funeral", {"questions": ["dead"]}, name="丧葬补助", kind="benefit", asks={"死者": DEAD}),
+            make_item("burial", {"questions": ["dead"]}, name="安葬补助", kind="benefit", asks={"死者": DEAD}),
+            make_item("perhaps-stated", asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("anybody", audience="any"),
             make_item("if-fired", IF_FIRED | {"questions": []}, asks={"情况": CAUSE}),
             make_item("circular", IF_FIRED | {"questions": ["cause"]}, asks={"情况": CAUSE}),
@@ -152,6 +154,43 @@ def test_a_payment_warns_if_only_the_upload_says_whom_it_is_for(city):
     with pytest.raises(InvalidInput, match="history-unknown"):
         city.act(number, "accept_and_approve", confirmed=["unverified"])
     assert city.act(number, "accept_and_approve")["status"] == "closed"
+
+
+def test_earlier_payments_are_unknown_once_one_was_made_on_an_upload(city):
+    relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
+    first = city.file_uploaded("burial", relative, dead=None, id_number="110101189001010147")
+    second = city.file_confirmed("burial")
+
+    def is_checked(number):
+        return city.read_case(number, city.officer)["earlier_cases"]["is_complete"]
+
+    assert is_checked(second)
+    was_first_checked = is_checked(first)
+    city.act(first, "accept_and_approve")
+    with pytest.raises(InvalidInput, match="history-unknown"):
+        city.act(second, "accept_and_approve", confirmed=["unverified"])
+    assert (was_first_checked, is_checked(second)) == (False, False)
+    assert city.act(second, "accept_and_approve")["status"] == "closed"
+
+
+def test_an_approval_warns_of_an_optional_answer_that_only_the_upload_may_have(city):
+    portal = replace(city.citizen, client="portal")
+    number = city.file_uploaded("perhaps-stated", portal, **UNANSWERED)
+    city.request_answer(number)
+    city.correct(number, None, portal)
+    with pytest.raises(InvalidInput, match="unread-form"):
+        city.act(number, "accept_and_approve", confirmed=["unverified"])
+    assert [thing["field"] for thing in city.read_case(number, city.officer)["again"]] == ["full_name", "employer"]
+    assert city.act(number, "accept_and_approve")["status"] == "closed"
+
+
+def test_an_answer_that_is_empty_online_or_that_no_result_needs_is_no_warning(city):
+    for number in (
+        city.file_confirmed("perhaps-stated", **UNANSWERED),
+        city.file_uploaded("perhaps-stated", employer=None, reason="辞职"),
+        city.file_uploaded("online", replace(city.citizen, client="portal"), **UNANSWERED),
+    ):
+        assert city.act(number, "accept_and_approve", confirmed=["unverified"])["status"] == "closed"
 
 
 def test_the_page_corrects_a_case_whose_form_was_uploaded_on_the_blank(city):

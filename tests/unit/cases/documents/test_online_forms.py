@@ -10,6 +10,7 @@ from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.validation import item_rules, joint_items
 from services.cases.core.grounds.domain import Check
+from services.cases.core.holdings.index import hides_person
 from services.cases.documents.confirmations.record import find_capacity, make_check_code
 from services.cases.documents.requirements import checklist, ways
 from services.cases.filing.application_payload import Application
@@ -91,3 +92,21 @@ def test_an_approval_needs_the_answer_that_says_whether_there_is_a_last_day():
     item = make_item("permit", {"questions": list(asks)}, asks={"情况": asks}, result={"validity": {"until": "until"}})
     own = {name: answer for name, answer in item.description["example"].items() if name not in asks}
     assert [item.list_unanswered(own | answers) for answers in ({}, {"term": "long"})] == [["term"], []]
+
+
+DEAD = {"dead": {"title": "死者身份证号码", "kind": "id-number", "known": "somebody-else"}}
+
+
+def test_a_case_from_before_the_blank_had_questions_hides_whom_it_paid_for():
+    today = make_item("funeral", {"questions": ["dead"]}, kind="benefit", asks={"死者": DEAD})
+    before = make_item("funeral", kind="benefit", documents={FORM: "申领表"})
+    hidden = [hides_person(Catalogue([today]), item, item.description["example"], None) for item in (before, today)]
+    assert hidden == [True, False]
+
+
+@pytest.mark.parametrize(("on_blank", "answers", "is_hidden"), [(["cause"], {}, True), ([], {"cause": "ill"}, False)])
+def test_an_upload_hides_only_a_number_that_may_be_asked(on_blank, answers, is_hidden):
+    asks = {"cause": {"title": "类别", "choices": {"ill": "患病", "died": "死亡"}}}
+    asks["dead"] = DEAD["dead"] | {"if": {"cause": "died"}}
+    item = make_item("aid", {"questions": [*on_blank, "dead"]}, kind="benefit", asks={"情况": asks})
+    assert hides_person(Catalogue([item]), item, answers, None) == is_hidden
