@@ -15,6 +15,7 @@ from onehall.contracts.approval_warnings import (
     HOLDS_LICENCE,
     NO_CHANGE,
     OTHER_HOLDER,
+    PLACEHOLDER,
     RENEWAL_CHANGES,
     RENEWAL_EARLY,
     RENEWAL_EXPIRED,
@@ -41,7 +42,11 @@ _OTHERS: Final = {
     DEAD_APPLICANT: "licence.dead-applicant",
     CANCELLED_BEFORE: "licence.cancelled-before",
 }
-_WITH_FIELDS: Final = {RENEWAL_CHANGES: "licence.renewal-changes", UNUSED_ANSWER: "licence.unused-answer"}
+_WITH_FIELDS: Final = {
+    RENEWAL_CHANGES: "licence.renewal-changes",
+    UNUSED_ANSWER: "licence.unused-answer",
+    PLACEHOLDER: "licence.placeholder",
+}
 _WITHOUT_FIELD: Final = {"annex": "licence-detail.annex", "holder_name": "licence-detail.holder_name"}
 ABOUT_THE_CASE: Final = (HOLDS_LICENCE, CANCELLED_BEFORE, RENEWAL_EARLY, RENEWAL_EXPIRED, RENEWAL_UNDATED)
 """The warnings that do not depend on what the officer enters."""
@@ -70,7 +75,8 @@ async def describe_licence_warnings(page: Page, number: str, warnings: Sequence[
 async def _load_titles(page: Page, number: str) -> dict[str, dict[str, str]]:
     file = await page.call(cases.get_case_file, number)
     granted = file["item"].get("result", {}).get("granted", {}).get("properties", {})
-    titles = {name: field["x-title"] for name, field in granted.items()}
+    asked = file["item"].get("form", {}).get("properties", {})
+    titles = {name: field["x-title"] for name, field in (asked | granted).items()}
     if licence := file.get("licence"):
         titles |= {field["name"]: field["title"] for field in (*licence["fields"], *licence["changes"])}
     return titles

@@ -34,6 +34,11 @@ _NOTHING: Final = re.compile(
     "|none|null|nil|n/a|unknown|no name|test|testing|abc|asd(?:f[a-z]*)?|qwer[a-z]*|x{2,}|(.)\\1{3,}",
     re.IGNORECASE,
 )
+_UNCHANGED: Final = re.compile(
+    "(?:.*不[变變]|.{0,6}(?:[不未无無]|[没沒]有?)(?:需要?|[作做]|涉及|[发發]生)?(?:[变變][化更动動]?|[更修]?改[变變动動]?|[调調]整))"
+    "|不涉及|不[适適]用|照[旧舊]|相同|一致|[同略否]|(?:[同与與按见見]|[维維保]持)原[^0-9]{0,8}|unchanged|no changes?",
+    re.IGNORECASE,
+)
 _NOBODY: Final = re.compile(
     "本人|自己|我|我自己|父亲|父親|母亲|母親|爸爸|妈妈|媽媽|爷爷|爺爺|奶奶|老公|老婆|丈夫|妻子|儿子|兒子|女儿|女兒|孩子|宝宝|寶寶|小孩|婴儿|嬰兒"
     "|新生[儿兒]|父母|家长|家長|监护人|監護人"
@@ -77,6 +82,13 @@ def is_name(text: str) -> bool:
 def is_address(text: str) -> bool:
     """Whether a text may say where somebody lives."""
     return _has_content(text) and not _NOTHING.fullmatch(text.strip())
+
+
+def is_placeholder(text: str) -> bool:
+    """Whether a text may only say that there is no new value. A bare number is a value."""
+    plain = re.sub(r"^[\W_]+|[\W_]+$", "", unicodedata.normalize("NFKC", text))
+    spellings = (plain, "".join(plain.split()))
+    return not plain or any(any(map(pattern.fullmatch, spellings)) for pattern in (_AS_ABOVE, _NOTHING, _UNCHANGED))
 
 
 def _has_content(text: str) -> bool:

@@ -6,7 +6,7 @@ import pytest
 
 from onehall.contracts import typed
 from onehall.contracts.doubts import find_doubts
-from onehall.contracts.doubts.words import is_name
+from onehall.contracts.doubts.words import is_name, is_placeholder
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.validation import FORMATS
@@ -206,6 +206,24 @@ def test_digits_are_an_answer_where_a_number_is_asked_for() -> None:
 def test_a_room_number_needs_no_words(title, answer, rules):
     form = {"properties": {"room": {"type": "string", "x-title": {"zh-Hans": title}}}}
     assert [each.rule for each in find_doubts({"form": form}, {"room": answer})] == rules
+
+
+def test_words_that_stand_for_no_new_value_are_placeholders():
+    placeholders = [
+        "不变",
+        "（不 变）",
+        "无变化。",
+        "未變更",
+        "地址保持不变",
+        "同上",
+        "与原证一致",
+        "／",
+        "——",
+        "无",
+        "N/A",
+    ]
+    values = ["302", "无锡市北街5号", "同仁堂", "变压器修理", "不锈钢制品", "原州区"]
+    assert list(filter(is_placeholder, placeholders + values)) == placeholders
 
 
 def test_a_unionpay_number_with_a_wrong_check_digit_is_only_doubted():

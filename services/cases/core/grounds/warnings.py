@@ -32,6 +32,7 @@ PRINTED: Final = frozenset(
         warnings.RENEWAL_CHANGES,
         warnings.NO_CHANGE,
         warnings.UNUSED_ANSWER,
+        warnings.PLACEHOLDER,
         warnings.LATE_RENEWAL,
         warnings.DEEMED_RENEWED,
         warnings.NOT_PASSED,

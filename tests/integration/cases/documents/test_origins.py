@@ -372,6 +372,24 @@ def test_a_new_value_that_the_licence_would_not_state_is_a_warning(holder, code,
         holder.act(number, "accept_and_approve", confirmed=["unverified", "no-change"])
 
 
+@pytest.mark.parametrize("is_on_paper", [False, True])
+@pytest.mark.parametrize(
+    ("answers", "field"),
+    [({"place": "不变"}, "place"), ({"partner": "/"}, "partner"), ({"carts": [{"plate": "同上"}]}, "annex")],
+)
+def test_a_placeholder_that_a_changed_licence_would_state_is_a_warning(holder, is_on_paper, answers, field):
+    number = holder.apply("stall-change", held_licence="paper" if is_on_paper else holder.issue(), **answers)
+    granted = {"valid_until": "2036-03-02"} if is_on_paper else {}
+    with pytest.raises(InvalidInput, match=f"placeholder:{field}"):
+        holder.act(number, "accept_and_approve", confirmed=["unverified"], granted=granted)
+
+
+def test_a_placeholder_that_the_licence_states_already_is_no_warning(holder):
+    licence = holder.obtain("stall", place="北街5号", partner="无", carts=[{"plate": "无"}])
+    number = holder.apply_for_change(licence, place="南街")
+    assert holder.act(number, "accept_and_approve", confirmed=["unverified"])["status"] == "closed"
+
+
 def test_no_empty_answer_removes_what_the_office_has_granted(holder):
     granted = {"q1": "T001", "q2": "仅限白天"}
     issued = holder.apply("stall-limited")

@@ -6,9 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from onehall.contracts.doubts.words import is_placeholder
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import approval, values
 from services.cases.documents.results.stated_details import select_annex
@@ -60,6 +62,24 @@ def list_unused(tx: Transaction, item: ServiceItem, licence: Licence, answers: M
         if name in answers and values.match(before.schemas, {name: field}):
             unused |= _read_values(approval.apply_answers(tx, item, licence, {name: answers[name]})) - used
     return sorted({name for name, _ in unused})
+
+
+def list_placeholders(item: ServiceItem, answers: Mapping[str, Any], changes: Changes | None) -> list[str]:
+    """Return where a new licence would state an answer such as 不变. 无 can also mean that a detail has ended, so only
+    an officer can tell. A licence on paper has no `changes`: all that its successor states is new."""
+    texts = (answer.value for answer in item.form.walk(answers) if answer.question.kind in ("text", "long-text"))
+    placeholders = [text for text in texts if isinstance(text, str) and is_placeholder(text)]
+    tables = select_annex(item, answers)
+    if changes is None:
+        fields = domain.stated(item.description.get("result", {}), answers)
+    else:
+        fields = {field["name"]: field["value"] for field in changes.fields}
+        titles = [title["zh-Hans"] for title in changes.tables]
+        tables = [table for table in tables if table["schema"]["x-title"]["zh-Hans"] in titles]
+    names = [name for name, value in fields.items() if value in placeholders]
+    if any(cell in placeholders for table in tables for row in table["rows"] for cell in row.values()):
+        names.append("annex")
+    return names
 
 
 def _read_values(stated: values.Stated) -> set[tuple[str, str]]:

@@ -17,6 +17,7 @@ from onehall.contracts.approval_warnings import (
     HOLDS_LICENCE,
     NO_CHANGE,
     OTHER_HOLDER,
+    PLACEHOLDER,
     RENEWAL_CHANGES,
     RENEWAL_EARLY,
     RENEWAL_EXPIRED,
@@ -39,7 +40,7 @@ from services.cases.documents.results import holder, validity
 from services.cases.documents.results.domain import VALID, Licence
 from services.cases.documents.results.licences import choices, values
 from services.cases.documents.results.licences.approval import Approval, load_stated
-from services.cases.documents.results.licences.changes import find_changes, list_unused
+from services.cases.documents.results.licences.changes import Changes, find_changes, list_placeholders, list_unused
 from services.cases.documents.results.licences.held import Held, list_stated_numbers, load_held
 from services.cases.documents.results.licences.on_paper import PaperCase, may_have_relatives_number
 from services.cases.documents.results.licences.sameness import list_doubles
@@ -53,7 +54,7 @@ _OF_HOLDER: Final = (facts.NAME, facts.DOCUMENT, facts.ID_NUMBER, facts.COMPANY_
 
 def list_licence_warnings(tx: Transaction, approval: Approval, case: Case, granted: Mapping[str, Any]) -> list[str]:
     if approval.paper:
-        return list(_warn_of_paper(tx, approval.paper))
+        return list(_warn_of_paper(tx, approval.item, approval.paper, case))
     if approval.licence and approval.effect == "ends":
         return _warn_of_cancellation(tx, approval.item, approval.licence, case)
     if approval.licence:
@@ -67,7 +68,7 @@ def _name(warning: str, licences: list[Held]) -> list[str]:
     return [f"{warning}:{held.licence.result.document_number}" for held in licences[:_MAX_NAMED]]
 
 
-def _warn_of_paper(tx: Transaction, paper: PaperCase) -> Iterator[str]:
+def _warn_of_paper(tx: Transaction, item: ServiceItem, paper: PaperCase, case: Case) -> Iterator[str]:
     held = paper.held
     yield from _name(HOLDS_LICENCE, held.valid)
     if paper.is_of_unnamed:
@@ -81,6 +82,8 @@ def _warn_of_paper(tx: Transaction, paper: PaperCase) -> Iterator[str]:
     else:
         # a paper that was not handed back still looks valid
         yield from _warn_of_cancelled(tx, held.cancellations)
+        answers = cases.load_form(tx.session, case.number)
+        yield from (f"{PLACEHOLDER}:{name}" for name in list_placeholders(item, answers, None))
 
 
 def _warn_of_cancelled(tx: Transaction, cancellations: list[str], since: datetime | None = None) -> Iterator[str]:
@@ -108,7 +111,9 @@ def _warn_of_successor(
     tx: Transaction, approval: Approval, licence: Licence, case: Case, granted: Mapping[str, Any]
 ) -> Iterator[str]:
     answers = cases.load_form(tx.session, case.number)
-    changed = _list_changed(tx, approval, licence, case, answers, granted)
+    changes = find_changes(tx, approval, case, licence, answers, {**approval.kept, **granted})
+    changed = _list_changed(tx, approval.item, licence, case, changes)
+    yield from (f"{PLACEHOLDER}:{name}" for name in list_placeholders(approval.item, answers, changes))
     period = validity.find_period(approval.item, answers, granted)
     # an officer who enters a later day needs no warning of it
     asked = validity.find_period(approval.item, answers, {}).last
@@ -174,18 +179,9 @@ def _warn_of_gap(tx: Transaction, licence: Licence, first: date | None) -> Itera
         yield f"{RENEWAL_GAP}:{first.isoformat()}"
 
 
-def _list_changed(
-    tx: Transaction,
-    approval: Approval,
-    licence: Licence,
-    case: Case,
-    answers: Mapping[str, Any],
-    granted: Mapping[str, Any],
-) -> list[str]:
+def _list_changed(tx: Transaction, item: ServiceItem, licence: Licence, case: Case, changes: Changes) -> list[str]:
     """Return the names of what the successor states differently. It is no change if it only identifies its holder more
     fully than before."""
-    item = approval.item
-    changes = find_changes(tx, approval, case, licence, answers, {**approval.kept, **granted})
     known = known_in(item.description)
     unstated = {name for name in known if known[name].get(facts.MARK) in _OF_HOLDER} - licence.content.fields.keys()
     ignored = {*unstated, *values.find_day_fields(item).values()}

@@ -128,6 +128,8 @@ def test_one_sentence_names_all_that_a_renewal_changes() -> None:
         ("same-licence:OH-0-1", "already has OH-0-1"),
         ("holds-licence:OH-0-1", "has certificate OH-0-1"),
         ("unused-answer:annex", "has different answers for"),
+        ("placeholder:annex", "word for word in: the annex"),
+        ("unread-form", "Read that form"),
         ("no-change", "Nothing changes"),
         ("extends-licence:2036-03-02", "to 2 March 2036"),
         ("other-holder", "may name the wrong person"),
