@@ -46,6 +46,7 @@ LIMITED = NUMBERED | {"code": "stall-limited", "asks": {"q1": ON_BLANK["quoted"]
 PLACE_TITLES = {"twin": "经营地点", "new": "经营地点：变更后登记内容", "wanted": "经营地点：申请变更登记事项"}
 SERIAL = {"title": "流水号", "schema": {"x-number": "摊{count}"}}
 COUNTED = YEARLY | {"code": "stall-counted", "asks": {"q1": SERIAL}}
+CITING = YEARLY | {"code": "stall-citing", "asks": {"q1": "用地批准文号"}}
 LEASE = {"lease": "摊位租赁合同"}
 BIRTH = {
     "child": {"title": "子女姓名", "known": "somebody-else"},
@@ -86,6 +87,12 @@ CATALOGUE = Catalogue(
             "stall-counted-change",
             asks={"变更": {"quoted": {"title": "流水号", "optional": True}, "new_id": "证件号码：变更后内容"}},
             result=COUNTED | {"effect": "replaces", "asks": {}},
+        ),
+        service("stall-citing", result=CITING | {"effect": "issues"}),
+        service(
+            "stall-citing-change",
+            asks={"变更": {"cited": "变更后的用地批准文号"}},
+            result=CITING | {"effect": "replaces"},
         ),
         service("stall-limited", result=LIMITED | {"effect": "issues"}),
         service(
@@ -346,6 +353,17 @@ def test_no_answer_changes_a_number_of_a_series(holder, quoted):
     number = holder.decide(holder.call("submit_draft", draft["id"])["number"])
     ((_, content),) = holder.do(lambda tx: results.list_of_case(tx.session, tx.ciphers.results, number))
     assert content.fields.get("q1") == draft["form"]["quoted"]
+
+
+@pytest.mark.parametrize(
+    ("cited", "granted", "is_unused"), [("地2号", {}, True), ("地2号", {"q1": "地2号"}, False), ("地1号", {}, False)]
+)
+def test_a_new_reference_that_the_office_does_not_enter_is_a_warning(holder, cited, granted, is_unused):
+    issued = holder.apply("stall-citing")
+    holder.act(issued, "accept_and_approve", granted={"q1": "地1号"})
+    number = holder.apply("stall-citing-change", held_licence=f"{issued}-1", cited=cited)
+    with pytest.raises(InvalidInput, match="unused-answer:q1") if is_unused else nullcontext():
+        holder.act(number, "accept_and_approve", confirmed=["unverified", "no-change"], granted=granted)
 
 
 def test_any_answer_that_changes_the_holders_number_is_a_warning(holder):

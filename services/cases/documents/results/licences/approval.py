@@ -179,11 +179,11 @@ def load_stated(tx: Transaction, licence: Licence) -> Stated:
 def apply_answers(tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> Stated:
     """Return what the licence states with the changes that are applied for."""
     personal = holder.list_agent_fields(item, licence.result.company) if is_company(licence.result.holder) else ()
-    asked = values.list_fields(item, {*personal, *_list_quoting(tx, item, licence)})
+    asked = values.list_fields(item, {*personal, *list_quoting(tx, item, licence)})
     return values.update(load_stated(tx, licence), asked, answers)
 
 
-def _list_quoting(tx: Transaction, item: ServiceItem, licence: Licence) -> list[str]:
+def list_quoting(tx: Transaction, item: ServiceItem, licence: Licence) -> list[str]:
     """Return the questions for the licence's own number. Most blanks ask for it, but only the office changes it."""
     stated = load_stated(tx, licence).schemas
     family = tx.catalogue.family_of(item.result.code) if item.result else []
@@ -218,7 +218,7 @@ def _state_successor(
     """`own` is what the item's result would state without a predecessor."""
     item = approval.item
     before = load_stated(tx, licence).without(approval.removals.fields)
-    stated = values.update(before, values.list_fields(item, _list_quoting(tx, item, licence)), {**given, **own}, own)
+    stated = values.update(before, values.list_fields(item, list_quoting(tx, item, licence)), {**given, **own}, own)
     # what the office grants wins over what was applied for
     return values.update(stated, values.list_fields(item, item.form.questions), own)
 

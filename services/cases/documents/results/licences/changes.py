@@ -64,6 +64,17 @@ def list_unused(tx: Transaction, item: ServiceItem, licence: Licence, answers: M
     return sorted({name for name, _ in unused})
 
 
+def list_misquoted(
+    tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any], changes: Changes
+) -> list[str]:
+    """Return the numbers that only the office changes, if the form has neither the old one nor the new one."""
+    before = approval.load_stated(tx, licence)
+    asked = values.list_fields(item)
+    quoting = {name: asked[name] for name in approval.list_quoting(tx, item, licence)}
+    used = _read_values(before) | {(field["name"], read_value(field)) for field in changes.fields}
+    return sorted(name for name, _ in _read_values(values.update(before, quoting, answers)) - used)
+
+
 def list_placeholders(item: ServiceItem, answers: Mapping[str, Any], changes: Changes | None) -> list[str]:
     """Return where a new licence would state an answer such as 不变. 无 can also mean that a detail has ended, so only
     an officer can tell. A licence on paper has no `changes`: all that its successor states is new."""

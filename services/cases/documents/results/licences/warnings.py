@@ -40,7 +40,13 @@ from services.cases.documents.results import holder, validity
 from services.cases.documents.results.domain import VALID, Licence
 from services.cases.documents.results.licences import choices, values
 from services.cases.documents.results.licences.approval import Approval, load_stated
-from services.cases.documents.results.licences.changes import Changes, find_changes, list_placeholders, list_unused
+from services.cases.documents.results.licences.changes import (
+    Changes,
+    find_changes,
+    list_misquoted,
+    list_placeholders,
+    list_unused,
+)
 from services.cases.documents.results.licences.held import Held, list_stated_numbers, load_held
 from services.cases.documents.results.licences.on_paper import PaperCase, may_have_relatives_number
 from services.cases.documents.results.licences.sameness import list_doubles
@@ -121,6 +127,7 @@ def _warn_of_successor(
     marks = {name: schema.get(facts.MARK) for name, schema in load_stated(tx, licence).schemas.items()}
     if facts.ID_NUMBER in map(marks.get, changed) or _names_other_holder(tx, approval.item, licence, answers):
         yield OTHER_HOLDER
+    yield from (f"{UNUSED_ANSWER}:{name}" for name in list_misquoted(tx, approval.item, licence, answers, changes))
     if approval.item.online_forms:
         # a blank repeats the service's questions, but its 姓名 is often that of a contact
         unused = list_unused(tx, approval.item, licence, answers)

@@ -127,7 +127,7 @@ def test_one_sentence_names_all_that_a_renewal_changes() -> None:
         ("renewal-undated", "no last day"),
         ("same-licence:OH-0-1", "already has OH-0-1"),
         ("holds-licence:OH-0-1", "has certificate OH-0-1"),
-        ("unused-answer:annex", "has different answers for"),
+        ("unused-answer:annex", "differ in: the annex"),
         ("placeholder:annex", "word for word in: the annex"),
         ("unread-form", "Read that form"),
         ("no-change", "Nothing changes"),
