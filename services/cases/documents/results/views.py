@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from chassis.util.timestamps import time_view
 from onehall.contracts.collection import PAYMENT
-from onehall.contracts.id_numbers import id_number
+from onehall.contracts.id_numbers import as_typed, id_number
 from onehall.contracts.questions import Question, decimals
 from onehall.contracts.questions.question import questions_of
 from services.cases.catalogue import applicant_facts
@@ -269,7 +269,7 @@ def _with_public_number(result: Result, content: Content, item: ServiceItem) -> 
         names += list_licence_numbers(item.description, content.schemas)
     schemas = dict(content.schemas)
     for name in content.fields.keys() & names:
-        if any(map(id_number, re.findall("(?=([0-9]{17}[0-9Xx]))", str(content.fields[name])))):
+        if any(map(id_number, re.findall("(?=([0-9]{17}[0-9Xx]))", as_typed(str(content.fields[name]))))):
             continue
         number = schemas.get(name) or known[name] | {"x-title": label_of(item.description, name)}
         schemas[name] = {PUBLIC: True} | number

@@ -452,7 +452,10 @@ def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_da
         assert [field["value"] for field in verified["fields"]] == public
 
 
-@pytest.mark.parametrize(("stated", "value"), [("driver", "资3"), ("company_name", "川11010118900101014701")])
+@pytest.mark.parametrize(
+    ("stated", "value"),
+    [("driver", "资3"), ("company_name", "川11010118900101014701"), ("company_name", "110101 18900101 0147")],
+)
 def test_a_persons_number_is_not_public_if_a_company_has_applied(cases_database, stated, value):
     result = {"name": "驾驶员从业资格证", "fields": [stated], "asks": {"q1": "从业资格证号"}}
     keys = {"applicant": ["company_name", "credit_code"], "asks": {"驾驶员": {"driver": "驾驶员姓名"}}}
