@@ -10,6 +10,7 @@ from chassis.domain.department_codes import department_of
 from chassis.util.spreadsheets.cells import bare_number, word
 from services.cases.catalogue.data_import.sheet_reader import Row
 from services.cases.catalogue.data_import.text_cleanup import fingerprint
+from services.cases.catalogue.service_item import WITHDRAWN
 from services.cases.catalogue.source.compiler import Description, Source
 
 
@@ -44,6 +45,12 @@ def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, D
                 if head["variant_code"] or (head["item_code"] and (head["variant"] or find != earlier.by_item_code)):
                     source["official_code"] = source["code"]
                 source["code"] = unclaimed.pop(str(code))["code"]
+    # a move that was confirmed after its import has left a withdrawn duplicate, which has the row's own code
+    for head, source in listed:
+        if WITHDRAWN in published.get(source["code"], ()) and not (head["item_code"] or head["variant_code"]):
+            moved = unclaimed.get(earlier.by_names(head, source) or "")
+            if moved and WITHDRAWN not in moved:
+                source["code"] = unclaimed.pop(moved["code"])["code"]
 
 
 class _EarlierItems:

@@ -36,8 +36,7 @@ def recognise_moved(
         if (names := _without_department(item)) in new:
             namesakes[names].append(item)
     own = (codes & published.keys()).difference(foreign_codes)
-    # beside other lists, a file without a service of this one may have been given the wrong name
-    covered = {_office(source) for _, source in listed} if own or not foreign_codes else set()
+    covered = {_office(source) for _, source in listed}
     # one equal name shows little, unless this list has been imported before
     missing = [item for item in unlisted if item["code"] not in foreign_codes]
     min_count = 1 if len(own) > len(missing) else 2

@@ -61,7 +61,7 @@ class NamedList:
 
     def select_immovable(self, codes: Collection[str], published_codes: Collection[str]) -> set[str]:
         """Return those of `codes` that a file must not hand over, which has the `published_codes`."""
-        return set(codes) if self._is_mostly_foreign(published_codes) else self.select_foreign(codes)
+        return set(codes) if self.may_be_another(published_codes) else self.select_foreign(codes)
 
     @property
     def is_new(self) -> bool:

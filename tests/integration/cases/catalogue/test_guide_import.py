@@ -1,6 +1,7 @@
 """`onehall catalogue import` with service guides: the dry run, a second import, and one that is killed."""
 
 import os
+import re
 import subprocess
 import sys
 import uuid
@@ -268,9 +269,31 @@ def test_without_named_lists_a_file_of_only_new_services_replaces_the_others(cas
 
 def test_another_list_does_not_hide_that_the_services_of_a_list_have_moved(run):
     records = [{"区划": "广安区", "实施主体": "区河道办", "事项名称": f"河道采砂{number}"} for number in range(5)]
+    kept = {"区划": "广安区", "实施主体": "区灌区办", "事项名称": "灌区取水"}
     run(records[:3], "--list", "province")
-    run(records[3:], "--list", "county")
-    assert "0 new, 2 changed" in run([row | {"实施主体": "区水网办"} for row in records[3:]], "--list", "county")[0]
+    run([kept, *records[3:]], "--list", "county")
+    moved = [row | {"实施主体": "区水网办"} for row in records[3:]]
+    assert "0 new, 2 changed" in run([kept, *moved], "--list", "county")[0]
+
+
+def test_a_file_without_a_service_of_the_named_list_moves_no_namesakes(cases_database, run):
+    records = [{"区划": "广安区", "实施主体": "区渠务办", "事项名称": name} for name in ("渠道占用", "渠道清淤")]
+    run(records, "--list", "canals")
+    before = versions(cases_database)
+    for _ in range(2):
+        run([row | {"实施主体": "区泵站办"} for row in records], "--list", "canals", "--withdraw-missing")
+        assert before.items() <= versions(cases_database).items()
+    assert len(versions(cases_database)) == len(before) + 2
+
+
+def test_a_move_that_is_confirmed_after_the_import_survives_the_next_list(cases_database, run):
+    row = {"区划": "广安区", "实施主体": "区塘堰办", "事项名称": "塘堰整治"}
+    run([row], "--list", "ponds")
+    row["实施主体"] = "区水库办"
+    (code,) = re.findall(r"has it as (g511602-\w+)", run([row], "--list", "ponds")[1])
+    assert "1 services were withdrawn" in run([row | {"实施编码": code}], "--list", "ponds", "--withdraw-missing")[1]
+    assert "0 new, 0 changed, 1 unchanged" in run([row], "--list", "ponds", "--withdraw-missing")[0]
+    assert not versions(cases_database)[code].is_withdrawn
 
 
 @pytest.mark.long
