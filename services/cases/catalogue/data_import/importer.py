@@ -58,11 +58,13 @@ class ListReader:
         files: Iterable[tuple[str, Content]],
         published: Iterable[Description] = (),
         former_departments: Mapping[str, str] | None = None,
-        select_foreign: Callable[[Collection[str]], Collection[str]] = lambda _: (),
+        foreign_codes: Collection[str] = (),
+        may_be_another: Callable[[Collection[str]], bool] = lambda _: False,
     ) -> ReadList:
         """Read the files, each with its name, as one list. Raise `BrokenList` with all errors.
 
-        `select_foreign` gets the published codes that the files have, and returns those that belong to other lists.
+        `foreign_codes` belong to other lists. `may_be_another` gets the published codes that the files have, and says
+        whether they may be such a list.
         """
         reader = TableReader(self._words.mapping, self._report)
         collector = GuideCollector(self._words)
@@ -74,8 +76,8 @@ class ListReader:
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
-        foreign_codes = select_foreign({source["code"] for _, source in listed} & by_code.keys())
-        recognise_moved(listed, by_code, former_departments or {}, foreign_codes, self._report)
+        is_doubtful = may_be_another({source["code"] for _, source in listed} & by_code.keys())
+        recognise_moved(listed, by_code, former_departments or {}, foreign_codes, self._report, is_doubtful=is_doubtful)
         lines: dict[str, Line] = {}
         for head, source in listed:
             if (first := lines.setdefault(source["code"], head.line)) != head.line:

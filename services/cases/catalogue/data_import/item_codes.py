@@ -27,6 +27,11 @@ def names_of(item: Mapping[str, Any]) -> Names:
     return Names(name, main_item, item["department"], item["region"])
 
 
+def has_made_code(item: Description) -> bool:
+    """Return whether the item is still offered, and no list has given it a code."""
+    return item["code"].startswith(f"g{item['region']}-") and not item.keys() & {"official_code", WITHDRAWN}
+
+
 def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description]) -> None:
     """Set `code` in each source, and `official_code` where a published item has another code than the list."""
     variants = Counter(head["item_code"] for head, _ in listed)
@@ -49,7 +54,7 @@ def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, D
     for head, source in listed:
         if WITHDRAWN in published.get(source["code"], ()) and not (head["item_code"] or head["variant_code"]):
             moved = unclaimed.get(earlier.by_names(head, source) or "")
-            if moved and WITHDRAWN not in moved:
+            if moved and has_made_code(moved):
                 source["code"] = unclaimed.pop(moved["code"])["code"]
 
 

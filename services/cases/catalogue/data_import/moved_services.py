@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 
-from services.cases.catalogue.data_import.item_codes import Names, names_of
+from services.cases.catalogue.data_import.item_codes import Names, has_made_code, names_of
 from services.cases.catalogue.data_import.report import Report
 from services.cases.catalogue.data_import.sheet_reader import Row
-from services.cases.catalogue.service_item import WITHDRAWN
 from services.cases.catalogue.source.compiler import Description, Source
 
 
@@ -22,15 +21,18 @@ def recognise_moved(
     former_departments: Mapping[str, str],
     foreign_codes: Collection[str],
     report: Report,
+    *,
+    is_doubtful: bool,
 ) -> None:
     """Give each moved service the code that it is published under. `former_departments` has, by item code, those
-    that have handed an item over, and that lists may still name. `foreign_codes` belong to other lists."""
+    that have handed an item over, and that lists may still name. `foreign_codes` belong to other lists. If the
+    file may be one of those (`is_doubtful`), a move is an error: neither moving nor duplicating the service is safe."""
     codes = {source["code"] for _, source in listed}
     new: dict[Names, list[tuple[Row, Source]]] = defaultdict(list)
     for head, source in listed:
         if source["code"] not in published:
             new[_without_department(source)].append((head, source))
-    unlisted = [item for code, item in published.items() if code not in codes and _has_made_code(item)]
+    unlisted = [item for code, item in published.items() if code not in codes and has_made_code(item)]
     namesakes: dict[Names, list[Description]] = defaultdict(list)
     for item in unlisted:
         if (names := _without_department(item)) in new:
@@ -51,7 +53,15 @@ def recognise_moved(
             if _office(item) in covered or (former_departments.get(item["code"]), item["region"]) in covered
         ]
         candidates = [item for item in candidates if item["code"] not in foreign_codes]
-        if len(candidates) == len(new[names]) == 1:
+        is_move = len(candidates) == len(new[names]) == 1
+        if is_move and is_doubtful:
+            report.error(
+                head.line,
+                "check the list's name; if it is right and {name} has moved, give the row the code {code}",
+                name=head.name,
+                code=candidates[0]["code"],
+            )
+        elif is_move:
             if head["item_code"] or head["variant_code"]:
                 source["official_code"] = source["code"]
             source["code"] = candidates[0]["code"]
@@ -62,10 +72,6 @@ def recognise_moved(
                 name=head.name,
                 code=items[0]["code"],
             )
-
-
-def _has_made_code(item: Description) -> bool:
-    return item["code"].startswith(f"g{item['region']}-") and not item.keys() & {"official_code", WITHDRAWN}
 
 
 def _without_department(item: Description) -> Names:

@@ -7,7 +7,7 @@ import json
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from functools import cached_property, partial
+from functools import cached_property
 
 from chassis.db import change_log
 from chassis.db.database import Database, Session
@@ -83,8 +83,9 @@ def check_list(
     directory, is_declared = read_directory(database)
     reader = ListReader(mapping, report, directory if is_declared else None)
     former_departments = {item.code: item.stored["department"] for item in catalogue.all() if item.stored}
-    select_foreign = partial(own.select_immovable, [item.code for item in catalogue.all()])
-    read = reader.read(files, [item.description for item in catalogue.all()], former_departments, select_foreign)
+    foreign_codes = own.select_foreign(item.code for item in catalogue.all())
+    descriptions = [item.description for item in catalogue.all()]
+    read = reader.read(files, descriptions, former_departments, foreign_codes, own.may_be_another)
     try:
         plan = publishing.plan_import(database, read.sources, progress)
     except BrokenCatalogue as broken:

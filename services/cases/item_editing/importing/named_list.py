@@ -59,10 +59,6 @@ class NamedList:
         foreign = sum(map(self.is_in_another, self.select_foreign(published_codes)))
         return own < foreign or self.has_forgotten_name(published_codes)
 
-    def select_immovable(self, codes: Collection[str], published_codes: Collection[str]) -> set[str]:
-        """Return those of `codes` that a file must not hand over, which has the `published_codes`."""
-        return set(codes) if self.may_be_another(published_codes) else self.select_foreign(codes)
-
     @property
     def is_new(self) -> bool:
         return self.name not in (UNNAMED, *self.known_names)

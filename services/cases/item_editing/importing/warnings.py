@@ -38,7 +38,7 @@ def add_warnings(database: Database, checked: CheckedList, *, is_preview: bool) 
     elif checked.is_doubtful:
         report.warn_of_directory(
             "this file has few or none of the list's services, so no other service counts as missing;"
-            " check the list's name before you import it again"
+            " check the list's name, or give this file a new one"
         )
     if report.is_partial:
         report.warn_of_directory("hidden rows were left out, so no service counts as missing from the list")

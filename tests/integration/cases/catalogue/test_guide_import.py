@@ -27,11 +27,11 @@ def environment(cases_database):
 
 @pytest.fixture
 def run(environment, tmp_path):
-    def run(records, *options, **variables):
+    def run(records, *options, is_refused=False, **variables):
         path = tmp_path / "guides.csv"
         path.write_bytes(as_csv(records, tuple(records[0])))
         code, printed, notes = call_command(environment | variables, "catalogue", "import", str(path), *options)
-        assert code == 0, notes
+        assert bool(code) == is_refused, notes
         return printed, notes
 
     return run
@@ -174,7 +174,9 @@ def test_a_file_under_the_name_of_another_list_hands_over_nothing(run, wrong_nam
     monthly, own = (place | {"事项名称": name + wrong_name} for name in ("船闸信息公开", "船舶过闸"))
     run([monthly], "--list", wrong_name)
     run([own], "--list", "city")
-    assert "1 new, 0 changed" in run([own, monthly | {"实施主体": "区航标办"}], "--list", wrong_name)[0]
+    file = [own, monthly | {"实施主体": "区航标办"}]
+    assert "check the list's name" in run(file, "--list", wrong_name, is_refused=True)[1]
+    assert "1 new, 0 changed" in run(file, "--list", "city")[0]
 
 
 def test_a_file_under_a_wrong_name_stays_out_of_a_list_with_other_departments(run):
@@ -189,15 +191,14 @@ def test_a_file_under_a_wrong_name_stays_out_of_a_list_with_other_departments(ru
 
 
 @pytest.mark.parametrize("wrong_name", ["province", ""])
-def test_one_namesake_does_not_make_a_new_file_the_list_that_it_names(run, wrong_name):
+def test_one_namesake_does_not_make_a_new_file_the_list_that_it_names(cases_database, run, wrong_name):
     place = {"区划": "广安区", "实施主体": f"区港务办{wrong_name}"}
     common, monthly, own = (place | {"事项名称": name + wrong_name} for name in ("港务公开", "港口经营", "岸线使用"))
     run(guides(1), "--list", "county")
     run([common, monthly], "--list", wrong_name)
-    for _ in range(2):
-        printed, notes = run([own, common | {"实施主体": "区海事办"}], "--list", wrong_name, "--withdraw-missing")
-        assert "0 services were withdrawn" in notes
-        assert "0 changed" in printed
+    before = versions(cases_database)
+    run([own, common | {"实施主体": "区海事办"}], "--list", wrong_name, "--withdraw-missing", is_refused=True)
+    assert versions(cases_database) == before
 
 
 def test_a_list_still_withdraws_after_its_name_was_forgotten_once(run):
@@ -276,14 +277,26 @@ def test_another_list_does_not_hide_that_the_services_of_a_list_have_moved(run):
     assert "0 new, 2 changed" in run([kept, *moved], "--list", "county")[0]
 
 
-def test_a_file_without_a_service_of_the_named_list_moves_no_namesakes(cases_database, run):
+def test_a_file_that_may_be_another_list_moves_services_only_by_their_codes(cases_database, run):
     records = [{"区划": "广安区", "实施主体": "区渠务办", "事项名称": name} for name in ("渠道占用", "渠道清淤")]
     run(records, "--list", "canals")
     before = versions(cases_database)
-    for _ in range(2):
-        run([row | {"实施主体": "区泵站办"} for row in records], "--list", "canals", "--withdraw-missing")
-        assert before.items() <= versions(cases_database).items()
-    assert len(versions(cases_database)) == len(before) + 2
+    moved = [row | {"实施主体": "区水闸办"} for row in records]
+    _, notes = run(moved, "--list", "canals", "--withdraw-missing", is_refused=True)
+    assert versions(cases_database) == before
+    codes = re.findall(r"g511602-\w+", notes)
+    confirmed = [row | {"实施编码": code} for row, code in zip(moved, codes, strict=True)]
+    assert "0 new, 2 changed" in run(confirmed, "--list", "canals")[0]
+    assert "0 new, 0 changed, 2 unchanged" in run(moved, "--list", "canals")[0]
+
+
+def test_the_row_of_a_withdrawn_duplicate_does_not_overwrite_another_lists_service(cases_database, run):
+    kept, double = ({"区划": "广安区", "实施主体": "区井灌办", "事项名称": name} for name in ("机井登记", "机井报废"))
+    run([double | {"实施编码": "WELL-1"}, double, kept], "--list", "wells")
+    run([double | {"实施编码": "WELL-1"}, kept], "--list", "wells", "--withdraw-missing")
+    before = versions(cases_database)
+    run([double | {"办理地点": "北街5号"}], "--list", "villages")
+    assert versions(cases_database) == before
 
 
 def test_a_move_that_is_confirmed_after_the_import_survives_the_next_list(cases_database, run):
