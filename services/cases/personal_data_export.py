@@ -135,7 +135,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     grounds: dict[str, dict[str, Grounds | None]] = {number: {} for number in numbers}
     for result, content in results.list_of_cases(tx.session, tx.ciphers.results, numbers):
         item = tx.item(result.item, result.item_version)
-        grounds[result.number][result.document_number] = describe_grounds(content, item, {})
+        grounds[result.number][result.document_number] = describe_grounds(result, content, item, {})
     filers = list_filers(tx, [case.joint or case.number for case in rows[:size]])
 
     def view(case: Case) -> dict[str, Any]:

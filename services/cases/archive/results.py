@@ -58,7 +58,7 @@ def collect_results(
         printed = printed_view(result, content, item, issuer_in(tx, result, item))
         approver = find_approver(content)
         described = _describe(tx, result, printed)
-        described["grounds"] = describe_grounds(content, item, load_people(tx, [approver]) if approver else {})
+        described["grounds"] = describe_grounds(result, content, item, load_people(tx, [approver]) if approver else {})
         results.append(described)
         if content.grounds and content.grounds.is_lost:
             inventory.add_gap("key-lost", result.document_number)

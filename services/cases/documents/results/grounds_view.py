@@ -11,15 +11,15 @@ from services.cases.core.grounds.domain import Grounds, Source
 from services.cases.core.grounds.warnings import PRINTED
 from services.cases.core.handling.assignable_officers import names_of
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.domain import Content
+from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.value_grounds import PERIOD, name_table
-from services.cases.documents.results.views import stated_fields
+from services.cases.documents.results.views import fields_with_holder, stated_fields
 
 _PERIOD: Final = {"zh-Hans": "有效期限", "zh-Hant": "有效期限", "en": "Period of validity"}
 
 
 def describe_grounds(
-    content: Content, item: ServiceItem, people: Mapping[str, case_record.Person]
+    result: Result, content: Content, item: ServiceItem, people: Mapping[str, case_record.Person]
 ) -> case_record.Grounds | None:
     """Return what the applicant may read, or None if nothing was recorded or can be decrypted. The approver of a list
     is named only if they are among the `people`."""
@@ -35,7 +35,7 @@ def describe_grounds(
             {"code": code, "name": _name_document(documents, code), "proof": proof.value}
             for code, proof in grounds.documents.items()
         ],
-        "values": _describe_values(grounds, content, item, documents),
+        "values": [*_describe_holder(result, content, item), *_describe_values(grounds, content, item, documents)],
         "list_row": _describe_list_row(grounds, people),
         "warnings": None if grounds.warnings is None else [kind for kind in grounds.warnings if kind in PRINTED],
         "steps_not_passed": [steps[code] for code in grounds.steps_not_passed],
@@ -43,13 +43,14 @@ def describe_grounds(
     }
 
 
-def describe_for_staff(tx: Transaction, content: Content, item: ServiceItem) -> dict[str, Any]:
+def describe_for_staff(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> dict[str, Any]:
     people = {}
     if approver := find_approver(content):
         people[approver] = case_record.Person(
             account=approver, name=names_of(tx, [approver]).get(approver), system=None
         )
-    return {"grounds": describe_grounds(content, item, people), "internal_warnings": list_internal_warnings(content)}
+    grounds = describe_grounds(result, content, item, people)
+    return {"grounds": grounds, "internal_warnings": list_internal_warnings(content)}
 
 
 def list_internal_warnings(content: Content) -> list[str]:
@@ -65,6 +66,14 @@ def find_approver(content: Content) -> str | None:
 def _name_document(names: Mapping[str, case_record.Texts], code: str) -> case_record.Texts:
     """The code of a row's document ends with the row's id."""
     return names.get(code) or names.get(code.rpartition("--")[0], {"zh-Hans": code})
+
+
+def _describe_holder(result: Result, content: Content, item: ServiceItem) -> list[case_record.ValueGround]:
+    """A company's name and code come from its account if the form does not ask for them."""
+    if not content.is_automatic or result.company is None:
+        return []
+    added = [field for field in fields_with_holder(result, content, item) if field["name"] not in content.fields]
+    return [{"title": field["title"], "source": Source.ACCOUNT.value, "document": None} for field in added]
 
 
 def _describe_values(

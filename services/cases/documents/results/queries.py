@@ -98,7 +98,7 @@ def summary(tx: Transaction, case: Case) -> dict[str, Any] | None:
         "granted": granted,
     }
     if notes.may_read(tx.actor, case):
-        shown |= grounds_view.describe_for_staff(tx, content, item)
+        shown |= grounds_view.describe_for_staff(tx, result, content, item)
     if result.valid_until and _is_renewal_offered(tx, result, content):
         shown["renewal"] = {
             "item": family.find_renewal_item(tx.catalogue, result),

@@ -51,7 +51,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
     """Return the result for readers of the case. `day` is today's date in the region."""
     granted = granted_in(item.description)
     return _public(result, content, item, day, issuer) | {
-        "fields": _with_holder(result, content, item),
+        "fields": fields_with_holder(result, content, item),
         "granted": {name: value for name, value in content.fields.items() if name in granted},
         "end_reason": result.end_reason,
         "is_automatic": content.is_automatic,
@@ -84,7 +84,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "reason": _reason(result, content),
         "legal_basis": item.description.get("legal_basis", {}),
         "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
-        "fields": [*_with_holder(result, content, item), *_list_result_name(result, content, item)],
+        "fields": [*fields_with_holder(result, content, item), *_list_result_name(result, content, item)],
         "annex": annex_view(content),
         "person": content.person,
         "ended_licence": content.ended_licence,
@@ -113,7 +113,7 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
         "form": result.form,
         "name": _name(result, item),
         "item_name": _name_service(content, item),
-        "fields": _with_holder(result, content, item)[:1],
+        "fields": fields_with_holder(result, content, item)[:1],
     }
 
 
@@ -131,7 +131,7 @@ def _named(result: Result, content: Content, item: ServiceItem) -> str | None:
     return str(content.fields.get(item.named_by or "") or result.company["name"])
 
 
-def _with_holder(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+def fields_with_holder(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     """Return `_fields`. A company's result begins with its name and code, whether or not the form asks for them.
     They come last if a person is the holder."""
     fields = stated_fields(content, item)

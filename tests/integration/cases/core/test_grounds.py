@@ -214,11 +214,19 @@ def test_a_new_account_does_not_prove_that_somebody_lacks_a_certificate(city):
     assert city.read_case(ann.file("stall-lottery"))["referral_reasons"] == ["condition"]
 
 
+def test_a_company_that_the_form_does_not_ask_for_has_its_account_as_ground(city):
+    issued = load_issued(city, Miner(city).file("quarry", **ANSWERS))
+    result = replace(issued.result, company={"name": "东山矿业", "credit_code": "91350100M000100Y43"})
+    values = grounds_view.describe_grounds(result, issued.content, issued.item, {})["values"]
+    sources = {value["title"]["zh-Hans"]: value["source"] for value in values}
+    assert (sources["企业名称"], sources["统一社会信用代码"]) == ("account", "account")
+
+
 def test_the_document_of_a_row_is_printed_by_its_name(city):
     issued = load_issued(city, Miner(city).file("quarry", **ANSWERS))
     (card,) = issued.item.documents
     grounds = replace(issued.content.grounds, documents={f"{card.code}--r1": DocumentProof.UNREAD})
-    described = grounds_view.describe_grounds(replace(issued.content, grounds=grounds), issued.item, {})
+    described = grounds_view.describe_grounds(issued.result, replace(issued.content, grounds=grounds), issued.item, {})
     assert [document["name"] for document in described["documents"]] == [card.name]
 
 
