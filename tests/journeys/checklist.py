@@ -71,6 +71,8 @@ class Readers:
             translate(f"booking.documents-{status}") for status in ("if-needed", "provided", "fetched", "spared")
         )
         listed = booking.text.partition(translate("booking.documents-bring"))[2]
+        # everybody is told to bring an ID, whatever the application needs
+        listed = listed.replace(translate("booking.bring-card"), "")
         to_bring = self.find(re.split("|".join(headings), listed)[0])
         expected = self.missing
         if self.journey.combination.service.needs_visit:
