@@ -87,6 +87,8 @@ def is_address(text: str) -> bool:
 def is_placeholder(text: str) -> bool:
     """Whether a text may only say that there is no new value. A bare number is a value."""
     plain = re.sub(r"^[\W_]+|[\W_]+$", "", unicodedata.normalize("NFKC", text))
+    if plain.isdecimal():
+        return False
     spellings = (plain, "".join(plain.split()))
     return not plain or any(any(map(pattern.fullmatch, spellings)) for pattern in (_AS_ABOVE, _NOTHING, _UNCHANGED))
 

@@ -222,7 +222,7 @@ def test_words_that_stand_for_no_new_value_are_placeholders():
         "无",
         "N/A",
     ]
-    values = ["302", "无锡市北街5号", "同仁堂", "变压器修理", "不锈钢制品", "原州区"]
+    values = ["302", "8888", "无锡市北街5号", "同仁堂", "变压器修理", "不锈钢制品", "原州区"]
     assert list(filter(is_placeholder, placeholders + values)) == placeholders
 
 

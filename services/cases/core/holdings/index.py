@@ -16,7 +16,12 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.encryption import AnswerHashes
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
 from services.cases.core.holdings import domain, store
-from services.cases.core.holdings.questions import list_company_questions, list_other_questions, list_own_questions
+from services.cases.core.holdings.questions import (
+    list_company_questions,
+    list_other_questions,
+    list_own_questions,
+    list_required_on_blanks,
+)
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.parties.stated_company import find_code
 from services.cases.core.transaction import Transaction
@@ -49,14 +54,26 @@ def read_numbers(catalogue: Catalogue, filed: ServiceItem, answers: Mapping[str,
 
 def hides_person(catalogue: Catalogue, filed: ServiceItem, answers: Mapping[str, Any], joint: str | None) -> bool:
     """Return whether only an uploaded blank has the number of somebody for whom a relative can be paid, too."""
-    if not find_scope(catalogue, filed.code).pays:
-        return False
-    # before a blank had questions, everybody uploaded it
-    item = filed if list_other_questions(filed) else catalogue.get(filed.code)
-    if not item.online_forms:
-        return False
+    return bool(_list_hidden(catalogue, _find_asking_version(catalogue, filed), answers, joint))
+
+
+def _hides_required_person(catalogue: Catalogue, filed: ServiceItem, form: FiledForm) -> bool:
+    """This makes all later claims unknown, so a number that may never have been written down is not enough."""
+    item = _find_asking_version(catalogue, filed)
+    hidden = _list_hidden(catalogue, item, form.answers, form.joint)
+    return not hidden.isdisjoint(list_required_on_blanks(item))
+
+
+def _find_asking_version(catalogue: Catalogue, filed: ServiceItem) -> ServiceItem:
+    """Before a blank had questions, everybody uploaded it. Today's version then says what is on it."""
+    return filed if list_other_questions(filed) else catalogue.get(filed.code)
+
+
+def _list_hidden(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, Any], joint: str | None) -> set[str]:
+    if not item.online_forms or not find_scope(catalogue, item.code).pays:
+        return set()
     unread = online_forms.list_unread(item.form, answers, is_in_bundle=joint is not None)
-    return not unread.isdisjoint(list_other_questions(item))
+    return unread.intersection(list_other_questions(item))
 
 
 def index_holder(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> None:
@@ -86,7 +103,9 @@ def make_rules(catalogue: Catalogue, codes: Collection[str]) -> list[Rule]:
 def _make_rule(catalogue: Catalogue, code: str) -> Rule:
     item = catalogue.get(code)
     others = sorted(list_other_questions(item)) if find_scope(catalogue, code).pays else None
-    read = json.dumps([_TEXT_VERSION, sorted(list_own_questions(item)), others, sorted(list_company_questions(item))])
+    on_blanks = sorted(list_required_on_blanks(item).intersection(others)) if others else []
+    own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
+    read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks])
     return Rule(item, hashlib.sha256(read.encode()).hexdigest()[:8], partial(_list_texts, catalogue, code))
 
 
@@ -98,6 +117,6 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
     if numbers.credit_code:
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
-    if hides_person(catalogue, filed, form.answers, form.joint):
+    if _hides_required_person(catalogue, filed, form):
         texts.append(domain.make_unread_text(code))
     return texts

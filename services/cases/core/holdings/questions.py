@@ -28,6 +28,12 @@ def list_other_questions(item: ServiceItem) -> list[str]:
     ]
 
 
+def list_required_on_blanks(item: ServiceItem) -> set[str]:
+    """Return the questions that a required online form requires, always or on some condition."""
+    names = {name for form in item.online_forms if form.is_required for name in form.questions}
+    return {name for name in names if item.form.questions[name].is_required or item.form.questions[name].requirements}
+
+
 def _list_schemas(item: ServiceItem) -> Mapping[str, Mapping[str, Any]]:
     schemas: Mapping[str, Mapping[str, Any]] = item.description.get("form", {}).get("properties", {})
     return schemas

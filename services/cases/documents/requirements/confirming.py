@@ -90,7 +90,9 @@ def has_unread_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     if not item.list_unread(answers) or item.list_unanswered(answers):
         return False
     confirmed = [confirmation.document for confirmation in store.list_for_case(tx, case)]
-    return bool(item.list_unread(answers, confirmed))
+    lines = loaders.load_for_case(tx, case).lines
+    left_out = [line.code for line in lines if not (line.is_required or line.recorded)]
+    return bool(item.list_unread(answers, [*confirmed, *left_out]))
 
 
 def lacks_corrected_form(tx: Transaction, item: ServiceItem, case: Case) -> bool:

@@ -18,6 +18,8 @@ CAUSE = {"cause": {"title": "类别", "choices": {"quit": "辞职", "fired": "�
 OPTIONAL = {name: {"title": title, "optional": True} for name, title in (("employer", "原单位"), ("reason", "原因"))}
 DEAD = {"dead": {"title": "死者身份证号码", "kind": "id-number", "known": "somebody-else"}}
 IF_FIRED = {"if": {"cause": "fired"}}
+AGENT = DEAD["dead"] | {"title": "代办人身份证号码", "optional": True}
+WITH_AGENT = {"死者": DEAD, "情况": {"reason": "申请理由", "agent": AGENT}}
 
 
 class SigningDriver(FormDriver):
@@ -31,6 +33,8 @@ class SigningDriver(FormDriver):
             make_item("stated", result={"fields": ["employer"]}),
             make_item("funeral", {"questions": ["dead"]}, name="丧葬补助", kind="benefit", asks={"死者": DEAD}),
             make_item("burial", {"questions": ["dead"]}, name="安葬补助", kind="benefit", asks={"死者": DEAD}),
+            make_item("wake", {"questions": ["reason", "agent"]}, name="治丧补助", kind="benefit", asks=WITH_AGENT),
+            make_item("optional-form", {"optional": True}, asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("perhaps-stated", asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("anybody", audience="any"),
             make_item("if-fired", IF_FIRED | {"questions": []}, asks={"情况": CAUSE}),
@@ -171,6 +175,21 @@ def test_earlier_payments_are_unknown_once_one_was_made_on_an_upload(city):
         city.act(second, "accept_and_approve", confirmed=["unverified"])
     assert (was_first_checked, is_checked(second)) == (False, False)
     assert city.act(second, "accept_and_approve")["status"] == "closed"
+
+
+def test_an_optional_number_on_an_upload_does_not_make_later_claims_unknown(city):
+    relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
+    city.act(city.file_uploaded("wake", relative, reason=None, agent=None), "accept_and_approve")
+    assert city.read_case(city.file_confirmed("wake"), city.officer)["earlier_cases"]["is_complete"]
+
+
+def test_an_optional_form_is_unread_only_if_it_was_handed_in(city):
+    portal = replace(city.citizen, client="portal")
+    draft = city.begin("optional-form", portal, **city.example("optional-form", **UNANSWERED))
+    without = city.call("submit_draft", draft, actor=portal)["number"]
+    assert city.act(without, "accept_and_approve", confirmed=["unverified"])["status"] == "closed"
+    with pytest.raises(InvalidInput, match="unread-form"):
+        city.act(city.file_uploaded("optional-form", portal, **UNANSWERED), "accept_and_approve", confirmed=[])
 
 
 def test_an_approval_warns_of_an_optional_answer_that_only_the_upload_may_have(city):
