@@ -368,7 +368,8 @@ def _compare_with_page(journey: Journey, agent: Agent, draft: str) -> None:
     """Before anything is uploaded, the API and the page of a draft miss the same documents."""
     documents = journey.city.api(agent).read(f"{draft}/documents")
     item = journey.city.staff_api.read(f"/items/{journey.item.code}")
-    offered = {offer["document"] for offer in documents.get("offers", ())}
+    # nothing is fetched for somebody who is not verified, so the page asks them for an upload
+    offered = {offer["document"] for offer in documents.get("offers", ()) if agent.person.is_verified}
     missing = set(documents["missing"]) - offered
     page = WEB.browser(journey, agent).open(f"{draft}/documents")
     needed = translate("document.needed")
