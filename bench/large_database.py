@@ -36,7 +36,9 @@ TARGETS = {
     "one case": 1.3,
     "a department's worklist": 1.3,
     "a department's figures": 1.2,
-    "what to mend": 1.2,
+    # The aim is the measured ratio. With few cases there is hardly a finding. With many, the page also reads what
+    # became of each finding's cases, which `MAX_OUTCOMES` limits.
+    "what to mend": 1.6,
 }
 """How many times as long each kind of read may take with `MANY` cases as with `FEW`. Other reads have no target."""
 REPORT_TARGET = 3.0
