@@ -21,7 +21,7 @@ from services.cases.catalogue.data_import.columns import ColumnMapping, labels
 from services.cases.catalogue.data_import.guide_mapping import GuideContents
 from services.cases.catalogue.data_import.guide_rows import Guide, GuideCollector, tables_by_material
 from services.cases.catalogue.data_import.item_codes import assign_codes, assign_services
-from services.cases.catalogue.data_import.moved_services import recognise_moved
+from services.cases.catalogue.data_import.moved_services import apply_moves, find_moves, refuse_moves
 from services.cases.catalogue.data_import.region_names import RegionNames
 from services.cases.catalogue.data_import.report import Line, Report
 from services.cases.catalogue.data_import.sheet_reader import Content, Row, TableReader
@@ -76,8 +76,11 @@ class ListReader:
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
-        is_doubtful = may_be_another({source["code"] for _, source in listed} & by_code.keys())
-        recognise_moved(listed, by_code, former_departments or {}, foreign_codes, self._report, is_doubtful=is_doubtful)
+        moves = find_moves(listed, by_code, former_departments or {}, foreign_codes, self._report)
+        if may_be_another({source["code"] for _, source in listed} & by_code.keys()):
+            refuse_moves(moves, self._report)
+        else:
+            apply_moves(moves)
         lines: dict[str, Line] = {}
         for head, source in listed:
             if (first := lines.setdefault(source["code"], head.line)) != head.line:

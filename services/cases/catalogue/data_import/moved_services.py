@@ -7,7 +7,8 @@ counts only if the list also speaks for the previous department.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
 from services.cases.catalogue.data_import.item_codes import Names, has_made_code, names_of
 from services.cases.catalogue.data_import.report import Report
@@ -15,18 +16,22 @@ from services.cases.catalogue.data_import.sheet_reader import Row
 from services.cases.catalogue.source.compiler import Description, Source
 
 
-def recognise_moved(
+@dataclass(frozen=True, slots=True)
+class Move:
+    head: Row
+    source: Source
+    published_code: str
+
+
+def find_moves(
     listed: Sequence[tuple[Row, Source]],
     published: Mapping[str, Description],
     former_departments: Mapping[str, str],
     foreign_codes: Collection[str],
     report: Report,
-    *,
-    is_doubtful: bool,
-) -> None:
-    """Give each moved service the code that it is published under. `former_departments` has, by item code, those
-    that have handed an item over, and that lists may still name. `foreign_codes` belong to other lists. If the
-    file may be one of those (`is_doubtful`), a move is an error: neither moving nor duplicating the service is safe."""
+) -> list[Move]:
+    """Return the moved services, and warn of other namesakes. `former_departments` has, by item code, those that have
+    handed an item over, and that lists may still name. `foreign_codes` belong to other lists."""
     codes = {source["code"] for _, source in listed}
     new: dict[Names, list[tuple[Row, Source]]] = defaultdict(list)
     for head, source in listed:
@@ -38,13 +43,9 @@ def recognise_moved(
         if (names := _without_department(item)) in new:
             namesakes[names].append(item)
     own = (codes & published.keys()).difference(foreign_codes)
-    covered = {_office(source) for _, source in listed}
-    # one equal name shows little, unless this list has been imported before
     missing = [item for item in unlisted if item["code"] not in foreign_codes]
-    min_count = 1 if len(own) > len(missing) else 2
-    sizes = Counter(map(_office, missing))
-    found = Counter(_office(item) for item in missing if _without_department(item) in new)
-    covered |= {office for office, count in found.items() if count >= min_count and count > sizes[office] / 2}
+    covered = {_office(source) for _, source in listed} | _find_replaced_offices(missing, new, len(own))
+    moves = []
     for names, items in namesakes.items():
         head, source = new[names][0]
         candidates = [
@@ -53,18 +54,8 @@ def recognise_moved(
             if _office(item) in covered or (former_departments.get(item["code"]), item["region"]) in covered
         ]
         candidates = [item for item in candidates if item["code"] not in foreign_codes]
-        is_move = len(candidates) == len(new[names]) == 1
-        if is_move and is_doubtful:
-            report.error(
-                head.line,
-                "check the list's name; if it is right and {name} has moved, give the row the code {code}",
-                name=head.name,
-                code=candidates[0]["code"],
-            )
-        elif is_move:
-            if head["item_code"] or head["variant_code"]:
-                source["official_code"] = source["code"]
-            source["code"] = candidates[0]["code"]
+        if len(candidates) == len(new[names]) == 1:
+            moves.append(Move(head, source, candidates[0]["code"]))
         else:
             report.warn(
                 head.line,
@@ -72,6 +63,37 @@ def recognise_moved(
                 name=head.name,
                 code=items[0]["code"],
             )
+    return moves
+
+
+def apply_moves(moves: Iterable[Move]) -> None:
+    """Give each moved service the code that it is published under."""
+    for move in moves:
+        if move.head["item_code"] or move.head["variant_code"]:
+            move.source["official_code"] = move.source["code"]
+        move.source["code"] = move.published_code
+
+
+def refuse_moves(moves: Iterable[Move], report: Report) -> None:
+    """In a file that may be another list, neither moving nor duplicating a service is safe."""
+    for move in moves:
+        report.error(
+            move.head.line,
+            "check the list's name; if it is right and {name} has moved, give the row the code {code}",
+            name=move.head.name,
+            code=move.published_code,
+        )
+
+
+def _find_replaced_offices(
+    missing: Collection[Description], new: Collection[Names], kept_count: int
+) -> set[tuple[str, str]]:
+    """Return the offices of which the list has most missing services under another department."""
+    # one equal name shows little, unless this list has been imported before
+    min_count = 1 if kept_count > len(missing) else 2
+    sizes = Counter(map(_office, missing))
+    found = Counter(_office(item) for item in missing if _without_department(item) in new)
+    return {office for office, count in found.items() if count >= min_count and count > sizes[office] / 2}
 
 
 def _without_department(item: Description) -> Names:
