@@ -21,7 +21,12 @@ from services.cases.catalogue.data_import.columns import ColumnMapping, labels
 from services.cases.catalogue.data_import.guide_mapping import GuideContents
 from services.cases.catalogue.data_import.guide_rows import Guide, GuideCollector, tables_by_material
 from services.cases.catalogue.data_import.item_codes import assign_codes, assign_services
-from services.cases.catalogue.data_import.moved_services import apply_moves, find_moves, refuse_moves
+from services.cases.catalogue.data_import.moved_services import (
+    apply_moves,
+    find_moves,
+    refuse_moves,
+    refuse_partly_coded,
+)
 from services.cases.catalogue.data_import.region_names import RegionNames
 from services.cases.catalogue.data_import.report import Line, Report
 from services.cases.catalogue.data_import.sheet_reader import Content, Row, TableReader
@@ -73,6 +78,7 @@ class ListReader:
             self._require_decisions()
         by_material = tables_by_material(guides)
         listed = [(guide.head, source) for guide in guides if (source := self._source(guide, by_material))]
+        refuse_partly_coded(listed, self._report)
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)

@@ -27,9 +27,14 @@ def names_of(item: Mapping[str, Any]) -> Names:
     return Names(name, main_item, item["department"], item["region"])
 
 
+def is_made_code(code: str, region: str) -> bool:
+    """Return whether an import has made the code, for a row without one."""
+    return code.startswith(f"g{region}-")
+
+
 def has_made_code(item: Description) -> bool:
     """Return whether the item is still offered, and no list has given it a code."""
-    return item["code"].startswith(f"g{item['region']}-") and not item.keys() & {"official_code", WITHDRAWN}
+    return is_made_code(item["code"], item["region"]) and not item.keys() & {"official_code", WITHDRAWN}
 
 
 def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description]) -> None:
@@ -47,7 +52,8 @@ def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, D
             if (source["code"] not in published or find == earlier.by_official_code) and (
                 code := find(head, source)
             ) in unclaimed:
-                if head["variant_code"] or (head["item_code"] and (head["variant"] or find != earlier.by_item_code)):
+                has_item_code = head["item_code"] and (head["variant"] or find != earlier.by_item_code)
+                if (head["variant_code"] or has_item_code) and not is_made_code(source["code"], source["region"]):
                     source["official_code"] = source["code"]
                 source["code"] = unclaimed.pop(str(code))["code"]
     # a move that was confirmed after its import has left a withdrawn duplicate, which has the row's own code
@@ -75,7 +81,7 @@ class _EarlierItems:
     def by_names(self, head: Row, source: Source) -> str | None:
         """Only one of the two lists had codes, or a service has got variants."""
         code = self._named.get(names_of(source), "")
-        is_made = code.startswith(f"g{source['region']}-") and "official_code" not in self._items[code]
+        is_made = is_made_code(code, source["region"]) and "official_code" not in self._items[code]
         return code if is_made or (head["item_code"] or head["variant_code"]) in ("", code) else None
 
     def by_item_code(self, head: Row, source: Source) -> str | None:

@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from services.cases.catalogue.data_import.item_codes import Names, has_made_code, names_of
+from services.cases.catalogue.data_import.item_codes import Names, has_made_code, is_made_code, names_of
 from services.cases.catalogue.data_import.report import Report
 from services.cases.catalogue.data_import.sheet_reader import Row
 from services.cases.catalogue.source.compiler import Description, Source
@@ -59,7 +59,7 @@ def find_moves(
         else:
             report.warn(
                 head.line,
-                "{name} is new, but another department has it as {code}; if it has moved, give the row this code",
+                "{name} is new, but another department has it as {code}; if it has moved, give its rows this code",
                 name=head.name,
                 code=items[0]["code"],
             )
@@ -79,10 +79,23 @@ def refuse_moves(moves: Iterable[Move], report: Report) -> None:
     for move in moves:
         report.error(
             move.head.line,
-            "check the list's name; if it is right and {name} has moved, give the row the code {code}",
+            "check the list's name; if it is right and {name} has moved, give its rows the code {code}",
             name=move.head.name,
             code=move.published_code,
         )
+
+
+def refuse_partly_coded(listed: Sequence[tuple[Row, Source]], report: Report) -> None:
+    """Lists often have a row for each material. A code in only some of them would split the service in two."""
+    coded = {
+        names_of(source): head["item_code"]
+        for head, source in listed
+        if is_made_code(head["item_code"], source["region"])
+    }
+    for head, source in listed if coded else ():
+        code = coded.get(names_of(source))
+        if code and not head["item_code"]:
+            report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=code)
 
 
 def _find_replaced_offices(

@@ -290,6 +290,30 @@ def test_a_file_that_may_be_another_list_moves_services_only_by_their_codes(case
     assert "0 new, 0 changed, 2 unchanged" in run(moved, "--list", "canals")[0]
 
 
+def test_a_code_in_only_some_rows_of_a_moved_service_is_refused(cases_database, run):
+    service = {"区划": "广安区", "实施主体": "区堤防办", "事项名称": "堤顶通行", "实施编码": ""}
+    records = [service | {"材料名称": name} for name in ("行驶证", "通行方案")]
+    others = versions(cases_database)
+    run(records, "--list", "dykes")
+    before = versions(cases_database)
+    (code,) = before.keys() - others.keys()
+    first, second = (row | {"实施主体": "区河道办", "实施编码": code} for row in records)
+    _, notes = run([first, second | {"实施编码": ""}], "--list", "dykes", is_refused=True)
+    assert f"give all rows of 堤顶通行 the code {code}" in notes
+    assert versions(cases_database) == before
+    assert "0 new, 1 changed" in run([first, second], "--list", "dykes")[0]
+
+
+def test_the_code_that_confirms_a_move_does_not_become_the_official_one(cases_database, run):
+    service = {"区划": "广安区", "实施主体": "区塘堰办", "事项名称": "塘堰改建"}
+    others = versions(cases_database)
+    run([service], "--list", "ponds")
+    (code,) = versions(cases_database).keys() - others.keys()
+    moved = service | {"实施主体": "区库区办", "实施编码": "POND1", "业务办理项编码": "01"}
+    for row in (moved | {"实施编码": code}, moved):
+        assert "0 new, 1 changed" in run([row], "--list", "ponds")[0]
+
+
 def test_the_row_of_a_withdrawn_duplicate_does_not_overwrite_another_lists_service(cases_database, run):
     kept, double = ({"区划": "广安区", "实施主体": "区井灌办", "事项名称": name} for name in ("机井登记", "机井报废"))
     run([double | {"实施编码": "WELL-1"}, double, kept], "--list", "wells")
