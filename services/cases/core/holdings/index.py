@@ -29,7 +29,7 @@ from services.cases.rules import online_forms
 from services.cases.rules.workflow.case import Case
 
 _INDEX: Final = FormIndex("case_holders")
-_TEXT_VERSION: Final = 2
+_TEXT_VERSION: Final = 3
 """Raise it whenever the same form gives other texts: older cases are then read again."""
 
 
@@ -57,11 +57,13 @@ def hides_person(catalogue: Catalogue, filed: ServiceItem, answers: Mapping[str,
     return bool(_list_hidden(catalogue, _find_asking_version(catalogue, filed), answers, joint))
 
 
-def _hides_required_person(catalogue: Catalogue, filed: ServiceItem, form: FiledForm) -> bool:
-    """This makes all later claims unknown, so a number that may never have been written down is not enough."""
+def _may_hide_beneficiary(catalogue: Catalogue, filed: ServiceItem, form: FiledForm, numbers: FormNumbers) -> bool:
+    """This makes all later claims unknown, so an optional number counts only if the case names nobody else."""
     item = _find_asking_version(catalogue, filed)
     hidden = _list_hidden(catalogue, item, form.answers, form.joint)
-    return not hidden.isdisjoint(list_required_on_blanks(item))
+    if numbers.others:
+        hidden &= list_required_on_blanks(item)
+    return bool(hidden)
 
 
 def _find_asking_version(catalogue: Catalogue, filed: ServiceItem) -> ServiceItem:
@@ -103,9 +105,10 @@ def make_rules(catalogue: Catalogue, codes: Collection[str]) -> list[Rule]:
 def _make_rule(catalogue: Catalogue, code: str) -> Rule:
     item = catalogue.get(code)
     others = sorted(list_other_questions(item)) if find_scope(catalogue, code).pays else None
-    on_blanks = sorted(list_required_on_blanks(item).intersection(others)) if others else []
+    on_blanks = sorted(online_forms.list_questions(item.form) & set(others)) if others else []
+    required = sorted(list_required_on_blanks(item).intersection(on_blanks)) if on_blanks else []
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
-    read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks])
+    read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
     return Rule(item, hashlib.sha256(read.encode()).hexdigest()[:8], partial(_list_texts, catalogue, code))
 
 
@@ -117,6 +120,6 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
     if numbers.credit_code:
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
-    if _hides_required_person(catalogue, filed, form):
+    if _may_hide_beneficiary(catalogue, filed, form, numbers):
         texts.append(domain.make_unread_text(code))
     return texts

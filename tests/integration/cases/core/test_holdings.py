@@ -317,6 +317,21 @@ def test_grants_from_before_a_service_said_that_it_pays_are_backfilled(city):
     assert city.approve(second) == [f"granted-before:{first}"]
 
 
+def test_grants_are_read_again_when_a_number_turns_out_to_be_on_their_blank(city):
+    def publish(blank, **asks):
+        city.publish(guide("blank", **PAYS, documents={"form": {"name": "申领表", "optional": True} | blank}, **asks))
+
+    publish({})
+    city.grant(Person(city).file("blank"))
+    publish({}, **CHILD)
+    city.backfill()
+    claim = Person(city).file("blank", child=new_id_number())
+    assert city.read_case(claim)["earlier_cases"]["is_complete"]
+    publish({"filled_online": True, "questions": ["child"]}, **CHILD)
+    city.backfill()
+    assert not city.read_case(claim)["earlier_cases"]["is_complete"]
+
+
 def test_a_withdrawn_service_counts_for_its_successor(city):
     aid, note = (city.catalogue.get(code).description for code in ("aid", "note"))
     catalogue = Catalogue([ServiceItem(aid | {"withdrawn": {"successor": "note"}}), ServiceItem(note)])

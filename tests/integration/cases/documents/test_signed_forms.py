@@ -20,6 +20,8 @@ DEAD = {"dead": {"title": "死者身份证号码", "kind": "id-number", "known":
 IF_FIRED = {"if": {"cause": "fired"}}
 AGENT = DEAD["dead"] | {"title": "代办人身份证号码", "optional": True}
 WITH_AGENT = {"死者": DEAD, "情况": {"reason": "申请理由", "agent": AGENT}}
+WITH_SPOUSE = {"情况": {"reason": "申请理由", "spouse": AGENT | {"title": "配偶身份证号码"}}}
+OPTIONAL_BLANK = {"questions": ["dead"], "optional": True}
 
 
 class SigningDriver(FormDriver):
@@ -34,6 +36,8 @@ class SigningDriver(FormDriver):
             make_item("funeral", {"questions": ["dead"]}, name="丧葬补助", kind="benefit", asks={"死者": DEAD}),
             make_item("burial", {"questions": ["dead"]}, name="安葬补助", kind="benefit", asks={"死者": DEAD}),
             make_item("wake", {"questions": ["reason", "agent"]}, name="治丧补助", kind="benefit", asks=WITH_AGENT),
+            make_item("widow", {"questions": ["reason", "spouse"]}, name="遗属补助", kind="benefit", asks=WITH_SPOUSE),
+            make_item("grave", OPTIONAL_BLANK, name="墓地补助", kind="benefit", asks={"死者": DEAD}),
             make_item("optional-form", {"optional": True}, asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("perhaps-stated", asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("anybody", audience="any"),
@@ -181,6 +185,14 @@ def test_an_optional_number_on_an_upload_does_not_make_later_claims_unknown(city
     relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
     city.act(city.file_uploaded("wake", relative, reason=None, agent=None), "accept_and_approve")
     assert city.read_case(city.file_confirmed("wake"), city.officer)["earlier_cases"]["is_complete"]
+
+
+@pytest.mark.parametrize(("item", "questions"), [("widow", ["spouse", "reason"]), ("grave", ["dead"])])
+def test_an_optional_number_on_an_upload_counts_if_the_case_names_nobody_else(city, item, questions):
+    relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
+    city.act(city.file_uploaded(item, relative, **dict.fromkeys(questions)), "accept_and_approve")
+    later = city.file_confirmed(item, **{questions[0]: "110101189001010147"})
+    assert not city.read_case(later, city.officer)["earlier_cases"]["is_complete"]
 
 
 def test_an_optional_form_is_unread_only_if_it_was_handed_in(city):
