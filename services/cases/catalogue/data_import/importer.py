@@ -78,10 +78,10 @@ class ListReader:
             self._require_decisions()
         by_material = tables_by_material(guides)
         listed = [(guide.head, source) for guide in guides if (source := self._source(guide, by_material))]
-        refuse_partly_coded(listed, self._report)
         self._report.require_no_errors()
         by_code = {each["code"]: each for each in published}
         assign_codes(listed, by_code)
+        refuse_partly_coded(listed, by_code, self._report)
         moves = find_moves(listed, by_code, former_departments or {}, foreign_codes, self._report)
         if may_be_another({source["code"] for _, source in listed} & by_code.keys()):
             refuse_moves(moves, self._report)

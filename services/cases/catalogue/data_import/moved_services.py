@@ -85,17 +85,22 @@ def refuse_moves(moves: Iterable[Move], report: Report) -> None:
         )
 
 
-def refuse_partly_coded(listed: Sequence[tuple[Row, Source]], report: Report) -> None:
+def refuse_partly_coded(listed: Sequence[tuple[Row, Source]], published: Collection[str], report: Report) -> None:
     """Lists often have a row for each material. A code in only some of them would split the service in two."""
-    coded = {
-        names_of(source): head["item_code"]
-        for head, source in listed
-        if is_made_code(head["item_code"], source["region"])
-    }
-    for head, source in listed if coded else ():
+    coded = {names_of(source): code for head, source in listed if (code := _find_made_code(head, source))}
+    if not coded:
+        return
+    for head, source in listed:
         code = coded.get(names_of(source))
-        if code and not head["item_code"]:
+        has_code = head["item_code"] or head["variant_code"]
+        is_namesake = has_code and source["code"] in published and source["code"] != code
+        if code and not _find_made_code(head, source) and not is_namesake:
             report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=code)
+
+
+def _find_made_code(head: Row, source: Source) -> str | None:
+    codes = (head["item_code"], head["variant_code"])
+    return next((code for code in codes if is_made_code(code, source["region"])), None)
 
 
 def _find_replaced_offices(

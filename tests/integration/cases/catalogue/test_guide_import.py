@@ -298,8 +298,12 @@ def test_a_code_in_only_some_rows_of_a_moved_service_is_refused(cases_database, 
     before = versions(cases_database)
     (code,) = before.keys() - others.keys()
     first, second = (row | {"实施主体": "区河道办", "实施编码": code} for row in records)
-    _, notes = run([first, second | {"实施编码": ""}], "--list", "dykes", is_refused=True)
-    assert f"give all rows of 堤顶通行 the code {code}" in notes
+    for file in (
+        [first, second | {"实施编码": ""}],
+        [first, second | {"实施编码": "DYKE1"}],
+        [first | {"实施编码": "", "业务办理项编码": code}, second | {"实施编码": "", "业务办理项编码": ""}],
+    ):
+        assert f"give all rows of 堤顶通行 the code {code}" in run(file, "--list", "dykes", is_refused=True)[1]
     assert versions(cases_database) == before
     assert "0 new, 1 changed" in run([first, second], "--list", "dykes")[0]
 
