@@ -20,7 +20,7 @@ from services.cases.core.holdings.questions import (
     list_company_questions,
     list_other_questions,
     list_own_questions,
-    list_required_on_blanks,
+    list_required_others,
 )
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.parties.stated_company import find_code
@@ -57,13 +57,14 @@ def hides_person(catalogue: Catalogue, filed: ServiceItem, answers: Mapping[str,
     return bool(_list_hidden(catalogue, _find_asking_version(catalogue, filed), answers, joint))
 
 
-def _may_hide_beneficiary(catalogue: Catalogue, filed: ServiceItem, form: FiledForm, numbers: FormNumbers) -> bool:
-    """This makes all later claims unknown, so an optional number counts only if the case names nobody else."""
+def _may_hide_beneficiary(catalogue: Catalogue, filed: ServiceItem, form: FiledForm) -> bool:
+    """This makes all later claims unknown, so an optional number does not count beside a typed required one."""
     item = _find_asking_version(catalogue, filed)
     hidden = _list_hidden(catalogue, item, form.answers, form.joint)
-    if numbers.others:
-        hidden &= list_required_on_blanks(item)
-    return bool(hidden)
+    if not hidden:
+        return False
+    required = list_required_others(item)
+    return bool(hidden & required) or required.isdisjoint(form.answers)
 
 
 def _find_asking_version(catalogue: Catalogue, filed: ServiceItem) -> ServiceItem:
@@ -106,7 +107,7 @@ def _make_rule(catalogue: Catalogue, code: str) -> Rule:
     item = catalogue.get(code)
     others = sorted(list_other_questions(item)) if find_scope(catalogue, code).pays else None
     on_blanks = sorted(online_forms.list_questions(item.form) & set(others)) if others else []
-    required = sorted(list_required_on_blanks(item).intersection(on_blanks)) if on_blanks else []
+    required = sorted(list_required_others(item)) if on_blanks else []
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
     read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
     return Rule(item, hashlib.sha256(read.encode()).hexdigest()[:8], partial(_list_texts, catalogue, code))
@@ -120,6 +121,6 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
     if numbers.credit_code:
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
-    if _may_hide_beneficiary(catalogue, filed, form, numbers):
+    if _may_hide_beneficiary(catalogue, filed, form):
         texts.append(domain.make_unread_text(code))
     return texts

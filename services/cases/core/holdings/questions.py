@@ -28,10 +28,13 @@ def list_other_questions(item: ServiceItem) -> list[str]:
     ]
 
 
-def list_required_on_blanks(item: ServiceItem) -> set[str]:
-    """Return the questions that a required online form requires, always or on some condition."""
-    names = {name for form in item.online_forms if form.is_required for name in form.questions}
-    return {name for name in names if item.form.questions[name].is_required or item.form.questions[name].requirements}
+def list_required_others(item: ServiceItem) -> set[str]:
+    """Return the questions for other people's ID numbers that are required, always or on some condition, and are not
+    only on optional forms."""
+    optional = {name for form in item.online_forms if not form.is_required for name in form.questions}
+    optional -= {name for form in item.online_forms if form.is_required for name in form.questions}
+    questions = {name: item.form.questions[name] for name in list_other_questions(item) if name not in optional}
+    return {name for name, question in questions.items() if question.is_required or question.requirements}
 
 
 def _list_schemas(item: ServiceItem) -> Mapping[str, Mapping[str, Any]]:

@@ -37,7 +37,7 @@ class SigningDriver(FormDriver):
             make_item("burial", {"questions": ["dead"]}, name="安葬补助", kind="benefit", asks={"死者": DEAD}),
             make_item("wake", {"questions": ["reason", "agent"]}, name="治丧补助", kind="benefit", asks=WITH_AGENT),
             make_item("widow", {"questions": ["reason", "spouse"]}, name="遗属补助", kind="benefit", asks=WITH_SPOUSE),
-            make_item("grave", OPTIONAL_BLANK, name="墓地补助", kind="benefit", asks={"死者": DEAD}),
+            make_item("grave", OPTIONAL_BLANK, name="墓地补助", kind="benefit", asks=WITH_AGENT),
             make_item("optional-form", {"optional": True}, asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("perhaps-stated", asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("anybody", audience="any"),
@@ -187,11 +187,14 @@ def test_an_optional_number_on_an_upload_does_not_make_later_claims_unknown(city
     assert city.read_case(city.file_confirmed("wake"), city.officer)["earlier_cases"]["is_complete"]
 
 
-@pytest.mark.parametrize(("item", "questions"), [("widow", ["spouse", "reason"]), ("grave", ["dead"])])
-def test_an_optional_number_on_an_upload_counts_if_the_case_names_nobody_else(city, item, questions):
+@pytest.mark.parametrize(
+    ("item", "question", "answers"),
+    [("widow", "spouse", {"reason": None}), ("grave", "dead", {"agent": "11010519491231002X"})],
+)
+def test_an_optional_number_on_an_upload_counts_unless_a_required_one_was_typed(city, item, question, answers):
     relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
-    city.act(city.file_uploaded(item, relative, **dict.fromkeys(questions)), "accept_and_approve")
-    later = city.file_confirmed(item, **{questions[0]: "110101189001010147"})
+    city.act(city.file_uploaded(item, relative, **answers, **{question: None}), "accept_and_approve")
+    later = city.file_confirmed(item, **{question: "110101189001010147"})
     assert not city.read_case(later, city.officer)["earlier_cases"]["is_complete"]
 
 
