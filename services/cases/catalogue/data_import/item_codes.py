@@ -34,7 +34,13 @@ def is_made_code(code: str, region: str) -> bool:
 
 def has_made_code(item: Description) -> bool:
     """Return whether the item is still offered, and no list has given it a code."""
-    return is_made_code(item["code"], item["region"]) and not item.keys() & {"official_code", WITHDRAWN}
+    return _lacks_official_code(item) and WITHDRAWN not in item
+
+
+def _lacks_official_code(item: Description) -> bool:
+    """An `official_code` may be only the made one, which has confirmed a move, and the digits of a variant."""
+    codes = (item["code"], item.get("official_code", item["code"]))
+    return all(is_made_code(code, item["region"]) for code in codes)
 
 
 def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description]) -> None:
@@ -52,8 +58,7 @@ def assign_codes(listed: Sequence[tuple[Row, Source]], published: Mapping[str, D
             if (source["code"] not in published or find == earlier.by_official_code) and (
                 code := find(head, source)
             ) in unclaimed:
-                has_item_code = head["item_code"] and (head["variant"] or find != earlier.by_item_code)
-                if (head["variant_code"] or has_item_code) and not is_made_code(source["code"], source["region"]):
+                if head["variant_code"] or (head["item_code"] and (head["variant"] or find != earlier.by_item_code)):
                     source["official_code"] = source["code"]
                 source["code"] = unclaimed.pop(str(code))["code"]
     # a move that was confirmed after its import has left a withdrawn duplicate, which has the row's own code
@@ -81,7 +86,7 @@ class _EarlierItems:
     def by_names(self, head: Row, source: Source) -> str | None:
         """Only one of the two lists had codes, or a service has got variants."""
         code = self._named.get(names_of(source), "")
-        is_made = is_made_code(code, source["region"]) and "official_code" not in self._items[code]
+        is_made = code and _lacks_official_code(self._items[code])
         return code if is_made or (head["item_code"] or head["variant_code"]) in ("", code) else None
 
     def by_item_code(self, head: Row, source: Source) -> str | None:

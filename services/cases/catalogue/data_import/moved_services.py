@@ -85,17 +85,21 @@ def refuse_moves(moves: Iterable[Move], report: Report) -> None:
         )
 
 
-def refuse_partly_coded(listed: Sequence[tuple[Row, Source]], published: Collection[str], report: Report) -> None:
-    """Lists often have a row for each material. A code in only some of them would split the service in two."""
-    coded = {names_of(source): code for head, source in listed if (code := _find_made_code(head, source))}
-    if not coded:
+def refuse_partly_coded(
+    listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description], report: Report
+) -> None:
+    """Lists often have a row for each material. A code in only some rows of a moved service would split it in two."""
+    confirmed = {}
+    for head, source in listed:
+        code = _find_made_code(head, source)
+        if code in published and published[code]["department"] != source["department"]:
+            confirmed[names_of(source)] = code
+    if not confirmed:
         return
     for head, source in listed:
-        code = coded.get(names_of(source))
-        has_code = head["item_code"] or head["variant_code"]
-        is_namesake = has_code and source["code"] in published and source["code"] != code
-        if code and not _find_made_code(head, source) and not is_namesake:
-            report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=code)
+        names = names_of(source)
+        if names in confirmed and not _find_made_code(head, source):
+            report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=confirmed[names])
 
 
 def _find_made_code(head: Row, source: Source) -> str | None:

@@ -305,10 +305,14 @@ def test_a_code_in_only_some_rows_of_a_moved_service_is_refused(cases_database, 
     ):
         assert f"give all rows of 堤顶通行 the code {code}" in run(file, "--list", "dykes", is_refused=True)[1]
     assert versions(cases_database) == before
+    duplicate = second | {"实施编码": "DYKE1"}
+    assert "1 new" in run([duplicate], "--list", "rivers")[0]
+    run([first, duplicate], "--list", "dykes", is_refused=True)
     assert "0 new, 1 changed" in run([first, second], "--list", "dykes")[0]
+    assert "1 new, 0 changed" in run([first, second, second | {"实施编码": "DYKE2"}], "--list", "dykes")[0]
 
 
-def test_the_code_that_confirms_a_move_does_not_become_the_official_one(cases_database, run):
+def test_the_code_that_confirms_a_move_gives_way_to_the_official_one(cases_database, run):
     service = {"区划": "广安区", "实施主体": "区塘堰办", "事项名称": "塘堰改建"}
     others = versions(cases_database)
     run([service], "--list", "ponds")
@@ -316,6 +320,19 @@ def test_the_code_that_confirms_a_move_does_not_become_the_official_one(cases_da
     moved = service | {"实施主体": "区库区办", "实施编码": "POND1", "业务办理项编码": "01"}
     for row in (moved | {"实施编码": code}, moved):
         assert "0 new, 1 changed" in run([row], "--list", "ponds")[0]
+
+
+def test_a_new_variant_under_a_made_code_does_not_overwrite_a_dropped_one(cases_database, run):
+    service = {"区划": "广安区", "实施主体": "区渡槽办", "事项名称": "渡槽许可"}
+    others = versions(cases_database)
+    run([service], "--list", "flumes")
+    (code,) = versions(cases_database).keys() - others.keys()
+    issue, renew, cancel = (
+        service | {"实施编码": code, "业务办理项编码": digits, "业务办理项名称": name}
+        for digits, name in (("01", "新办"), ("02", "延续"), ("03", "注销"))
+    )
+    run([issue, renew], "--list", "flumes")
+    assert "1 new, 0 changed" in run([renew, cancel], "--list", "flumes")[0]
 
 
 def test_the_row_of_a_withdrawn_duplicate_does_not_overwrite_another_lists_service(cases_database, run):
