@@ -92,7 +92,7 @@ def test_a_filing_is_counted_all_the_way_to_its_subscribers(platform, people, he
 
     wait_until("every counter on the way has grown", have_all_grown)
     wait_until("no message waits", lambda: status(platform, "sender-notify")["messages"] == 0)
-    nothing = [{"queue": HOOK, "waiting": 0, "since": None, "failed": 0}]
+    nothing = [{"queue": HOOK, "waiting": 0, "since": None, "failed": 0, "is_disabled": False}]
     wait_until("no delivery waits", lambda: status(platform, "webhooks-cases")["webhooks"] == nothing)
     assert status(platform, "sender-notify")["messages_at"]
     assert status(platform, "webhooks-cases")["webhooks_at"]
