@@ -2,8 +2,8 @@
 contract with the provider has ended. Otherwise, somebody would miss a deadline while their email address works.
 
 This is only done for what people must do. All other notifications wait until the provider works again. Letters take
-work, so they are only written after three days. If no other channel delivers, the notification waits on its own again
-(`fall_back`).
+work, so they are only written three days after the first channel's delivery. If no other channel delivers, the
+notification waits on its own again (`fall_back`).
 """
 
 from __future__ import annotations
@@ -43,7 +43,10 @@ _FAIL_OVERDUE = text(
                         AND tried.channel = way.channel
                   ) AND (
                       channel <> ALL (CAST(:by_hand AS text[]))
-                      OR late.event = ANY (CAST(:by_letter AS text[])) AND late.created_at < now() - interval '3 days'
+                      OR late.event = ANY (CAST(:by_letter AS text[])) AND now() - interval '3 days' > (
+                          SELECT min(tried.created_at) FROM deliveries AS tried
+                          WHERE tried.event_id = late.event_id AND tried.recipient = late.recipient
+                      )
                   )
               )
             ORDER BY created_at LIMIT :most FOR UPDATE SKIP LOCKED

@@ -46,6 +46,7 @@ class Scenario:
 
     - `works_since`: since which hour each channel has worked without a break.
     - `wants`: by how many channels the person wanted to hear the last event. 0 means only in the inbox.
+    - `reopening_id`: the event that has reopened the case. It stays true until the case ends again.
     """
 
     town: Town
@@ -61,6 +62,7 @@ class Scenario:
     channels: tuple[str, ...] = (MAIL,)
     last_event: str = ""
     last_id: str = ""
+    reopening_id: str = ""
     last_hour: int = 0
     wants: int = 1
     received: list[tuple[str, str]] = field(default_factory=list)
@@ -73,6 +75,10 @@ class Scenario:
         self.state, self.last_event, self.last_hour, self.wants = after, event, self.hour, len(self.channels)
         self.town.notify(self.person, event, self.number, after, decision)
         self.last_id = self.town.last_event
+        if event == REOPENED:
+            self.reopening_id = self.last_id
+        elif after in ("closed", "lapsed"):
+            self.reopening_id = ""
 
     def address(self, channel: str, how: str) -> None:
         """Let an address die, or work again. If it is `lost`, only later reports say that nothing arrives."""
@@ -134,7 +140,7 @@ class Scenario:
         with self.town.database.transaction() as session:
             row = session.execute(query, {"id": f"{delivery}%", "person": self.person}).one()
         if row.event in DEMANDING:
-            assert row.event_id == self.last_id, f"{row.event} is no longer true"
+            assert row.event_id in (self.last_id, self.reopening_id), f"{row.event} is no longer true"
             self.received.append((row.event_id, channel))
 
     def check(self) -> None:
@@ -181,6 +187,8 @@ acts = st.one_of(changes, changes, happens, happens, waits)
     [("choose", (MAIL, LETTER), None, False), ("address", MAIL, "dead"), ("address", LETTER, "dead"), ("happen", 0)]
 )
 @example([("choose", (MAIL, SMS), None, False), ("address", MAIL, "lost"), ("address", SMS, "lost"), ("happen", 0)])
+@example([("outage", MAIL, "down"), ("happen", 0), ("outage", SMS, "down"), ("wait", 80)])
+@example([("outage", MAIL, "down"), ("happen", 1), ("happen", 0), ("happen", 0)])
 def test_reachable_user_is_notified_once_in_time_and_never_of_stale_events(
     notify_database: Database, acts: list[tuple[Any, ...]]
 ) -> None:
