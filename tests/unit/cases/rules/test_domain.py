@@ -2,7 +2,7 @@ from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from onehall.contracts.actors import SYSTEM, Actor
@@ -472,6 +472,7 @@ def test_whoever_is_also_an_officer_elsewhere_is_only_a_clerk_here():
 @pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(0, 1_000), max_size=20))
+@example([1, 214, 1, 0, 325, 0, 0, 1])
 def test_every_allowed_action_succeeds_and_preserves_the_invariants(choices):
     case, types = actions.begun(create_case(papers="at-hall", filed_hall="far"), PROCEDURE), ["case.submitted"]
     for choice in choices:
@@ -558,7 +559,9 @@ def assert_consistent(case, types):
     ends = sum(types.count(f"case.{end}") for end in ("closed", "not-accepted", "lapsed"))
     assert ends - types.count("case.reopened") == (case.status in ("closed", "not_accepted", "lapsed"))
     assert types.count("case.withdrawn") == (case.status == "withdrawn")
-    assert types.count("case.correction-requested") <= 1, "staff name everything that is missing at once"
+    # reopening an approved case begins a new round
+    start = max((at for at, each in enumerate(types) if each == "case.approved"), default=0)
+    assert types[start:].count("case.correction-requested") <= 1, "staff name everything that is missing at once"
     assert types.count("case.suspended") - types.count("case.resumed") in (0, 1)
     # the clock runs exactly while it is the department's turn
     assert (case.clock_from is not None) == (case.status in RUNNING)

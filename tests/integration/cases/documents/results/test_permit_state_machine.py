@@ -49,10 +49,16 @@ class Person:
         self.filed, self.open, self.ranks = [], set(), {}
         self.granted, self.buried, self.decided = {}, {}, set()
         self.declared, self.unchecked, self.untrue = set(), set(), set()
+        self.granted_on = {}
+
+    def is_replaced(self, number):
+        """The expiry of a permit does not bring back one that it has replaced."""
+        ends = [until for each, until in self.granted.items() if self.ranks[each] > self.ranks[number]]
+        return any(until >= self.granted_on[number] for until in ends)
 
     def valid(self, today):
         """Return the permit that counts today, and until when at least."""
-        left = [each for each, until in self.granted.items() if until >= today]
+        left = [each for each, until in self.granted.items() if until >= today and not self.is_replaced(each)]
         latest = max(left, key=self.ranks.get, default=None)
         return (latest, self.granted[latest]) if left else None
 
@@ -64,6 +70,7 @@ class Person:
             # just above that one, and still below what was filed after it
             rank = self.ranks[last[0]] + 0.01
         self.ranks[number] = rank
+        self.granted_on[number] = today
         lower = [until for each, until in self.granted.items() if self.ranks[each] < rank]
         ends = max(lower, default=today)
         # a renewal within the last thirty days begins where the old permit ends
@@ -162,6 +169,7 @@ def require_lone_officer_takes_nothing(holder, person, today):
 @given(life=st.lists(steps, min_size=4, max_size=12))
 @example(life=[("file", 0, 1), ("grant", 1, 1), ("untrue", 0, 1), ("review", 1, 1)])
 @example(life=[("review", 0, 1), ("refuse", 0, 1), ("file", 0, 1), ("grant", 1, 1)])
+@example(life=[("file", 0, 1), ("grant", 1, 340), ("review", 0, 1), ("grant", 0, 150), ("file", 0, 1)])
 def test_everybody_has_the_latest_permit_that_was_granted(cases_database, life):
     holder, person, today = Holder(cases_database), Person(), BEGIN
     for act, which, days in (("file", 0, 1), ("grant", 0, 1), *life):
