@@ -96,6 +96,8 @@ def main() -> None:
     }
     state = Path(os.environ.get("ONEHALL_STATE", "var"))
     state.mkdir(parents=True, exist_ok=True)
+    # otherwise the measured emails would wait for the morning in China
+    os.environ["ONEHALL_NIGHT_HOURS"] = "never"
     # without this a query waits in C code, where no timeout can interrupt it
     set_wait_callback(wait_select)
     table, begun = Table(), time.monotonic()
