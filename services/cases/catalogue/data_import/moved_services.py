@@ -102,9 +102,9 @@ def refuse_partly_coded(
             report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=confirmed[names])
 
 
-def _find_made_code(head: Row, source: Source) -> str | None:
+def _find_made_code(head: Row, source: Source) -> str:
     codes = (head["item_code"], head["variant_code"])
-    return next((code for code in codes if is_made_code(code, source["region"])), None)
+    return next((code for code in codes if is_made_code(code, source["region"])), "")
 
 
 def _find_replaced_offices(
