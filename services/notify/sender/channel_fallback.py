@@ -2,7 +2,7 @@
 contract with the provider has ended. Otherwise, somebody would miss a deadline while their email address works.
 
 This is only done for what people must do. All other notifications wait until the provider works again. Letters take
-work, so they are only written three days after the first channel's delivery. If no other channel delivers, the
+work, so they are only written three days after the notification was queued. If no other channel delivers, the
 notification waits on its own again (`fall_back`).
 """
 

@@ -38,7 +38,7 @@ def has_made_code(item: Description) -> bool:
 
 
 def _lacks_official_code(item: Description) -> bool:
-    """An `official_code` may be only the made one, which has confirmed a move, and the digits of a variant."""
+    """A made code with a variant's digits is stored as `official_code`, but does not count as one."""
     codes = (item["code"], item.get("official_code") or item["code"])
     return all(is_made_code(code, item["region"]) for code in codes)
 
