@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import psutil
 import pytest
 
-from bench import __main__ as bench
+from bench.parts import sizing
 from bench.support import cpu_contention
 from bench.support.resource_usage import cpu_seconds
 from bench.support.results_table import Table
@@ -48,8 +48,8 @@ def test_a_busy_machine_ends_the_measurement_at_once(
     def find_others(_: object) -> None:
         raise cpu_contention.CpuContention(1.5)
 
-    monkeypatch.setattr(bench, "require_quiet_machine", find_others)
-    bench.report_size(Table(), tmp_path)
+    monkeypatch.setattr(sizing, "require_quiet_machine", find_others)
+    sizing.report_size(Table(), tmp_path)
     output = capsys.readouterr().out.splitlines()[1:]
     assert output[0].split() == ["a", "quiet", "machine", "FAILED", "-"]
     assert "other programs used 1.5 cores" in output[1]

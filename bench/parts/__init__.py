@@ -1,0 +1,1 @@
+"""The parts of `make bench`: which benchmarks each runs, and their aims."""

@@ -1,0 +1,181 @@
+"""The benchmarks of throughput and latency on one demo platform."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+import trustme
+
+from bench import (
+    automatic_filing,
+    capacity,
+    catalogue_search,
+    citizen_pages,
+    consumer_throughput,
+    event_latency,
+    filing_cost,
+    hall_queue,
+    many_guides,
+    notifications,
+    relay_throughput,
+    startup_and_idle,
+    subscriber_backlog,
+    throughput,
+    webhook_latency,
+)
+from bench.support.platforms import PORT, start_all, start_servers
+from bench.support.results_table import Result, Table
+from cli.local.platform import Platform
+from tests.support.servers.platforms import fresh
+
+STEADY = 1 / 3
+"""The load while we measure how fast departments get events: cases are filed at this share of the machine's capacity.
+It represents a busy day."""
+
+
+def report_platform(table: Table, state: Path) -> None:
+    ca, ca_file = trustme.CA(), state / "bench-ca.pem"
+    ca.cert_pem.write_to_path(str(ca_file))
+    # set this first, because a platform reads its settings when it is created
+    os.environ["ONEHALL_WEBHOOK_CA_FILE"] = str(ca_file)
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("servers", 600, lambda: start_servers(platform))
+        table.fill("relay", 900, lambda: relay_results(platform))
+        table.fill("consumer", 2400, lambda: consumer_results(platform))
+        table.fill("platform", 600, lambda: start_all(platform))
+        table.fill("items", 300, lambda: item_results(platform))
+        table.fill("capacity", 600, lambda: capacity_results(platform))
+        table.fill("filings and logins", 900, lambda: throughput_results(platform))
+        table.fill("messages", 900, lambda: notification_results(platform))
+        table.fill("own pages", 300, lambda: page_results(platform))
+        table.fill("commit to department", 600, lambda: latency_results(platform))
+        table.fill("commit to ten subscribers", 600, lambda: subscriber_results(platform))
+        table.fill("commit to department, another far behind", 1200, lambda: backlog_results(platform))
+        table.fill("webhooks", 900, lambda: webhook_results(platform, ca))
+        table.fill("automatic", 300, lambda: automatic_filing.measure(platform.environment["ONEHALL_BASE_URL"]))
+
+
+def report_figures(table: Table, state: Path) -> None:
+    """Measure the figures of docs/operate/figures.md."""
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("start", 900, lambda: start_results(platform))
+        table.fill("capacity", 600, lambda: capacity_results(platform))
+        table.fill("commit to department", 600, lambda: latency_results(platform))
+        table.fill("import", 900, lambda: many_guides.measure_import(platform))
+
+
+def report_hall(table: Table, state: Path) -> None:
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("platform", 600, lambda: start_all(platform))
+        table.fill("hall", 180, lambda: hall_queue.measure(platform))
+
+
+def report_cost(table: Table, state: Path) -> None:
+    with fresh(state / "bench", PORT) as platform:
+        table.fill("platform", 600, lambda: start_all(platform))
+        table.fill("cost", 900, lambda: cost_results(platform))
+
+
+def start_results(platform: Platform) -> Iterator[Result]:
+    first, later = startup_and_idle.measure_starts(platform)
+    yield Result("make up on a machine that is set up", f"{later:.1f} s")
+    yield Result("the same for the first time, which makes the databases", f"{first:.1f} s")
+
+
+def relay_results(platform: Platform) -> Iterator[Result]:
+    raw, relayed, burdened = relay_throughput.measure(platform)
+    yield Result.at_least(f"relay over a raw pika publisher ({relayed:,.0f}/{raw:,.0f} a second)", relayed / raw, 0.70)
+    yield Result.at_least("relay with 1,000,000 events of history over none", burdened / relayed, 0.95)
+
+
+def consumer_results(platform: Platform) -> Iterator[Result]:
+    handled, bare = consumer_throughput.measure(platform)
+    name = f"consumer with inbox over a bare one ({handled:,.0f}/{bare:,.0f} a second)"
+    yield Result.at_least(name, handled / bare, 0.50)
+
+
+def item_results(platform: Platform) -> Iterator[Result]:
+    yield Result.at_most(
+        "a district's list of service items imported", catalogue_search.measure_import(platform), 5, "{:.1f} s"
+    )
+    yield Result.at_most(
+        "search over the API, 95th percentile", catalogue_search.measure_requests(platform), 20, "{:.1f} ms"
+    )
+
+
+def capacity_results(platform: Platform) -> Iterator[Result]:
+    yield Result("capacity: filings a second, mails out", f"{capacity.capacity(platform):,.0f}")
+
+
+def throughput_results(platform: Platform) -> Iterator[Result]:
+    measured = throughput.measure(platform, capacity.share(platform, 1, seconds=15).count)
+    # Both aims are measured ratios, which guard against getting worse. An echo is one RPC without a database, but a
+    # filing is committed, relayed, consumed and emailed, and a login has five requests and signs tokens.
+    for name, rate, target in (
+        ("filings, mails out,", measured.filings, 0.11),
+        ("logins of five requests", measured.logins, 0.12),
+    ):
+        label = f"{name} over an echo RPC ({rate:,.0f}/{measured.echoes:,.0f} a second)"
+        yield Result.at_least(label, rate / measured.echoes, target)
+
+
+def notification_results(platform: Platform) -> Iterator[Result]:
+    empty, mail, code = notifications.measure_single(platform)
+    yield Result.at_most(
+        f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", mail / empty, 20, "{:.0f}"
+    )
+    yield Result.at_most(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", code / empty, 40, "{:.0f}")
+    sent, bare = notifications.measure_mails(platform)
+    name = f"mails over a smtplib loop with as many connections ({sent:,.0f}/{bare:,.0f} a second)"
+    # the aim is the measured ratio: unlike the loop, the sender also renders each email, and records its outcome
+    yield Result.at_least(name, sent / bare, 0.37)
+
+
+def page_results(platform: Platform) -> Iterator[Result]:
+    empty, pages = citizen_pages.measure(platform)
+    for name, spent in pages.items():
+        yield Result.at_most(
+            f"{name} of a citizen with 1,000 over an empty call ({spent:.0f}/{empty:.1f} ms)",
+            spent / empty,
+            5,
+            "{:.1f}",
+        )
+
+
+def latency_results(platform: Platform) -> Iterator[Result]:
+    load = capacity.share(platform, STEADY, seconds=20)
+    median, p99 = event_latency.measure(platform, load)
+    yield Result.at_most(f"commit to department, median at {load.rate:.0f} filings a second", median, 10, "{:.1f} ms")
+    yield Result.at_most("commit to department, 99th percentile", p99, 50, "{:.1f} ms")
+
+
+def subscriber_results(platform: Platform) -> Iterator[Result]:
+    median, p99 = event_latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
+    # the aim is the measured time: the broker writes ten queues, on the two cores that also run their subscribers
+    yield Result.at_most("the same with ten subscribers, median", median, 13.6, "{:.1f} ms")
+    yield Result.at_most("the same with ten subscribers, 99th percentile", p99, 50, "{:.1f} ms")
+
+
+def backlog_results(platform: Platform) -> Iterator[Result]:
+    median, p99 = subscriber_backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
+    yield Result.at_most("the same with another 100,000 events behind, over without", median, 1.10)
+    yield Result.at_most("the same, 99th percentiles", p99, 1.50)
+
+
+def webhook_results(platform: Platform, ca: trustme.CA) -> Iterator[Result]:
+    rare, steady = (capacity.share(platform, part, seconds=20) for part in (1 / 40, 1 / 15))
+    median, ratio = webhook_latency.measure(platform, ca, rare, steady)
+    yield Result.at_most("commit to webhook, median when idle", median, 50, "{:.1f} ms")
+    yield Result.at_most("95th percentile of nine webhooks, the tenth dead over alive", ratio, 1.10)
+
+
+def cost_results(platform: Platform) -> Iterator[Result]:
+    measured = filing_cost.measure(platform)
+    yield Result("a filing with its mail, CPU of all processes", f"{sum(measured.cpu.values()):.1f} ms")
+    for name, spent in sorted(measured.cpu.items(), key=lambda item: -item[1]):
+        yield Result(f"  {name}", f"{spent:.1f} ms")
+    yield Result("a filing with its mail, statements of all services", f"{sum(measured.statements.values()):.1f}")
+    for name, count in sorted(measured.statements.items(), key=lambda item: -item[1]):
+        yield Result(f"  {name}", f"{count:.1f}")
