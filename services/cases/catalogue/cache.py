@@ -66,6 +66,8 @@ class LiveCatalogue:
         the old snapshot. `revision` saves a statement if the caller has just read it."""
         known = self.current(database, referrals)
         if (revision, referrals) != (known.revision, known.referrals):
+            # during a series of changes, each waiting timer would keep another outdated snapshot and its search index
+            del known
             with self._loading:
                 known = self.current(database, referrals)
                 with database.transaction() as session:

@@ -4,6 +4,8 @@ Also its commands."""
 import copy
 import json
 import uuid
+import weakref
+from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -202,6 +204,23 @@ def test_the_cached_catalogue_is_served_while_the_database_is_down(replica, case
     assert read().get("elderly-card")
     with pytest.raises(ServiceUnavailable):
         LiveCatalogue().current(cases_database)
+
+
+def test_a_refresh_that_waits_for_another_keeps_no_outdated_snapshot(cases_database, publish, item):
+    process = LiveCatalogue()
+    outdated = weakref.ref(process.current(cases_database))
+    publish(item)
+
+    @contextmanager
+    def after_another_refresh(lock):
+        process._loading = lock
+        process.refresh(cases_database)
+        assert outdated() is None
+        yield
+
+    process._loading = after_another_refresh(process._loading)
+    process.refresh(cases_database)
+    assert item["code"] in process.current(cases_database)
 
 
 def test_changed_content_needs_a_higher_version(publish, item):
