@@ -88,18 +88,37 @@ def refuse_moves(moves: Iterable[Move], report: Report) -> None:
 def refuse_partly_coded(
     listed: Sequence[tuple[Row, Source]], published: Mapping[str, Description], report: Report
 ) -> None:
-    """Lists often have a row for each material. A code in only some rows of a moved service would split it in two."""
+    """Lists often have a row for each material. A code in only some rows of a moved service would split it in two.
+
+    Rows with a code of their own may be a namesake in the new department, unless they have a material that the moved
+    service would lose.
+    """
     confirmed = {}
+    lost_materials = {}
     for head, source in listed:
         code = _find_made_code(head, source)
         if code in published and published[code]["department"] != source["department"]:
-            confirmed[names_of(source)] = code
+            names = names_of(source)
+            confirmed[names] = code
+            materials = {document["code"] for document in published[code].get("documents", ())}
+            lost_materials[names] = materials.difference(source.get("documents", ()))
     if not confirmed:
         return
     for head, source in listed:
         names = names_of(source)
-        if names in confirmed and not _find_made_code(head, source):
-            report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=confirmed[names])
+        if names not in confirmed or _find_made_code(head, source):
+            continue
+        code = confirmed[names]
+        has_own_code = head["item_code"] or head["variant_code"]
+        if has_own_code and lost_materials[names].isdisjoint(source.get("documents", ())):
+            report.warn(
+                head.line,
+                "the department now has {name} twice; if both are one service, give all rows the code {code}",
+                name=head.name,
+                code=code,
+            )
+        else:
+            report.error(head.line, "give all rows of {name} the code {code}", name=head.name, code=code)
 
 
 def _find_made_code(head: Row, source: Source) -> str:

@@ -372,3 +372,14 @@ def test_an_import_that_is_killed_and_repeated_gives_the_same_catalogue(cases_da
     assert run(records)[0].startswith("300 new")
     catalogue = cache.published(cases_database)
     assert [catalogue.get(row["实施编码"]).description for row in records] == imported(path.read_bytes())
+
+
+def test_a_service_moves_to_a_department_that_has_its_namesake(cases_database, run):
+    service = {"区划": "广安区", "实施主体": "区涵洞办", "事项名称": "涵洞查询", "实施编码": "", "材料名称": "申请书"}
+    namesake = service | {"实施主体": "区隧道办", "实施编码": "TUNNEL1"}
+    others = versions(cases_database)
+    run([service, namesake], "--list", "tunnels")
+    (code,) = versions(cases_database).keys() - others.keys() - {"TUNNEL1"}
+    result, notes = run([namesake | {"实施编码": code}, namesake], "--list", "tunnels")
+    assert "0 new, 1 changed, 1 unchanged" in result
+    assert f"if both are one service, give all rows the code {code}" in notes
