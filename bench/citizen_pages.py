@@ -12,6 +12,7 @@ import httpx2
 import psycopg2
 
 from bench.support import seed_cases
+from bench.support.backfills import run_backfills
 from bench.support.filings import measure_echo, prepare
 from bench.support.http_load import RESPONSE_TIMEOUT, Connection, Request
 from cli.demo.stories import ITEM, PASSWORD
@@ -29,6 +30,7 @@ def measure(platform: Platform) -> tuple[float, dict[str, float]]:
     """Return the time of an empty call through the gateway, and the time of each page. All are medians in
     milliseconds."""
     _fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], account_of(platform, USERNAME))
+    run_backfills(platform)
     token, _ = prepare(platform)
     empty = 1000 / measure_echo(platform, token, connections=1)
     cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], USERNAME)

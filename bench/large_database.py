@@ -20,6 +20,7 @@ import psycopg2
 from bench import citizen_pages
 from bench.capacity import share
 from bench.support import seed_cases
+from bench.support.backfills import run_backfills
 from bench.support.filings import filing, prepare
 from bench.support.http_load import Connection, Request, send
 from cli.demo.oidc_client import Client, sign_in
@@ -92,6 +93,7 @@ def measure_report(platform: Platform) -> tuple[float, float]:
 def _fill(platform: Platform, count: int) -> None:
     seed_cases.fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], citizen_pages.account_of(platform), 1, count)
     _renew_items(platform)
+    run_backfills(platform)
     _checkpoint(platform)
 
 

@@ -29,6 +29,7 @@ _FOREIGN_KEY = "case_history_number_fkey"
 # Case numbers begin with the day of filing, so newer cases come later in each index, as in real life. Most of the cases
 # of the last fortnight are open, and so are a few of the older ones. `sequence` says how many entries `_HISTORY` adds.
 # `updated_at` is when the case ended: one in three took twelve days or more, which no holidays make short.
+# Each form has its own ID number, because otherwise every case would be a duplicate claim of all others.
 _CASES = """
 INSERT INTO cases (number, item, item_version, department, region, kind, applicant, channel, submitted_at, updated_at,
     status, status_before_correction, decision, sequence, step, assignee, clock_from, promised_left, statutory_left,
@@ -46,7 +47,8 @@ SELECT next_case_number(day),
         WHEN 'closed' THEN CASE WHEN n / 19 %% 5 = 0 THEN 6 ELSE 4 END ELSE 2 END, 'review',
     CASE n %% 3 WHEN 0 THEN 'officer-' || n %% 500 END, CASE WHEN status IN ('submitted', 'accepted') THEN day END,
     10, 20, day + 12, day + 24, CASE WHEN status IN ('submitted', 'accepted') THEN n %% 4 ELSE 0 END,
-    %(form)s::jsonb, md5(n::text)::uuid::text, decode(md5(n::text), 'hex')
+    %(form)s::jsonb || jsonb_build_object('id_number', '51' || lpad(n::text, 16, '0')),
+    md5(n::text)::uuid::text, decode(md5(n::text), 'hex')
 FROM generate_series(%(first)s, %(last)s) AS n
 CROSS JOIN LATERAL (
     SELECT n / 3 %% 10 AS place, current_date - (%(days)s * (%(end)s - n)::bigint / %(end)s)::integer AS day
