@@ -7,6 +7,7 @@ import asyncio
 import json
 import time
 from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from joserfc import jwt
@@ -33,26 +34,37 @@ class Identity(Calls):
         return self._answer
 
 
-def measure() -> tuple[float, float]:
-    """Return how many new tokens, and how many tokens that it has seen before, the gateway checks in a second of CPU
-    time.
+@dataclass(frozen=True, slots=True)
+class Rates:
+    """Tokens in a second of CPU time, each the best of several rounds."""
 
-    Only a new token's signature is checked. Each value is the best of several rounds.
-    """
+    new: float
+    cached: float
+    bare: float
+    """The JWT library alone, which checks the signature and no claims."""
+
+
+def measure() -> Rates:
     return asyncio.run(_measure())
 
 
-async def _measure() -> tuple[float, float]:
+async def _measure() -> Rates:
     key = ECKey.generate_key("P-256")
     key = ECKey.import_key(key.as_dict(private=True) | {"kid": key.thumbprint()})
+    public_key = ECKey.import_key(key.as_dict(private=False))
     made = [_token(key, number) for number in range(DISTINCT)]
-    first, again = [], []
+
+    async def decode(token: str) -> None:
+        jwt.decode(token, public_key, [ALGORITHM])
+
+    first, again, bare = [], [], []
     for _ in range(ROUNDS):
         tokens = Tokens(Identity(key), ISSUER)
         await tokens.actor_of(made[0])  # this fetches the keys
         first.append(await _rate(tokens.actor_of, made[1:]))
         again.append(await _rate(tokens.actor_of, made * (REPEATED // DISTINCT)))
-    return max(first), max(again)
+        bare.append(await _rate(decode, made))
+    return Rates(max(first), max(again), max(bare))
 
 
 async def _rate(check: Callable[[str], Awaitable[Any]], tokens: Sequence[str]) -> float:

@@ -152,15 +152,18 @@ def latency_results(platform: Platform) -> Iterator[Result]:
 
 
 def subscriber_results(platform: Platform) -> Iterator[Result]:
-    median, p99 = event_latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
-    # the aim is the measured time: the broker writes ten queues, on the two cores that also run their subscribers
-    yield Result.at_most("the same with ten subscribers, median", median, 13.6, "{:.1f} ms")
-    yield Result.at_most("the same with ten subscribers, 99th percentile", p99, 50, "{:.1f} ms")
+    load = capacity.share(platform, STEADY, seconds=20)
+    median_of_one, p99_of_one = event_latency.measure(platform, load)
+    median, p99 = event_latency.measure(platform, load, subscribers=10)
+    # the aims are measured ratios: the broker writes ten queues, on the two cores that also run their subscribers
+    name = f"ten subscribers over one, medians ({median:.1f}/{median_of_one:.1f} ms)"
+    yield Result.at_most(name, median / median_of_one, 1.6)
+    yield Result.at_most(f"the same, 99th percentiles ({p99:.1f}/{p99_of_one:.1f} ms)", p99 / p99_of_one, 2.4)
 
 
 def backlog_results(platform: Platform) -> Iterator[Result]:
     median, p99 = subscriber_backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
-    yield Result.at_most("the same with another 100,000 events behind, over without", median, 1.10)
+    yield Result.at_most("one subscriber with another 100,000 events behind, over without", median, 1.10)
     yield Result.at_most("the same, 99th percentiles", p99, 1.50)
 
 

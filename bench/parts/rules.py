@@ -22,9 +22,11 @@ def report_rules(table: Table, state: Path) -> None:
 
 
 def token_results() -> Iterator[Result]:
-    checked, cached = token_verification.measure()
-    yield Result.at_least("access tokens checked in a second of one core", checked, 5_000, "{:,.0f}")
-    yield Result("the same of tokens seen before", f"{cached:,.0f}")
+    rates = token_verification.measure()
+    # the aim is the measured ratio: most of the time goes to the signature, whose speed depends on the processor alone
+    name = f"access tokens checked over a bare JWT library ({rates.new:,.0f}/{rates.bare:,.0f} a second)"
+    yield Result.at_least(name, rates.new / rates.bare, 0.75)
+    yield Result("cached access tokens checked in a second", f"{rates.cached:,.0f}")
     yield Result("one password hash (argon2id), CPU", f"{logins.measure_hash():.0f} ms")
 
 
