@@ -306,10 +306,26 @@ def test_a_code_in_only_some_rows_of_a_moved_service_is_refused(cases_database, 
         assert f"give all rows of 堤顶通行 the code {code}" in run(file, "--list", "dykes", is_refused=True)[1]
     assert versions(cases_database) == before
     duplicate = second | {"实施编码": "DYKE1"}
-    assert "1 new" in run([duplicate], "--list", "rivers")[0]
-    run([first, duplicate], "--list", "dykes", is_refused=True)
+    assert "1 new" in run([first | {"实施编码": "DYKE1"}, duplicate], "--list", "rivers")[0]
+    for material in ("通行方案", "通行方案书"):
+        run([first, duplicate | {"材料名称": material}], "--list", "dykes", is_refused=True)
     assert "0 new, 1 changed" in run([first, second], "--list", "dykes")[0]
+    run([first, duplicate], "--list", "dykes", is_refused=True)
+    added = second | {"实施编码": "", "材料名称": "保险单"}
+    # this may be a change of the namesake
+    assert "has 堤顶通行 twice" in run([first, second, added], "--list", "dykes", "--dry-run")[0]
     assert "1 new, 0 changed" in run([first, second, second | {"实施编码": "DYKE2"}], "--list", "dykes")[0]
+
+
+def test_a_row_that_is_added_to_a_moved_service_needs_its_code(cases_database, run):
+    service = {"区划": "广安区", "实施主体": "区滩涂办", "事项名称": "滩涂养殖", "实施编码": "", "材料名称": "申请书"}
+    others = versions(cases_database)
+    run([service], "--list", "flats")
+    (code,) = versions(cases_database).keys() - others.keys()
+    moved = service | {"实施主体": "区湿地办", "实施编码": code}
+    run([moved], "--list", "flats")
+    added = moved | {"实施编码": "", "材料名称": "保险单"}
+    assert f"give all rows of 滩涂养殖 the code {code}" in run([moved, added], "--list", "flats", is_refused=True)[1]
 
 
 def test_the_code_that_confirms_a_move_gives_way_to_the_official_one(cases_database, run):
@@ -380,6 +396,33 @@ def test_a_service_moves_to_a_department_that_has_its_namesake(cases_database, r
     others = versions(cases_database)
     run([service, namesake], "--list", "tunnels")
     (code,) = versions(cases_database).keys() - others.keys() - {"TUNNEL1"}
-    result, notes = run([namesake | {"实施编码": code}, namesake], "--list", "tunnels")
-    assert "0 new, 1 changed, 1 unchanged" in result
+    added = namesake | {"材料名称": "图纸"}
+    result, notes = run([namesake | {"实施编码": code, "材料名称": "查询单"}, namesake, added], "--list", "tunnels")
+    assert "0 new, 2 changed" in result
     assert f"if both are one service, give all rows the code {code}" in notes
+
+
+def test_a_withdrawn_namesake_of_a_moved_service_does_not_block_its_list(cases_database, run):
+    service = {"区划": "广安区", "实施主体": "区码头办", "事项名称": "泊位查询", "实施编码": ""}
+    others = versions(cases_database)
+    run([service], "--list", "ports")
+    (code,) = versions(cases_database).keys() - others.keys()
+    namesake = service | {"实施主体": "区港口办"}
+    moved = namesake | {"实施编码": code}
+    run([service, namesake], "--list", "ports")
+    assert "1 service" in run([moved], "--list", "ports", "--withdraw-missing")[1]
+    assert "has 泊位查询 twice" in run([moved, namesake], "--list", "ports")[1]
+
+
+def test_a_namesake_may_drop_a_shared_material_but_not_take_one_from_a_moved_service(cases_database, run):
+    def rows(department, code, *materials):
+        service = {"区划": "广安区", "实施主体": department, "事项名称": "航标查询", "实施编码": code}
+        return [service | {"材料名称": name} for name in materials]
+
+    others = versions(cases_database)
+    run(rows("区航标办", "", "船照", "方案") + rows("区航道办", "BUOY1", "船照", "图纸"), "--list", "buoys")
+    (code,) = versions(cases_database).keys() - others.keys() - {"BUOY1"}
+    split = rows("区航道办", code, "船照") + rows("区航道办", "BUOY1", "方案", "船照", "图纸")
+    run(split, "--list", "buoys", is_refused=True)
+    whole = rows("区航道办", code, "船照", "方案") + rows("区航道办", "BUOY1", "图纸")
+    assert "0 new, 2 changed" in run(whole, "--list", "buoys")[0]
