@@ -29,7 +29,7 @@ from services.cases.rules import online_forms
 from services.cases.rules.workflow.case import Case
 
 _INDEX: Final = FormIndex("case_holders")
-_TEXT_VERSION: Final = 3
+_TEXT_VERSION: Final = 4
 """Raise it whenever the same form gives other texts: older cases are then read again."""
 
 
@@ -64,7 +64,10 @@ def _may_hide_beneficiary(catalogue: Catalogue, filed: ServiceItem, form: FiledF
     if not hidden:
         return False
     required = list_required_others(item)
-    return bool(hidden & required) or required.isdisjoint(form.answers)
+    if hidden & required:
+        return True
+    typed = required.intersection(form.answers)
+    return not any(answer.key in typed and answer.is_required for answer in item.form.walk(form.answers))
 
 
 def _find_asking_version(catalogue: Catalogue, filed: ServiceItem) -> ServiceItem:

@@ -24,6 +24,12 @@ WITH_SPOUSE = {"情况": {"reason": "申请理由", "spouse": AGENT | {"title": 
 OPTIONAL_BLANK = {"questions": ["dead"], "optional": True}
 
 
+def make_item_with_conditional_agent():
+    description = make_item("urn", OPTIONAL_BLANK, name="骨灰补助", kind="benefit", asks=WITH_AGENT).description
+    rule = {"if": {"properties": {"reason": {"const": "代办"}}}, "then": {"required": ["agent"]}}
+    return ServiceItem(description | {"form": description["form"] | rule})
+
+
 class SigningDriver(FormDriver):
     catalogue = Catalogue(
         [
@@ -38,6 +44,7 @@ class SigningDriver(FormDriver):
             make_item("wake", {"questions": ["reason", "agent"]}, name="治丧补助", kind="benefit", asks=WITH_AGENT),
             make_item("widow", {"questions": ["reason", "spouse"]}, name="遗属补助", kind="benefit", asks=WITH_SPOUSE),
             make_item("grave", OPTIONAL_BLANK, name="墓地补助", kind="benefit", asks=WITH_AGENT),
+            make_item_with_conditional_agent(),
             make_item("optional-form", {"optional": True}, asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("perhaps-stated", asks={"情况": OPTIONAL}, result={"fields": ["employer"]}),
             make_item("anybody", audience="any"),
@@ -189,7 +196,11 @@ def test_an_optional_number_on_an_upload_does_not_make_later_claims_unknown(city
 
 @pytest.mark.parametrize(
     ("item", "question", "answers"),
-    [("widow", "spouse", {"reason": None}), ("grave", "dead", {"agent": "11010519491231002X"})],
+    [
+        ("widow", "spouse", {"reason": None}),
+        ("grave", "dead", {"agent": "11010519491231002X"}),
+        ("urn", "dead", {"agent": "11010519491231002X"}),
+    ],
 )
 def test_an_optional_number_on_an_upload_counts_unless_a_required_one_was_typed(city, item, question, answers):
     relative = replace(city.citizen, subject=str(uuid.uuid4()), client="portal")
