@@ -226,6 +226,8 @@ def _start(platform: Platform) -> float:
 
 
 def _wait_for_catalogue(platform: Platform, database: Database) -> None:
+    # `cases` publishes the shipped items when it first loads the catalogue, so an earlier count would lack them
+    wait_until("the catalogue is loaded", lambda: _total(platform), _TIMEOUT)
     with database.transaction() as session:
         versions = store.load_published_versions(session).values()
         newest = session.execute(_NEWEST).one()
