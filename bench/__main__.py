@@ -18,9 +18,7 @@ from pathlib import Path
 from psycopg2.extensions import set_wait_callback
 from psycopg2.extras import wait_select
 
-from bench import (
-    large_database,
-)
+from bench import large_database
 from bench.parts.demo_platform import report_cost, report_figures, report_hall, report_platform
 from bench.parts.rules import report_rules
 from bench.parts.scalability import report_guides, report_ratings, report_scale

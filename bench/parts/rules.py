@@ -5,12 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from bench import (
-    catalogue_search,
-    form_prints,
-    logins,
-    token_verification,
-)
+from bench import catalogue_search, form_prints, logins, token_verification
 from bench.support.results_table import Result, Table
 
 

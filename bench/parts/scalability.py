@@ -5,11 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from bench import (
-    large_database,
-    many_guides,
-    rating_statistics,
-)
+from bench import large_database, many_guides, rating_statistics
 from bench.support.platforms import PORT
 from bench.support.results_table import Result, Table
 from tests.support.servers.platforms import fresh

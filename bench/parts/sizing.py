@@ -8,12 +8,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from bench import (
-    action_costs,
-    costs_file,
-    peak_hour,
-    restore_time,
-)
+from bench import action_costs, costs_file, peak_hour, restore_time
 from bench.support import cpu_contention
 from bench.support.platforms import PORT, start_all
 from bench.support.results_table import Result, Table
