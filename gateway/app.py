@@ -15,6 +15,7 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 
+from chassis.formats import temp_dirs
 from chassis.observability import tracing
 from chassis.webhooks.ssrf_guard import Resolver
 from gateway import api, asyncapi, city, health_check, openapi
@@ -27,9 +28,7 @@ from gateway.auth.tokens import Tokens
 from gateway.branding.picture_uploads import SitePictures
 from gateway.cache import TimedCache
 from gateway.catalogue_cache import Items
-from gateway.files import temp_dirs
 from gateway.files.health_check import run_health_checks
-from gateway.files.images.preview_cache import PreviewCache
 from gateway.files.service import Files
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
@@ -47,6 +46,7 @@ from gateway.monitoring.poller import Poller
 from gateway.pages.archive.pdf_content import describe_pdfs
 from gateway.pages.auth import oauth_endpoints
 from gateway.pages.cases.worklist import COUNTS_SECONDS
+from gateway.pages.documents.preview_cache import PreviewCache
 from gateway.pages.forms.printed_answers import list_printed_answers
 from gateway.pages.routes import ROUTERS
 from gateway.problems import SERVICE_ERRORS

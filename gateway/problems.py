@@ -15,7 +15,7 @@ from fastapi import Request
 from starlette.responses import Response
 
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused
-from gateway.files.errors import FileMissing
+from gateway.files.store import FileMissing
 from gateway.i18n import CATALOGUES, Catalogue, preferred
 from gateway.rpc.calls import InternalError
 from onehall.contracts import errors

@@ -20,10 +20,10 @@ from chassis.db.database import Database, Session
 from chassis.domain.calendars import published
 from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.domain.name_comparison import is_same_name
+from chassis.formats.spreadsheets import table_reader
+from chassis.formats.spreadsheets.csv_writer import BYTE_ORDER_MARK, Identifier, lines
+from chassis.formats.spreadsheets.sheet_reader import TooManyRows
 from chassis.util import clock
-from chassis.util.spreadsheets import table_reader
-from chassis.util.spreadsheets.csv_writer import BYTE_ORDER_MARK, Identifier, lines
-from chassis.util.spreadsheets.sheet_reader import TooManyRows
 from cli.commands.legacy_import_report import Report
 from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.progress import Progress

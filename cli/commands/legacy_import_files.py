@@ -12,9 +12,9 @@ from typing import Final
 import click
 
 from chassis.config import settings
+from chassis.formats import type_detection
+from chassis.formats.errors import FileRefused
 from cli.commands.legacy_import_report import Report
-from gateway.files import type_detection
-from gateway.files.errors import FileRefused
 from gateway.files.settings import FileSettings
 from gateway.files.store import STORE_ERRORS, FileStore
 from gateway.files.upload_streaming import part_name

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import click
 
-from chassis.util.spreadsheets import table_reader
-from chassis.util.spreadsheets.review import Review
-from chassis.util.spreadsheets.review_text import describe_review
+from chassis.formats.spreadsheets import table_reader
+from chassis.formats.spreadsheets.review import Review
+from chassis.formats.spreadsheets.review_text import describe_review
 from cli.common.i18n import current_language, translate
 
 skip_hidden = click.option(

@@ -13,10 +13,10 @@ from sqlalchemy import text
 from chassis.config import settings
 from chassis.db import feature_gates
 from chassis.db.database import Database
+from chassis.formats.word.parsing import parse_blank
 from chassis.util import clock
 from cli.common.identity_context import keys_of
 from cli.demo.guides import ONLINE_FORM_CODE, add_english
-from gateway.files.forms.parsing import parse_blank
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
 from gateway.form_proposals.proposer import propose

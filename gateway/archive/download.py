@@ -13,8 +13,8 @@ from starlette.responses import Response, StreamingResponse
 from starlette.types import Receive, Scope, Send
 
 from chassis.domain.case_record import EndedCases, Export
+from chassis.formats.spreadsheets.csv_writer import Identifier, write_file
 from chassis.util import clock
-from chassis.util.spreadsheets.csv_writer import Identifier, write_file
 from gateway.archive.bag import Bag, ZipStream
 from gateway.archive.package import Packer
 from gateway.archive.staff_names import add_names, list_unnamed

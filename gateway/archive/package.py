@@ -14,12 +14,12 @@ from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from chassis.domain.case_record import CaseRecord, Export, File, GapKind, InternalRecord, Result, StoredFile
+from chassis.formats.errors import FileRefused
 from gateway.archive.bag import Bag
 from gateway.archive.schema import build_schemas, to_json
 from gateway.certificates import pdf, photos
 from gateway.certificates.template_context import template_data
-from gateway.files.errors import FileMissing, FileRefused
-from gateway.files.store import FileStore, ObjectTruncated, in_thread, translate_store_errors
+from gateway.files.store import FileMissing, FileStore, ObjectTruncated, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
 from gateway.form_prints.printer import FormPrinter
 from gateway.i18n import Catalogue

@@ -14,10 +14,10 @@ from typing import IO, Final
 
 from PIL import Image, ImageChops, ImageFilter, ImageOps, ImageStat
 
-from gateway.files.errors import FileRefused
-from gateway.files.images.colour_conversion import normalize
-from gateway.files.images.conversion import FORMATS
-from gateway.files.type_detection import MAX_PIXELS
+from chassis.formats.errors import FileRefused
+from chassis.formats.images.colour_conversion import normalize
+from chassis.formats.images.conversion import FORMATS
+from chassis.formats.type_detection import MAX_PIXELS
 from gateway.home_picture import MAX_BYTES
 
 _LOGO_SIZE: Final = (1536, 512)

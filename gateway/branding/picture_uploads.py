@@ -9,11 +9,11 @@ from dataclasses import dataclass
 from io import BytesIO
 from typing import Any, Final
 
+from chassis.formats import sandbox_runner, type_detection
+from chassis.formats.errors import FileRefused
+from chassis.formats.sandbox_runner import Task
 from gateway.branding import logo_rendering
 from gateway.branding.current import Branding
-from gateway.files import sandbox_runner, type_detection
-from gateway.files.errors import FileRefused
-from gateway.files.sandbox_runner import Task
 from gateway.files.virus_scanner import Scanner
 from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases

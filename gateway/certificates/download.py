@@ -13,13 +13,12 @@ from typing import Any, Final
 
 from starlette.responses import Response
 
+from chassis.formats.errors import FileRefused
 from chassis.util.poll_intervals import scaled
-from gateway.certificates import pdf, photos
+from gateway.certificates import pdf, pdf_page_images, photos
 from gateway.certificates.template_context import answer_in_words, template_data
+from gateway.files.certificate_photo import report_damage
 from gateway.files.download_names import attachment, build_file_name
-from gateway.files.errors import FileRefused
-from gateway.files.images import pdf_page_images
-from gateway.files.images.certificate_photo import report_damage
 from gateway.files.store import FileStore, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
 from gateway.http.head_requests import is_head, only_headers

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 from typing import Any, Final
 
-from gateway.files.images.certificate_photo import printable_jpeg
+from gateway.files.certificate_photo import printable_jpeg
 from gateway.files.store import FileStore, translate_store_errors
 from onehall.contracts.files import JPEG, MEDIA_TYPES
 

@@ -7,7 +7,7 @@ import unicodedata
 from typing import Any, Final
 
 from chassis.domain import opening_hours
-from chassis.util.spreadsheets.cells import plain_code, word
+from chassis.formats.spreadsheets.cells import plain_code, word
 from gateway.city_workbook.layout import CLOSED, NO, NOTHING, OPEN, YES
 from gateway.city_workbook.name_lookup import Entry, Names, name_of
 from gateway.city_workbook.reader import Row

@@ -7,9 +7,9 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Any, Final
 
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.review import Choices, is_settled
-from chassis.util.spreadsheets.table_reader import BrokenTable
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.review import Choices, is_settled
+from chassis.formats.spreadsheets.table_reader import BrokenTable
 from gateway.city_workbook import cell_values, reader, staff_rows
 from gateway.city_workbook.import_plan import Difference, Origin, Plan, empty_plan, message
 from gateway.city_workbook.layout import MAX_OFFICES

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, NotRequired, TypedDict
 
-from chassis.util.spreadsheets.review import Review
+from chassis.formats.spreadsheets.review import Review
 from onehall.contracts.city import Directory, empty_directory
 from onehall.contracts.responses.staff_import import StaffRow
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
 
-from chassis.util.spreadsheets.review import Choices
+from chassis.formats.spreadsheets.review import Choices
 from gateway.city_workbook import sandbox_tasks
 from gateway.city_workbook.import_plan import Message, Plan, cell_of, is_undecided, message
 from onehall.contracts.city import (

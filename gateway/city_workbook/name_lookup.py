@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from typing import Any, Final
 
 from chassis.domain import department_codes, national_regions
-from chassis.util.spreadsheets.cells import plain_code, word
+from chassis.formats.spreadsheets.cells import plain_code, word
 from onehall.contracts.fuzzy_lookup import Spellings, spellings_of
 from onehall.contracts.region_code import RegionCode
 

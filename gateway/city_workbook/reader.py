@@ -10,11 +10,11 @@ from typing import Final
 
 from xlsxwriter.utility import xl_col_to_name
 
-from chassis.util.spreadsheets import layouts, table_reader
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.footers import is_footer
-from chassis.util.spreadsheets.review import Choices, Reason, list_open_doubts
-from chassis.util.spreadsheets.sheet_reader import SheetReader, open_sheets
+from chassis.formats.spreadsheets import layouts, table_reader
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.footers import is_footer
+from chassis.formats.spreadsheets.review import Choices, Reason, list_open_doubts
+from chassis.formats.spreadsheets.sheet_reader import SheetReader, open_sheets
 from gateway.city_workbook.import_plan import Origin, Plan, cell_of, message
 from gateway.city_workbook.layout import LAYOUTS, Layout
 from onehall.contracts import typed

@@ -12,11 +12,11 @@ import json
 from collections.abc import Sequence
 from typing import IO
 
-from chassis.util.spreadsheets.review import Choices
+from chassis.formats import sandbox_runner, zip_validation
+from chassis.formats.errors import FileRefused
+from chassis.formats.spreadsheets.review import Choices
 from gateway.city_workbook.import_plan import Plan, empty_plan, message
 from gateway.city_workbook.layout import MAX_BYTES
-from gateway.files import sandbox_runner, zip_validation
-from gateway.files.errors import FileRefused
 from onehall.contracts.city import CitySource, Directory, InUse
 from onehall.contracts.responses.staff_import import ListedStaff
 

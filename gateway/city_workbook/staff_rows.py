@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from chassis.domain import national_regions
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from gateway.city_workbook import cell_values
 from gateway.city_workbook.import_plan import Plan
 from gateway.city_workbook.layout import ROLES

@@ -9,10 +9,10 @@ from typing import Any, Final
 import xlsxwriter
 from xlsxwriter.utility import xl_col_to_name
 
+from chassis.formats.xlsx.writer_process import width_of
 from gateway.city_workbook import cell_values, layout
 from gateway.city_workbook.layout import LAYOUTS, Layout
 from gateway.city_workbook.name_lookup import Entry, Names, name_of
-from gateway.files.xlsx.writer_process import width_of
 from onehall.contracts.city import Directory
 from onehall.contracts.responses.staff_import import ListedStaff
 

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
-from chassis.util.spreadsheets.csv_writer import Identifier, lines, write_file
+from chassis.formats.spreadsheets.csv_writer import Identifier, lines, write_file
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases

@@ -8,9 +8,9 @@ from datetime import date, datetime
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
+from chassis.formats.xlsx.workbooks import Row, long_workbook
 from gateway import city
 from gateway.exports import cases_csv
-from gateway.files.xlsx.workbooks import Row, long_workbook
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases

@@ -15,8 +15,8 @@ from collections.abc import Iterable
 from functools import partial
 from typing import IO, Final
 
-from gateway.files import sandbox_runner
-from gateway.files.errors import FileRefused
+from chassis.formats import sandbox_runner
+from chassis.formats.errors import FileRefused
 
 MAX_BYTES: Final = 10 * 2**20
 """The import shares the memory of a replica of `cases`, and its list is one message of the broker."""
@@ -40,9 +40,9 @@ async def pack(contents: Iterable[bytes]) -> str:
 def _read(file: IO[bytes]) -> bytes:
     """Return the size of the file's texts without their marks, a blank, and its line."""
     # imported here, so that the gateway never loads the readers
-    from chassis.util.spreadsheets import table_reader
-    from chassis.util.spreadsheets.marks import Cell
-    from chassis.util.spreadsheets.transfer import dump_table
+    from chassis.formats.spreadsheets import table_reader
+    from chassis.formats.spreadsheets.marks import Cell
+    from chassis.formats.spreadsheets.transfer import dump_table
 
     content = file.read()
     sheets = []

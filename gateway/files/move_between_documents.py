@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from gateway.files.errors import FileRefused
+from chassis.formats.errors import FileRefused
 from gateway.files.store import FileStore, in_thread
 from gateway.files.upload_checks import Checker
 from gateway.rpc.client import Rpc

@@ -16,7 +16,7 @@ from python_multipart.exceptions import FormParserError, MultipartParseError
 from python_multipart.multipart import MultipartParser, parse_options_header
 from starlette.datastructures import FormData, UploadFile
 
-from gateway.files.errors import FileRefused
+from chassis.formats.errors import FileRefused
 from gateway.files.upload_names import read_disposition
 
 MAX_FIELDS = 200

@@ -7,9 +7,9 @@ from collections.abc import AsyncIterator
 from contextlib import suppress
 from typing import Any, Protocol
 
-from gateway.files import sandbox_runner
-from gateway.files.errors import FileRefused
-from gateway.files.sandbox_runner import Task
+from chassis.formats import sandbox_runner
+from chassis.formats.errors import FileRefused
+from chassis.formats.sandbox_runner import Task
 from gateway.files.service import Files, max_upload_bytes, refusal
 from gateway.files.store import STORE_ERRORS, in_thread
 from gateway.files.upload_streaming import part_name

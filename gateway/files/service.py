@@ -12,8 +12,8 @@ from typing import Any, Final
 from fastapi import Request
 from starlette.responses import Response
 
+from chassis.formats.errors import FileRefused
 from gateway.files.download import headers_of, stream
-from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.store import FileStore, in_thread
 from gateway.files.upload_checks import Checker

@@ -27,8 +27,7 @@ from fsspec.implementations.local import LocalFileSystem
 from fsspec.spec import AbstractBufferedFile
 
 from chassis.observability import dependency_health
-from gateway.files.errors import FileMissing
-from onehall.contracts.errors import ServiceUnavailable
+from onehall.contracts.errors import ServiceError, ServiceUnavailable
 from onehall.contracts.files import MAX_BYTES
 
 log = logging.getLogger(__name__)
@@ -48,6 +47,10 @@ Parts = Sequence[tuple[str, int]]
 Result = TypeVar("Result")
 
 _POOL = ThreadPoolExecutor(_THREADS, thread_name_prefix="files")
+
+
+class FileMissing(ServiceError):
+    """A service knows the file, but the store has lost it."""
 
 
 class ObjectMissing(FileNotFoundError):

@@ -13,12 +13,12 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
 from typing import Any
 
+from chassis.formats import sandbox_runner, type_detection
+from chassis.formats.errors import FileRefused
+from chassis.formats.images.conversion import convert_to_fit
+from chassis.formats.pdf import placeholder_detection, validation
 from gateway import metrics
-from gateway.files import sandbox_runner, type_detection
-from gateway.files.errors import FileRefused
-from gateway.files.images.certificate_photo import MIN_PHOTO_SIDE, printable_jpeg
-from gateway.files.images.conversion import convert_to_fit
-from gateway.files.pdf import placeholder_detection, validation
+from gateway.files.certificate_photo import MIN_PHOTO_SIDE, printable_jpeg
 from gateway.files.store import STORE_ERRORS, FileStore, Parts, in_thread
 from gateway.files.upload_streaming import part_name
 from gateway.files.virus_scanner import Scanner, ScannerUnavailable
@@ -96,7 +96,7 @@ class Checker:
 
     async def _require_content(self, file_id: str, parts: Parts) -> None:
         """Raise `FileRefused` if the pages of a PDF are only a placeholder for its real content (see
-        `gateway.files.pdf.placeholder_detection`)."""
+        `chassis.formats.pdf.placeholder_detection`)."""
 
         def may_be_placeholder() -> bool:
             with self._store.open(file_id, parts) as reader:

@@ -12,7 +12,7 @@ from typing import Any
 from fastapi import HTTPException
 from starlette.requests import ClientDisconnect
 
-from gateway.files.errors import FileRefused
+from chassis.formats.errors import FileRefused
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread, translate_store_errors
 
 IDLE_TIMEOUT_SECONDS = 60

@@ -9,8 +9,8 @@ from collections.abc import AsyncIterator
 from contextlib import suppress
 from typing import Protocol
 
+from chassis.formats.errors import FileRefused
 from chassis.observability import dependency_health
-from gateway.files.errors import FileRefused
 
 CONNECT_SECONDS = 5
 SCAN_SECONDS = 60

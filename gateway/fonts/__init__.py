@@ -6,6 +6,7 @@ Unlike a marker file, the lock ends with its process, so nobody waits for fonts 
 
 from __future__ import annotations
 
+import asyncio
 import fcntl
 import os
 import time
@@ -32,9 +33,6 @@ def wait_for_fonts() -> None:
 
 async def await_fonts() -> None:
     """Like `wait_for_fonts`, for the event loop."""
-    # the sandboxed subprocess loads this module, too, and asyncio would be a third of its start-up
-    import asyncio
-
     await asyncio.to_thread(wait_for_fonts)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from gateway.files.images.strip_metadata import only_pixels
+from chassis.formats.images.strip_metadata import only_pixels
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.service import Files

@@ -11,15 +11,15 @@ from functools import partial
 
 import pytest
 
-from chassis.util.spreadsheets.review import is_settled, list_open_doubts
-from chassis.util.spreadsheets.review_text import ReviewText, describe_review
-from chassis.util.spreadsheets.table_reader import tables
-from chassis.util.spreadsheets.transfer import load_table
+from chassis.formats import sandboxed_tables
+from chassis.formats.spreadsheets.review import is_settled, list_open_doubts
+from chassis.formats.spreadsheets.review_text import ReviewText, describe_review
+from chassis.formats.spreadsheets.table_reader import tables
+from chassis.formats.spreadsheets.transfer import load_table
 from cli.commands.catalogue import import_lists
 from cli.commands.catalogue.link_sheet import read_answered_rows
 from gateway.city_workbook import reader as city_reader
 from gateway.city_workbook.import_plan import empty_plan
-from gateway.files import sheets
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.sheet_rows import read_rows
 from gateway.pages.offers.sheet import ListReader
@@ -233,7 +233,7 @@ def test_a_command_says_what_it_has_taken_where_a_page_would_ask(tmp_path, monke
 
 
 def paste(text):
-    dumped = json.loads(sheets._dump(io.BytesIO(text.encode()), 100, 2**20, True))
+    dumped = json.loads(sandboxed_tables._dump(io.BytesIO(text.encode()), 100, 2**20, True))
     return read_rows(GROUP["staff"], map(load_table, dumped), {}, CATALOGUES["en"], is_pasted=True)
 
 

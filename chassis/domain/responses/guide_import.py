@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Literal, NotRequired, TypedDict
 
-from chassis.util.spreadsheets.review import Review
+from chassis.formats.spreadsheets.review import Review
 from onehall.contracts.responses.guide_import import ImportOptions, ImportReport, Status, WordedDifference
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
-from chassis.util.spreadsheets.review import Review
+from chassis.formats.spreadsheets.review import Review
 from onehall.contracts.identity_verification import Comparison
 from onehall.contracts.responses.offers import CaseOffer, NewList, SheetRow
 

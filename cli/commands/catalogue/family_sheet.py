@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from chassis.util.spreadsheets import cells, csv_writer
-from chassis.util.spreadsheets.table_reader import BrokenTable
+from chassis.formats.spreadsheets import cells, csv_writer
+from chassis.formats.spreadsheets.table_reader import BrokenTable
 from cli.commands.catalogue.link_sheet import WrongRow, read_answered_rows, split_cell
 from cli.common.i18n import translate
 from onehall.contracts.responses.families import WITHOUT_DOCUMENT

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import click
 
-from chassis.util.spreadsheets import table_reader
+from chassis.formats.spreadsheets import table_reader
 from cli.commands.catalogue.import_report import ImportPrinter, summary_of, translate
 from cli.common.catalogue_messages import refuse
 from cli.common.i18n import current_language

@@ -10,12 +10,12 @@ from typing import Any, Final
 import click
 
 from chassis.domain import shared_option_lists
-from chassis.util.spreadsheets import csv_writer, layouts, table_reader
-from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code, word
-from chassis.util.spreadsheets.footers import is_labelled, is_total
-from chassis.util.spreadsheets.review import Reason
-from chassis.util.spreadsheets.sheet_reader import TooManyRows, open_sheet
-from chassis.util.spreadsheets.table_reader import BrokenTable
+from chassis.formats.spreadsheets import csv_writer, layouts, table_reader
+from chassis.formats.spreadsheets.cells import ROUNDED, folded, plain_code, word
+from chassis.formats.spreadsheets.footers import is_labelled, is_total
+from chassis.formats.spreadsheets.review import Reason
+from chassis.formats.spreadsheets.sheet_reader import TooManyRows, open_sheet
+from chassis.formats.spreadsheets.table_reader import BrokenTable
 from cli.commands.catalogue.import_report import translate
 from cli.common.catalogue_messages import refuse
 from cli.common.identity_context import note_change

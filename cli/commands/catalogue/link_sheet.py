@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from chassis.util.spreadsheets import cells, csv_writer, table_reader
-from chassis.util.spreadsheets.layouts import Column, Layout, Match, prefer_last
-from chassis.util.spreadsheets.review import Reason
-from chassis.util.spreadsheets.sheet_reader import open_sheet
-from chassis.util.spreadsheets.table_reader import BrokenTable
+from chassis.formats.spreadsheets import cells, csv_writer, table_reader
+from chassis.formats.spreadsheets.layouts import Column, Layout, Match, prefer_last
+from chassis.formats.spreadsheets.review import Reason
+from chassis.formats.spreadsheets.sheet_reader import open_sheet
+from chassis.formats.spreadsheets.table_reader import BrokenTable
 from cli.common.i18n import translate
 from cli.common.sheet_review import print_review, read_file
 from onehall.contracts.questions.form import Holder

@@ -35,7 +35,7 @@ def read_form(file: Path, as_json: bool) -> None:
     FILE is a .docx, .doc or .wps file. This needs no platform, and saves nothing.
     """
     # imported here, because the other commands would wait for the gateway's code
-    from gateway.files.forms.reader import BlankUnreadable, read_blank
+    from chassis.formats.word.reader import BlankUnreadable, read_blank
     from gateway.form_proposals.proposer import propose
     from gateway.i18n import CATALOGUES
 

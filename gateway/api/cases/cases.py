@@ -9,7 +9,7 @@ from fastapi import Header, Query, Request
 from starlette.responses import JSONResponse, Response, StreamingResponse
 
 from chassis.domain.responses.cases import CaseView
-from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
+from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_for_official

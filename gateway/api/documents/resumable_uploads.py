@@ -17,10 +17,10 @@ from fastapi import Depends, HTTPException, Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from chassis.formats.errors import FileRefused
 from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
-from gateway.files.errors import FileRefused
 from gateway.files.service import max_upload_bytes
 from gateway.files.store import in_thread
 from gateway.files.upload_names import decode, name_of

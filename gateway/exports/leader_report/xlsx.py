@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from zoneinfo import ZoneInfo
 
+from chassis.formats.xlsx.workbooks import Cell, Share, Sheet, workbook
 from gateway.exports.leader_report.content import write_content
 from gateway.exports.leader_report.figures import ALL, Figure, Value
 from gateway.exports.leader_report.queries import Report, Row
-from gateway.files.xlsx.workbooks import Cell, Share, Sheet, workbook
 
 
 async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:

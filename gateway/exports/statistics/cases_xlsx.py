@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.formats.xlsx.workbooks import Cell, Row, Share, Sheet, workbook
 from gateway.exports.statistics import row_names
-from gateway.files.xlsx.workbooks import Cell, Row, Share, Sheet, workbook
 from gateway.i18n import Catalogue
 
 _COUNTS: Final = ("filed", "approved", "refused", "not_accepted", "withdrawn", "lapsed", "corrections", "late_cases")

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.util.spreadsheets.csv_writer import write_file
+from chassis.formats.spreadsheets.csv_writer import write_file
 from gateway.exports.statistics.queries import LISTS, PublicStatistics
 from gateway.i18n import Catalogue
 

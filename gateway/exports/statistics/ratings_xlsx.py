@@ -6,9 +6,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from chassis.formats.xlsx.workbooks import Cell, Row, Share, Sheet, workbook
 from gateway.exports.statistics.queries import LISTS, PublicStatistics, share
 from gateway.exports.statistics.ratings_csv import SCORES, SHARES
-from gateway.files.xlsx.workbooks import Cell, Row, Share, Sheet, workbook
 from gateway.i18n import Catalogue
 
 _NAMED: Final = ("from", "until", "list", "name", "rank", "rated")

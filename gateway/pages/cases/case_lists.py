@@ -13,12 +13,12 @@ from fastapi import Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
 from chassis.domain.responses.cases import CaseList, CaseRow
-from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
+from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
+from chassis.formats.xlsx import workbooks
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.exports import cases_csv, cases_xlsx
 from gateway.files.download_names import dated_attachment
-from gateway.files.xlsx import workbooks
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases import search as person_search

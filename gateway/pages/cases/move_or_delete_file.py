@@ -8,7 +8,7 @@ from typing import Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from gateway.files.errors import FileRefused
+from chassis.formats.errors import FileRefused
 from gateway.files.move_between_documents import move
 from gateway.files.service import Files, refusal
 from gateway.http.lazy_routes import Router

@@ -13,11 +13,11 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import site_colour
+from chassis.formats.errors import FileRefused
 from gateway import city
 from gateway.branding import picture_uploads
 from gateway.branding.current import branding_of, overrides
 from gateway.branding.picture_uploads import LogoPreview
-from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.http.lazy_routes import Router

@@ -15,6 +15,7 @@ from typing import Any, Final
 from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
+from chassis.formats.xlsx.workbooks import MEDIA_TYPE
 from chassis.util import clock
 from gateway import city
 from gateway.city_workbook import importer, sandbox_tasks
@@ -23,7 +24,6 @@ from gateway.city_workbook.importer import Review
 from gateway.city_workbook.layout import MAX_BYTES
 from gateway.city_workbook.report import LIMITS, report_of
 from gateway.files.download_names import attachment
-from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.tables.upload import HELD, hold, read_upload

@@ -12,8 +12,8 @@ from urllib.parse import urlencode
 from fastapi import Query
 from starlette.responses import Response
 
+from chassis.formats.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.files.download_names import attachment, build_file_name
-from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error

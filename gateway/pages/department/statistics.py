@@ -11,9 +11,9 @@ from urllib.parse import urlencode
 from fastapi import Query
 from starlette.responses import Response
 
+from chassis.formats.xlsx.workbooks import MEDIA_TYPE
 from gateway.exports.statistics import cases_xlsx, row_names
 from gateway.files.download_names import attachment, build_file_name
-from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.department import statistics_summary

@@ -16,12 +16,11 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
 from chassis.domain.responses.drafts import DraftFile
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.files.images import thumbnails
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.pages.documents import absences, online_forms
+from gateway.pages.documents import absences, online_forms, thumbnails
 from gateway.pages.documents.missing_certificate_photo import printed_in
 from gateway.pages.documents.row_documents import owners_of_documents
 from gateway.problems import describe_error

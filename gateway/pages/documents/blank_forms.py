@@ -6,8 +6,8 @@ from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.paper_forms import FormService, PaperFormRow
+from chassis.formats.images.strip_metadata import strip_metadata
 from gateway.files.download import INLINE_TYPES, show
-from gateway.files.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of

@@ -13,9 +13,9 @@ from typing import Final
 
 from starlette.responses import Response
 
-from gateway.files import zip_extraction
-from gateway.files.errors import FileRefused
-from gateway.files.images.strip_metadata import strip_metadata
+from chassis.formats import zip_extraction
+from chassis.formats.errors import FileRefused
+from chassis.formats.images.strip_metadata import strip_metadata
 from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of

@@ -7,14 +7,15 @@ from typing import Any, Final
 
 from starlette.responses import Response
 
+from chassis.formats.errors import FileRefused
+from gateway.certificates import pdf_page_images
 from gateway.files import download
-from gateway.files.errors import FileRefused
-from gateway.files.images import pdf_page_images, thumbnails
-from gateway.files.images.certificate_photo import report_damage
-from gateway.files.images.preview_cache import PreviewCache
+from gateway.files.certificate_photo import report_damage
 from gateway.files.service import refusal
 from gateway.files.store import FileStore
 from gateway.http.lazy_routes import Router
+from gateway.pages.documents import thumbnails
+from gateway.pages.documents.preview_cache import PreviewCache
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound

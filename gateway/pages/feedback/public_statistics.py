@@ -11,11 +11,11 @@ from urllib.parse import urlencode
 from fastapi import Depends, Query
 from starlette.responses import RedirectResponse, Response
 
-from chassis.util.spreadsheets.csv_writer import MEDIA_TYPE
+from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
+from chassis.formats.xlsx import workbooks
 from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
 from gateway.exports.statistics.queries import TABLES, PublicStatistics, load, share
 from gateway.files.download_names import attachment, dated_attachment
-from gateway.files.xlsx import workbooks
 from gateway.http.lazy_routes import Router
 from gateway.pages.home.index import Part
 from gateway.problems import describe_error

@@ -13,8 +13,8 @@ from typing import Annotated, Any, Final
 from fastapi import Query
 from starlette.responses import Response
 
+from chassis.formats.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.files.download_names import dated_attachment
-from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.feedback import message_threads, rectifications

@@ -11,8 +11,8 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.util.spreadsheets.review import Choices, Review, is_settled, list_open_doubts
-from gateway.files.sheets import MAX_BYTES, read_tables
+from chassis.formats.sandboxed_tables import MAX_BYTES, read_tables
+from chassis.formats.spreadsheets.review import Choices, Review, is_settled, list_open_doubts
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.draft_context import IMPORTED, ORIGIN, DraftContext, open_draft, origin_query

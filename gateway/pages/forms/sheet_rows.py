@@ -8,14 +8,14 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any, Final
 
-from chassis.util.spreadsheets.amounts import convert
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.footers import is_footer, is_total
-from chassis.util.spreadsheets.layouts import Column, Layout, Match
-from chassis.util.spreadsheets.marks import Mark, get_marks
-from chassis.util.spreadsheets.review import Choices, Reason, Review
-from chassis.util.spreadsheets.sheet_reader import SheetReader, open_sheet
-from chassis.util.spreadsheets.table_reader import Table
+from chassis.formats.spreadsheets.amounts import convert
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.footers import is_footer, is_total
+from chassis.formats.spreadsheets.layouts import Column, Layout, Match
+from chassis.formats.spreadsheets.marks import Mark, get_marks
+from chassis.formats.spreadsheets.review import Choices, Reason, Review
+from chassis.formats.spreadsheets.sheet_reader import SheetReader, open_sheet
+from chassis.formats.spreadsheets.table_reader import Table
 from gateway.i18n import Catalogue
 from gateway.pages.forms.fields import value_of
 from onehall.contracts.questions import Question, decimals

@@ -10,13 +10,13 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.guide_import import ServiceDifference, UploadOptions
-from chassis.util.spreadsheets.review import list_open_doubts
+from chassis.formats.errors import FileRefused
+from chassis.formats.spreadsheets.review import list_open_doubts
+from chassis.formats.xlsx.workbooks import MEDIA_TYPE
 from gateway.files import list_upload
 from gateway.files.download_names import attachment
-from gateway.files.errors import FileRefused
 from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
-from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.import_differences import describe_differences, write_workbook
 from gateway.pages.tables.upload import read_choices

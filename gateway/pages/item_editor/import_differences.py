@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Iterable, Iterator
 
 from chassis.domain.responses.guide_import import ServiceDifference, name_department
-from gateway.files.xlsx import workbooks
+from chassis.formats.xlsx import workbooks
 from gateway.i18n import Catalogue
 from gateway.pages.item_editor.diff import Description, list_changes
 from onehall.contracts.responses.guide_import import WordedChange, WordedDifference

@@ -9,12 +9,12 @@ from functools import partial
 from itertools import pairwise
 from typing import Final
 
-from chassis.util.spreadsheets import amounts
-from chassis.util.spreadsheets.cells import folded, plain_code, word
-from chassis.util.spreadsheets.footers import is_footer, is_labelled, is_total
-from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, Column, Layout, Match
-from chassis.util.spreadsheets.marks import Mark, get_marks
-from chassis.util.spreadsheets.review import Reason
+from chassis.formats.spreadsheets import amounts
+from chassis.formats.spreadsheets.cells import folded, plain_code, word
+from chassis.formats.spreadsheets.footers import is_footer, is_labelled, is_total
+from chassis.formats.spreadsheets.layouts import MAX_HEADING, SIMILAR, Column, Layout, Match
+from chassis.formats.spreadsheets.marks import Mark, get_marks
+from chassis.formats.spreadsheets.review import Reason
 from gateway.i18n import CATALOGUES, DEFAULT, Catalogue
 from gateway.pages.offers.payee_columns import COMPANY, PERSON, Payee, find_other_names, narrow_names, narrow_numbers
 from onehall.contracts.listed_numbers import normalize_listed

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, USUAL, Match
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.layouts import MAX_HEADING, SIMILAR, USUAL, Match
 
 _HEAD_OF_HOUSEHOLD: Final = "户主"
 _BENEFICIARY: Final = "申请人|对象|[人成]员|享受人|受[助益]人|老年?人|残疾人|儿童|学生|职工"

@@ -10,10 +10,10 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final
 
-from chassis.util.spreadsheets import amounts
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.layouts import MAX_HEADING, SIMILAR, Match
-from chassis.util.spreadsheets.sheet_reader import SheetReader
+from chassis.formats.spreadsheets import amounts
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.layouts import MAX_HEADING, SIMILAR, Match
+from chassis.formats.spreadsheets.sheet_reader import SheetReader
 from gateway.pages.offers.payee_columns import PERSON
 
 _NO_AMOUNT: Final = re.compile(

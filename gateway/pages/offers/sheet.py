@@ -6,10 +6,10 @@ from collections.abc import Collection
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from chassis.util.spreadsheets import sheet_reader
-from chassis.util.spreadsheets.cells import folded
-from chassis.util.spreadsheets.review import Choices, Review
-from chassis.util.spreadsheets.table_reader import Table
+from chassis.formats.spreadsheets import sheet_reader
+from chassis.formats.spreadsheets.cells import folded
+from chassis.formats.spreadsheets.review import Choices, Review
+from chassis.formats.spreadsheets.table_reader import Table
 from gateway.i18n import Catalogue
 from gateway.pages.forms.sheet_rows import read_cell
 from gateway.pages.offers.layout import ListLayout, name_granted, read_number

@@ -13,9 +13,9 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.offers import MatchedRow, ReviewedList
-from chassis.util.spreadsheets.review import Review, is_settled, list_open_doubts
-from gateway.files.sheets import read_tables
-from gateway.files.xlsx import workbooks
+from chassis.formats.sandboxed_tables import read_tables
+from chassis.formats.spreadsheets.review import Review, is_settled, list_open_doubts
+from chassis.formats.xlsx import workbooks
 from gateway.http.lazy_routes import Router
 from gateway.pages.offers.export import send_workbook
 from gateway.pages.offers.lists import HERE

@@ -6,7 +6,7 @@ import asyncio
 from contextlib import suppress
 
 from chassis.domain.responses.paper_forms import PaperFormRow, PaperFormView
-from gateway.files.forms.reader import BlankUnreadable, read_blank
+from chassis.formats.word.reader import BlankUnreadable, read_blank
 from gateway.files.store import ObjectMissing, in_thread, translate_store_errors
 from gateway.form_proposals.proposer import propose
 from gateway.rpc_methods import cases

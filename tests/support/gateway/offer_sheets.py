@@ -1,6 +1,6 @@
 """Reads the sheet of an offer's list, and says whom it pays and what it asks."""
 
-from chassis.util.spreadsheets.review import is_settled, list_open_doubts
+from chassis.formats.spreadsheets.review import is_settled, list_open_doubts
 from gateway.i18n import CATALOGUES
 from gateway.pages.offers.sheet import ListReader
 from tests.support.factories.id_numbers import new_id_number

@@ -16,8 +16,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
+from chassis.formats import sandbox_runner
 from chassis.util import libheif
-from gateway.files import sandbox_runner
 from tests.support.repository import ROOT
 
 _PARENT = os.getppid()
@@ -42,7 +42,7 @@ def crash(_: object) -> None:
 
 
 def fit_with_outdated_libheif(file: IO[bytes]) -> bytes:
-    from gateway.files.images.conversion import convert_to_fit
+    from chassis.formats.images.conversion import convert_to_fit
 
     libheif.MIN_VERSION = (99,)
     libheif.DEBIAN_12["libheif1"] = ("1.15.1-1", 99)

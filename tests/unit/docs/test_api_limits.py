@@ -7,10 +7,11 @@ import re
 import pytest
 
 from chassis.db.rate_limits import Rule
+from chassis.formats import type_detection, zip_validation
+from chassis.formats.errors import FileRefused
+from chassis.formats.images import conversion
 from gateway import input_limits
-from gateway.files import multipart, type_detection, upload_streaming, zip_validation
-from gateway.files.errors import FileRefused
-from gateway.files.images import conversion
+from gateway.files import multipart, upload_streaming
 from gateway.files.service import refusal
 from gateway.http import uvicorn_protocol
 from gateway.i18n import CATALOGUES

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from chassis.util.spreadsheets.cells import plain_code, word
+from chassis.formats.spreadsheets.cells import plain_code, word
 from services.cases.catalogue.data_import.columns import ColumnMapping, known_words, label_of, labels
 from services.cases.catalogue.data_import.report import Report
 from services.cases.catalogue.data_import.sheet_reader import Row, Table

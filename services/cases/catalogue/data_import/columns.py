@@ -9,9 +9,9 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.review import Choices
 from chassis.util import yaml_files
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.review import Choices
 from services.cases.catalogue.data_import.report import Line, Report
 from services.cases.catalogue.data_import.text_cleanup import plain_text
 

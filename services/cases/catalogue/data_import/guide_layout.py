@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from chassis.util.spreadsheets.cells import word
-from chassis.util.spreadsheets.footers import is_footer, is_labelled
-from chassis.util.spreadsheets.layouts import WITH_REMARK, Column, Layout, Match
-from chassis.util.spreadsheets.review import Reason
+from chassis.formats.spreadsheets.cells import word
+from chassis.formats.spreadsheets.footers import is_footer, is_labelled
+from chassis.formats.spreadsheets.layouts import WITH_REMARK, Column, Layout, Match
+from chassis.formats.spreadsheets.review import Reason
 from services.cases.catalogue.data_import.columns import IGNORE, ColumnMapping, known_words, label_of, list_columns
 
 NAMES: Final = ("variant", "name", "main_item")

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from decimal import Decimal
 from typing import Any, Final, TypeVar
 
-from chassis.util.spreadsheets.cells import folded, plain_code, word
+from chassis.formats.spreadsheets.cells import folded, plain_code, word
 from onehall.contracts.questions.conditional_documents import QUESTION
 from services.cases.catalogue.data_import import material_conditions
 from services.cases.catalogue.data_import.code_mapping import SEPARATORS, Words, meaning_of

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from services.cases.catalogue.data_import.code_mapping import Words
 from services.cases.catalogue.data_import.columns import headings_of, label_of
 from services.cases.catalogue.data_import.guide_layout import NAMES

@@ -12,8 +12,8 @@ from functools import cache
 from typing import Final
 
 from chassis.domain.department_codes import department_of, name_of
-from chassis.util.spreadsheets.cells import ROUNDED
-from chassis.util.spreadsheets.review import list_open_doubts
+from chassis.formats.spreadsheets.cells import ROUNDED
+from chassis.formats.spreadsheets.review import list_open_doubts
 from onehall.contracts import region_code
 from onehall.contracts.city import Directory, Text
 from services.cases.catalogue.data_import.code_mapping import Words, meaning_of

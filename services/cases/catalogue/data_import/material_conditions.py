@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 
 _HAND_IN: Final = "(?:提[供交]|出[具示]|递交|交验|报送|附(?![件图表录]))"
 _REPLACEMENT: Final = "换[发领证]|补[发领办证]|遗失|丢失|损毁|变更|延[续期]|续期|注销|加注"

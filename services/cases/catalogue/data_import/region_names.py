@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Mapping
 
 from chassis.domain import national_regions
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from onehall.contracts.city import Region
 from onehall.contracts.region_code import RegionCode
 

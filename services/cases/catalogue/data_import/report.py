@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
+from chassis.formats.spreadsheets.review import Review
 from chassis.util.english_templates import TemplateCatalogue
-from chassis.util.spreadsheets.review import Review
 
 MESSAGES = TemplateCatalogue(Path(__file__).with_name("zh-Hans.po"))
 

@@ -8,14 +8,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
-from chassis.util.spreadsheets import table_reader
-from chassis.util.spreadsheets.amounts import parse_amount
-from chassis.util.spreadsheets.cells import folded, plain_code
-from chassis.util.spreadsheets.column_choice import has_mark
-from chassis.util.spreadsheets.marks import Mark
-from chassis.util.spreadsheets.review import Review
-from chassis.util.spreadsheets.sheet_reader import SheetReader, SheetRow, TooManyRows, open_sheets
-from chassis.util.spreadsheets.table_reader import BrokenTable
+from chassis.formats.spreadsheets import table_reader
+from chassis.formats.spreadsheets.amounts import parse_amount
+from chassis.formats.spreadsheets.cells import folded, plain_code
+from chassis.formats.spreadsheets.column_choice import has_mark
+from chassis.formats.spreadsheets.marks import Mark
+from chassis.formats.spreadsheets.review import Review
+from chassis.formats.spreadsheets.sheet_reader import SheetReader, SheetRow, TooManyRows, open_sheets
+from chassis.formats.spreadsheets.table_reader import BrokenTable
 from onehall.contracts import typed
 from services.cases.catalogue.data_import.columns import ColumnMapping, known_words, label_of
 from services.cases.catalogue.data_import.guide_layout import NAMES, GuideLayout, split_remark

@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Final
 from unicodedata import category, normalize
 
-from chassis.util.spreadsheets.cells import folded, word
+from chassis.formats.spreadsheets.cells import folded, word
 
 # characters that change the writing direction can make a name look like another one
 UNWRITABLE: Final = re.compile("[\x00-\x1f\x7f\u202a-\u202e\u2066-\u206f\ufffd\ud800-\udfff]")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Final, NamedTuple
 
-from chassis.util.spreadsheets.cells import plain_code, word
+from chassis.formats.spreadsheets.cells import plain_code, word
 from services.cases.catalogue.data_import.code_mapping import Words, meaning_of
 from services.cases.catalogue.data_import.columns import label_of
 from services.cases.catalogue.data_import.sheet_reader import Row

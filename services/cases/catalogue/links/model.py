@@ -9,7 +9,7 @@ from functools import cached_property, lru_cache
 from typing import Any, Final, NamedTuple
 
 from chassis.domain.document_name_detection import Parties, find_parties, is_asked_in, names_applicant
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from onehall.contracts.questions.form import BUSINESS_LICENCE, ID_CARD, Holder
 from services.cases.catalogue.document_kinds import DocumentType, shipped_types
 from services.cases.catalogue.item_result import Effect

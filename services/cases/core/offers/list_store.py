@@ -11,7 +11,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.util.spreadsheets.review import Review
+from chassis.formats.spreadsheets.review import Review
 from services.cases.core.offers.domain import OfferList
 
 _NAMES: Final = [field.name for field in fields(OfferList)]

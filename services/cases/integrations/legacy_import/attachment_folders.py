@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.external_references.domain import search_key
 from services.cases.documents.attachments.domain import Document, documents_of, printed_in

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from services.cases.integrations.legacy_import import status_mapping, value_parsers
 from services.cases.integrations.legacy_import.empty_value_markers import is_no_date
 from services.cases.integrations.legacy_import.export_layouts import END, OUTCOMES, STATE

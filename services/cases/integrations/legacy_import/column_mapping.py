@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
+from chassis.formats.spreadsheets.cells import word
 from chassis.util import yaml_files
-from chassis.util.spreadsheets.cells import word
 from services.cases.integrations.legacy_import.export_layouts import ANSWER, KNOWN, STATE
 from services.cases.integrations.legacy_import.status_mapping import STATES, state
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from chassis.util.spreadsheets.cells import folded, plain_code
+from chassis.formats.spreadsheets.cells import folded, plain_code
 from onehall.contracts.telephones import telephone
 from services.cases.casework.applicant_contact.commands import name_missing_from_list
 from services.cases.core import contact_details

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Final
 
 from chassis.domain.working_days import day_of
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from services.cases.integrations.legacy_import import status_mapping, value_parsers
 
 _MARK: Final = re.compile(

@@ -13,11 +13,11 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, Final, NamedTuple
 
-from chassis.util.spreadsheets.cells import folded
-from chassis.util.spreadsheets.review import Review
-from chassis.util.spreadsheets.review_text import ReviewText
-from chassis.util.spreadsheets.sheet_reader import SheetReader, TooManyRows, open_sheets
-from chassis.util.spreadsheets.table_reader import BrokenTable, Table, tables
+from chassis.formats.spreadsheets.cells import folded
+from chassis.formats.spreadsheets.review import Review
+from chassis.formats.spreadsheets.review_text import ReviewText
+from chassis.formats.spreadsheets.sheet_reader import SheetReader, TooManyRows, open_sheets
+from chassis.formats.spreadsheets.table_reader import BrokenTable, Table, tables
 from onehall.contracts import typed
 from onehall.contracts.encodings import decode
 from services.cases.integrations.legacy_import import status_mapping

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from chassis.domain.name_comparison import is_same_name
 from chassis.domain.working_days import day_of
-from chassis.util.spreadsheets.cells import plain_code, word
+from chassis.formats.spreadsheets.cells import plain_code, word
 from onehall.contracts.identity_documents import birth_date, recognized
 from onehall.contracts.questions import kind_of
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known

@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from chassis.util.spreadsheets.cells import plain_code
-from chassis.util.spreadsheets.footers import is_footer, is_labelled
-from chassis.util.spreadsheets.layouts import WITH_REMARK, Column, Layout, Match
-from chassis.util.spreadsheets.review import Reason
+from chassis.formats.spreadsheets.cells import plain_code
+from chassis.formats.spreadsheets.footers import is_footer, is_labelled
+from chassis.formats.spreadsheets.layouts import WITH_REMARK, Column, Layout, Match
+from chassis.formats.spreadsheets.review import Reason
 from onehall.contracts.identity_documents import recognized
 from services.cases.integrations.legacy_import import value_parsers
 from services.cases.integrations.legacy_import.column_mapping import Columns

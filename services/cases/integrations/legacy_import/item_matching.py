@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.util.spreadsheets.cells import plain_code, word
+from chassis.formats.spreadsheets.cells import plain_code, word
 from services.cases.catalogue.in_memory import LANGUAGES, Catalogue, ServiceItem
 from services.cases.integrations.legacy_import.column_mapping import Columns
 

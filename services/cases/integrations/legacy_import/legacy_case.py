@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final, NamedTuple
 
-from chassis.util.spreadsheets.cells import ROUNDED, folded, plain_code
+from chassis.formats.spreadsheets.cells import ROUNDED, folded, plain_code
 from onehall.contracts import typed
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.integrations.legacy_import import status_mapping, value_parsers

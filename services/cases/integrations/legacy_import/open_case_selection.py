@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import Final
 
 from chassis.domain.working_days import day_of
-from chassis.util.spreadsheets.cells import ROUNDED, bare_number, plain_code
+from chassis.formats.spreadsheets.cells import ROUNDED, bare_number, plain_code
 from services.cases.integrations.legacy_import import value_parsers
 from services.cases.integrations.legacy_import.closed_case_detection import find_end
 from services.cases.integrations.legacy_import.empty_value_markers import is_no_date

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Final
 
-from chassis.util.spreadsheets.cells import word
+from chassis.formats.spreadsheets.cells import word
 from services.cases.integrations.legacy_import.value_parsers import ACCEPTED, CORRECTING, ENDED, SUBMITTED, SUSPENDED
 
 STATES: Final = (SUBMITTED, ACCEPTED, CORRECTING, SUSPENDED, ENDED)

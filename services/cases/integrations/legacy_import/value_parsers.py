@@ -12,7 +12,7 @@ from datetime import UTC, date, datetime, time, timedelta, timezone
 from typing import Final
 
 from chassis.domain.working_days import LOCAL
-from chassis.util.spreadsheets.cells import folded
+from chassis.formats.spreadsheets.cells import folded
 from onehall.contracts import typed
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.identity_documents import recognized

@@ -19,9 +19,9 @@ from sqlalchemy import Row
 from chassis.config import settings
 from chassis.db.database import Database
 from chassis.domain.responses.guide_import import Findings, UploadOptions, UploadReport
+from chassis.formats.spreadsheets.table_reader import Table
+from chassis.formats.spreadsheets.transfer import load_table
 from chassis.util import clock
-from chassis.util.spreadsheets.table_reader import Table
-from chassis.util.spreadsheets.transfer import load_table
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.guide_import import Status
 from services.cases.catalogue import cache

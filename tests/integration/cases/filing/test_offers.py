@@ -14,8 +14,8 @@ from pydantic import SecretStr
 from sqlalchemy import text
 
 from chassis.db import job_scheduler
+from chassis.formats.spreadsheets.table_reader import tables
 from chassis.util import clock
-from chassis.util.spreadsheets.table_reader import tables
 from onehall.contracts.actors import Mandate
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import account_erasure, account_merge

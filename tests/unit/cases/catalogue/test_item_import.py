@@ -13,8 +13,8 @@ from openpyxl.styles import Border, Font, Side
 from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
 from chassis.domain.department_codes import department_of
+from chassis.formats.spreadsheets.table_reader import tables
 from chassis.util.chinese_scripts import to_simplified, to_traditional
-from chassis.util.spreadsheets.table_reader import tables
 from onehall.contracts.filters import is_part
 from services.cases.catalogue.data_import import sheet_reader as list_tables
 from services.cases.catalogue.data_import.columns import ColumnMapping

@@ -10,8 +10,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import WEEKDAYS, day_of
-from chassis.util.spreadsheets.sheet_reader import TooManyRows
-from chassis.util.spreadsheets.table_reader import tables
+from chassis.formats.spreadsheets.sheet_reader import TooManyRows
+from chassis.formats.spreadsheets.table_reader import tables
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.integrations.legacy_import import attachment_folders, column_mapping, export_reader
 from services.cases.integrations.legacy_import.column_mapping import BrokenColumns, Columns

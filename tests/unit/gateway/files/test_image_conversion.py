@@ -14,8 +14,8 @@ import pytest
 from PIL import Image, ImageCms
 from pypdf import PdfReader
 
-from gateway.files.errors import FileRefused
-from gateway.files.images.conversion import convert_to_fit
+from chassis.formats.errors import FileRefused
+from chassis.formats.images.conversion import convert_to_fit
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
@@ -183,7 +183,7 @@ def test_decompression_bombs_and_truncated_images_are_rejected(tmp_path: Path, c
 
 
 def test_a_photo_of_more_pixels_than_can_be_opened_at_once_becomes_smaller(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("gateway.files.images.conversion.MAX_PIXELS", 64 * 48 - 1)
+    monkeypatch.setattr("chassis.formats.images.conversion.MAX_PIXELS", 64 * 48 - 1)
     assert opened(convert_to_fit(io.BytesIO(saved(halves(), "JPEG")), ["jpeg"], MAX_BYTES)).size == (32, 24)
     with pytest.raises(FileRefused, match="image-size"):
         convert_to_fit(io.BytesIO(saved(halves(), "BMP")), PICTURES, MAX_BYTES)

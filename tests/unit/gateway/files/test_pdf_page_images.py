@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 from PIL import Image, ImageChops
 
-from gateway.files.errors import FileRefused
-from gateway.files.images.pdf_page_images import MAX_WIDTH, page_image, page_numbers
-from gateway.files.pdf.rendering import MAX_HEIGHT, MAX_PIXELS
+from chassis.formats.errors import FileRefused
+from chassis.formats.pdf.rendering import MAX_HEIGHT, MAX_PIXELS
+from gateway.certificates.pdf_page_images import MAX_WIDTH, page_image, page_numbers
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
 from onehall.contracts.errors import NotFound

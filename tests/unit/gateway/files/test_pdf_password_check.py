@@ -10,9 +10,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from gateway.files import sandbox_runner
-from gateway.files.errors import FileRefused
-from gateway.files.pdf.validation import require_readable
+from chassis.formats import sandbox_runner
+from chassis.formats.errors import FileRefused
+from chassis.formats.pdf.validation import require_readable
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name

@@ -25,10 +25,10 @@ from fastapi import HTTPException
 from pydantic import SecretStr
 from starlette.requests import ClientDisconnect
 
+from chassis.formats.errors import FileRefused
+from chassis.formats.type_detection import inspect
 from gateway.files import s3
-from gateway.files.errors import FileMissing, FileRefused
-from gateway.files.store import BLOCK, FileStore, translate_store_errors
-from gateway.files.type_detection import inspect
+from gateway.files.store import BLOCK, FileMissing, FileStore, translate_store_errors
 from gateway.files.upload_streaming import part_name, receive
 from gateway.settings import GatewaySettings
 from onehall.contracts.errors import ServiceUnavailable

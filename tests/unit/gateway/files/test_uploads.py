@@ -17,17 +17,18 @@ from fastapi import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import StreamingResponse
 
+from chassis.formats import zip_validation
+from chassis.formats.errors import FileRefused
+from chassis.formats.type_detection import MAX_PIXELS, inspect, valid_extension
 from cli.local.fakes import virus_scanner
-from gateway.files import download, zip_validation
-from gateway.files.errors import FileMissing, FileRefused
-from gateway.files.images.thumbnails import thumbnail
+from gateway.files import download
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
-from gateway.files.store import FileStore, translate_store_errors
-from gateway.files.type_detection import MAX_PIXELS, inspect, valid_extension
+from gateway.files.store import FileMissing, FileStore, translate_store_errors
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name, receive
 from gateway.files.virus_scanner import Clamd, NoScanner, ScannerUnavailable
+from gateway.pages.documents.thumbnails import thumbnail
 from gateway.problems import Problem, problem_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable

@@ -10,11 +10,11 @@ from pathlib import Path
 
 import pytest
 
+from chassis.formats.errors import FileRefused
+from chassis.formats.zip_validation import MAX_UNPACKED
 from cli.local.fakes.virus_scanner import EICAR
 from deploy.check import compose
-from gateway.files.errors import FileRefused
 from gateway.files.virus_scanner import Clamd, ScannerUnavailable
-from gateway.files.zip_validation import MAX_UNPACKED
 from onehall.contracts.files import MAX_BYTES
 from tests.support.factories import sample_files
 from tests.support.factories.sample_files import MEGABYTE, PDF

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from chassis.util.spreadsheets.csv_writer import FORMULA, lines
+from chassis.formats.spreadsheets.csv_writer import FORMULA, lines
 from gateway.exports import cases_csv as rows
 from gateway.i18n import CATALOGUES
 from onehall.contracts.actors import Actor

@@ -6,7 +6,7 @@ import zipfile
 
 import pytest
 
-from gateway.files import zip_extraction
+from chassis.formats import zip_extraction
 from gateway.pages.documents.blank_form_matching import FormIndex
 
 FORMS = [

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from gateway.files import sandbox_runner
-from gateway.files.images.preview_cache import TTL_SECONDS, PreviewCache
+from chassis.formats import sandbox_runner
 from gateway.files.upload_streaming import part_name
+from gateway.pages.documents.preview_cache import TTL_SECONDS, PreviewCache
 from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session

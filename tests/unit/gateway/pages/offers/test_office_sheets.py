@@ -5,9 +5,9 @@ import json
 
 import pytest
 
-from chassis.util.spreadsheets.table_reader import Table, tables
-from chassis.util.spreadsheets.transfer import load_table
-from gateway.files import sheets
+from chassis.formats import sandboxed_tables
+from chassis.formats.spreadsheets.table_reader import Table, tables
+from chassis.formats.spreadsheets.transfer import load_table
 from gateway.web.templates import TEMPLATES
 from tests.support.factories.marked_sheets import MarkedSheet, Number, as_ods, as_xlsx
 from tests.support.gateway.offer_sheets import NUMBER, OTHER, list_doubts, list_paid, make_reader
@@ -94,7 +94,7 @@ def test_the_first_part_of_a_divided_amount_is_not_taken_for_the_whole(read):
 
 def test_each_month_of_a_year_can_be_chosen():
     content = as_xlsx(*(MarkedSheet([HEADINGS, FIRST], name=f"{month}月") for month in range(1, 13)))
-    dumped = json.loads(sheets._dump(io.BytesIO(content), 100, 2**20, False))
+    dumped = json.loads(sandboxed_tables._dump(io.BytesIO(content), 100, 2**20, False))
     assert len(list_doubts(make_reader().read([load_table(table) for table in dumped], {}))["sheet"]) == 12
 
 

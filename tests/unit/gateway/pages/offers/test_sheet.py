@@ -6,8 +6,8 @@ import pytest
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
-from chassis.util.spreadsheets.review import DoubtKind, FaultKind, Reason
-from chassis.util.spreadsheets.table_reader import Table, tables
+from chassis.formats.spreadsheets.review import DoubtKind, FaultKind, Reason
+from chassis.formats.spreadsheets.table_reader import Table, tables
 from gateway.i18n import CATALOGUES
 from gateway.pages.offers.sheet import MAX_LINES, ListRefused
 from tests.support.factories.city_workbooks import saved

@@ -1,0 +1,1 @@
+"""Uploaded pictures: conversion, scaling and metadata removal."""

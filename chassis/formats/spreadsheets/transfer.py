@@ -1,0 +1,36 @@
+"""Writes tables as JSON values and reads them back with their marks, so that a sandbox can decode the workbook."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from chassis.formats.spreadsheets.marks import Cell, Mark, mark
+from chassis.formats.spreadsheets.table_reader import Row, Table
+
+
+def dump_table(table: Table, rows: Iterable[Row]) -> dict[str, Any]:
+    """`rows` are those of the table that are kept."""
+    return {
+        "rows": [(line, list(map(_dump_cell, cells))) for line, cells in rows],
+        "is_text": table.is_text,
+        "name": table.name,
+        "is_hidden": table.is_hidden,
+        "knows_marks": table.knows_marks,
+    }
+
+
+def load_table(dumped: dict[str, Any]) -> Table:
+    rows = ((line, list(map(_load_cell, cells))) for line, cells in dumped["rows"])
+    return Table(rows, dumped["is_text"], dumped["name"], dumped["is_hidden"], dumped["knows_marks"])
+
+
+def _dump_cell(cell: str) -> str | tuple[str, int, str, int]:
+    return (cell, cell.marks, cell.shown, cell.merged_from) if isinstance(cell, Cell) else cell
+
+
+def _load_cell(dumped: str | list[Any]) -> str:
+    if isinstance(dumped, str):
+        return dumped
+    text, marks, shown, merged_from = dumped
+    return mark(text, Mark(marks), shown=shown, merged_from=merged_from)

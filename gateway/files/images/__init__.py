@@ -1,1 +1,0 @@
-"""Uploaded pictures: conversion, metadata removal, thumbnails and previews."""
