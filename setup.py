@@ -13,7 +13,7 @@ from setuptools.command.build_py import build_py
 from setuptools.command.sdist import sdist
 
 HERE = Path(__file__).resolve().parent
-MADE = ("gateway.styles.build", "gateway.fonts.build")
+MADE = ("gateway.styles.build", "gateway.printing.fonts.build")
 RUNBOOKS = ("docs/operate/run/runbook.md", "docs/zh-Hans/operate/run/runbook.md")
 record_commit = runpy.run_path(str(HERE / "onehall/contracts/release.py"))["record_commit"]
 write_alias_stubs = runpy.run_path(str(HERE / "deploy/departments/alias_stubs.py"))["write_alias_stubs"]

@@ -33,7 +33,6 @@ from gateway.files.service import Files
 from gateway.files.store import FileStore
 from gateway.files.upload_checks import Checker
 from gateway.files.virus_scanner import Clamd, NoScanner
-from gateway.form_prints.printer import FormPrinter
 from gateway.home_picture import HomePicture
 from gateway.http.client_ip import ClientIpMiddleware
 from gateway.http.cors import CorsMiddleware
@@ -49,6 +48,7 @@ from gateway.pages.cases.worklist import COUNTS_SECONDS
 from gateway.pages.documents.preview_cache import PreviewCache
 from gateway.pages.forms.printed_answers import list_printed_answers
 from gateway.pages.routes import ROUTERS
+from gateway.printing.forms.printer import FormPrinter
 from gateway.problems import SERVICE_ERRORS
 from gateway.rpc import Rpc
 from gateway.settings import GatewaySettings

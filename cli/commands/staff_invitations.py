@@ -54,9 +54,9 @@ def print_invitations(file: Path, department: str | None, username: str | None, 
     # imported here, because other commands would wait for them
     from cli.common import city_context
     from gateway import city
-    from gateway.certificates import pdf
     from gateway.i18n import CATALOGUES
-    from gateway.invitation_slips import template_context
+    from gateway.printing import pdf, templates
+    from gateway.printing.invitation_slips import template_context
 
     if not file.parent.is_dir():
         raise click.BadParameter(f"there is no folder {file.parent}", param_hint="FILE")
@@ -69,7 +69,7 @@ def print_invitations(file: Path, department: str | None, username: str | None, 
         )
         part = file.with_stem(f"{file.stem}-{offset // MAX_SLIPS + 1}") if offset else file
         try:
-            _write_private(part, pdf.render(data, template_context.TEMPLATE))
+            _write_private(part, pdf.render(data, templates.INVITATION_SLIPS))
         except (pdf.RenderingFailed, OSError) as error:
             raise click.ClickException(f"{part} cannot be written: {error}") from error
         click.echo(f"{part}: {len(slips)} invitation{'s' if len(slips) > 1 else ''}")

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 
 from cli.common.i18n import translate
 from cli.local.state import ROOT, State
-from gateway.fonts import FONTS, announce_fonts
+from gateway.printing.fonts import FONTS, announce_fonts
 
 COMMAND = (sys.executable, "-m", "deploy.setup", "fonts")
 

@@ -56,9 +56,9 @@ STYLES = Build(
 FONTS = Build(
     "fonts",
     "fetching the fonts that documents embed",
-    "gateway.fonts.build",
-    Path("gateway/fonts/build"),
-    BuildStamp(environment.FOLDER / "fonts-made-from", ("gateway/fonts/package-lock.json",)),
+    "gateway.printing.fonts.build",
+    Path("gateway/printing/fonts/build"),
+    BuildStamp(environment.FOLDER / "fonts-made-from", ("gateway/printing/fonts/package-lock.json",)),
 )
 TEST_MODULES = Build(
     "npm",

@@ -18,9 +18,9 @@ from chassis.util import clock
 from gateway.archive.bag import Bag, ZipStream
 from gateway.archive.package import Packer
 from gateway.archive.staff_names import add_names, list_unnamed
-from gateway.certificates.download import HEADERS
 from gateway.files.download_names import attachment
 from gateway.i18n import CATALOGUES, DEFAULT
+from gateway.printing.printer import HEADERS
 from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import cases, identity
 from onehall.contracts.actors import Actor

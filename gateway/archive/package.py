@@ -17,17 +17,17 @@ from chassis.domain.case_record import CaseRecord, Export, File, GapKind, Intern
 from chassis.formats.errors import FileRefused
 from gateway.archive.bag import Bag
 from gateway.archive.schema import build_schemas, to_json
-from gateway.certificates import pdf, photos
-from gateway.certificates.template_context import template_data
 from gateway.files.store import FileMissing, FileStore, ObjectTruncated, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
-from gateway.form_prints.printer import FormPrinter
 from gateway.i18n import Catalogue
+from gateway.printing import pdf, templates
+from gateway.printing.certificates import photos
+from gateway.printing.certificates.template_context import template_data
+from gateway.printing.forms.printer import FormPrinter
 from onehall.contracts.release import VERSION
 
 log = logging.getLogger(__name__)
 
-_TEMPLATE: Final = Path(__file__).parent / "case_file.typ"
 _printer: Final = ThreadPoolExecutor(1, thread_name_prefix="case-files")
 """A case file can have hundreds of pages, so it stays out of the thread in which kiosks print."""
 
@@ -59,7 +59,7 @@ class Packer:
             _add_copy(record, path, form["document"], made[path])
         pdfs = await asyncio.to_thread(self.describe_pdfs, export, self.translate, self.zone)
         for path, data in pdfs.items():
-            made[path] = await _render(data, _TEMPLATE)
+            made[path] = await _render(data, templates.CASE_FILE)
         made["case.json"] = to_json(record)
         made["service.json"] = to_json(export["service"])
         if internal:
@@ -133,7 +133,7 @@ class Packer:
         mark = self.translate("archive.copy-mark", status=self.translate.word("result-status", result["status"]))
         data["lines"].insert(0, mark)
         data["footer"] = mark
-        return await _render(data)
+        return await _render(data, templates.RESULT)
 
     async def _load_photo(self, record: CaseRecord, photo: dict[str, Any]) -> str | None:
         if any(file["sha256"] == photo["sha256"] and not file["is_included"] for file in record["files"]):
@@ -160,8 +160,8 @@ def _add_copy(record: CaseRecord, path: str, belongs_to: str, content: bytes) ->
     record["files"].append(file)
 
 
-async def _render(data: dict[str, Any], *template: Path) -> bytes:
-    return await asyncio.get_running_loop().run_in_executor(_printer, lambda: pdf.render(data, *template))
+async def _render(data: dict[str, Any], template: Path) -> bytes:
+    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.render, data, template)
 
 
 async def _in_threads(pieces: Iterator[bytes]) -> AsyncIterator[bytes]:

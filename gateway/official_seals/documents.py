@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from gateway.certificates.download import SEALED_LANGUAGE
-from gateway.certificates.template_context import date_line
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed
+from gateway.printing.certificates.download import SEALED_LANGUAGE
+from gateway.printing.certificates.template_context import date_line
 
 OFD: Final = "application/ofd"
 """The type of fixed documents in China (GB/T 33190). Such a file is a ZIP."""

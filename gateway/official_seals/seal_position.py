@@ -13,7 +13,7 @@ _SIZE: Final = 113
 """The width and height of a seal in points: 40 mm."""
 _BELOW: Final = 23
 """How far the seal reaches below the middle of the date, in points. The issuer and the date are then in its lower half
-(GB/T 9704-2012, 7.3.5.1). `document.typ` keeps this space free."""
+(GB/T 9704-2012, 7.3.5.1). `result.typ` keeps this space free."""
 _FIXED: Final = (200, 124, 313, 237)
 """The box that release 0.4 has asked for on every document. Its documents have the date on the left."""
 

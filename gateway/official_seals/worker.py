@@ -17,11 +17,11 @@ from chassis.observability import counters, dependency_health, tracing
 from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
 from gateway import city, metrics
-from gateway.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.files.store import STORE_ERRORS, FileStore, in_thread
 from gateway.files.upload_streaming import part_with
 from gateway.official_seals import documents
 from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealService
+from gateway.printing.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases

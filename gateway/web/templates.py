@@ -21,11 +21,11 @@ from chassis.util.linkify import linkify
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.branding.colours import with_colour
-from gateway.certificates.template_context import in_words
 from gateway.fee_text import fee_in_words
 from gateway.i18n import CATALOGUES, SITE_NAME, UNTRANSLATED, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
 from gateway.masking import mask, mask_within_family
+from gateway.questions.answer_text import in_words
 from gateway.questions.condition_text import describe_condition, label_choice
 from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line

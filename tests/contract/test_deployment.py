@@ -583,7 +583,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     for name in (*files, *locks, *recipe, *runbooks, "README.md", "LICENSE"):
         (tmp_path / "source" / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / "source" / name)
-    for made in ("gateway/static/build", "gateway/fonts/build"):
+    for made in ("gateway/static/build", "gateway/printing/fonts/build"):
         # set-up has made these files. Their stand-ins are newer than their sources, so the build does not make them
         # again. They are empty, because compressing the fonts would take most of the time
         shutil.copytree(ROOT / made, tmp_path / "source" / made, copy_function=lambda _, to: Path(to).touch())

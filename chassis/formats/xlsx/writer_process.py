@@ -147,7 +147,8 @@ def _set_resource_limits() -> None:
 
 def main() -> None:
     _set_resource_limits()
-    # this is inside the folder of the gateway (`chassis.formats.temp_dirs`), and is removed here if the gateway has died
+    # this is inside the folder of the gateway (`chassis.formats.temp_dirs`), and is removed here if the gateway has
+    # died
     with tempfile.TemporaryDirectory(prefix="workbook-") as folder:
         path = Path(folder, "made.xlsx")
         with path.open("w+b") as file:

@@ -28,7 +28,7 @@ from pyhanko_certvalidator import ValidationContext
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
 from cli.local.fakes.certificate_authority import CLOCK, REVOKED, ROOT, SEAL
-from gateway.fonts import FONTS, wait_for_fonts
+from gateway.printing.fonts import FONTS, wait_for_fonts
 
 _FIELD = "seal"
 _PICTURE = Path(__file__).with_name("seal.typ")

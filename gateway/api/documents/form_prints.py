@@ -11,7 +11,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
-from gateway.form_prints.printer import PDF, get_printer
+from gateway.printing.forms.printer import PDF, get_printer
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 

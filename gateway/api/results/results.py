@@ -17,9 +17,9 @@ from gateway.api.documents.documents import FORM_OF_CASE
 from gateway.api.results.result_schemas import CertificateList, LicenceChoices, ResultDetails, Revocation, Verification
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
-from gateway.certificates.download import download, download_sealed, unprinted_in
 from gateway.files.multipart import FileForm
 from gateway.i18n import preferred
+from gateway.printing.certificates.download import download, download_sealed, unprinted_in
 from gateway.rpc_methods import cases
 from onehall.contracts.files import RESULT_DOCUMENT
 

@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import asdict
-from pathlib import Path
-from typing import Final
 from zoneinfo import ZoneInfo
 
-from gateway.certificates import download
-from gateway.certificates.template_context import script_of
 from gateway.exports.leader_report.content import write_content
 from gateway.exports.leader_report.queries import Report
-
-_TEMPLATE: Final = Path(__file__).parent / "leader_report.typ"
+from gateway.printing import printer, templates
+from gateway.printing.typesetting import script_of
 
 
 async def to_pdf(report: Report, zone: ZoneInfo) -> bytes:
@@ -35,4 +31,4 @@ async def to_pdf(report: Report, zone: ZoneInfo) -> bytes:
             "definitions": translate("figures.definitions"),
         },
     }
-    return await download.make(data, _TEMPLATE)
+    return await printer.render(data, templates.LEADER_REPORT)

@@ -6,15 +6,13 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from datetime import date
-from pathlib import Path
 from typing import Any, Final
 
-from gateway.certificates import download
-from gateway.certificates.template_context import script_of
 from gateway.exports.statistics.queries import TABLES, PublicStatistics, share
 from gateway.i18n import Catalogue
+from gateway.printing import printer, templates
+from gateway.printing.typesetting import script_of
 
-_TEMPLATE: Final = Path(__file__).parent / "report.typ"
 _CACHE_SIZE: Final = 100
 _cache: Final[dict[str, bytes]] = {}
 _MAX_ROWS: Final = 40
@@ -29,7 +27,7 @@ async def make(statistics: PublicStatistics, translate: Catalogue) -> bytes:
     data = template_data(statistics, translate)
     key = json.dumps(data)
     if key not in _cache:
-        document = await download.make(data, _TEMPLATE)
+        document = await printer.render(data, templates.RATING_REPORT)
         if len(_cache) >= _CACHE_SIZE:
             _cache.clear()
         _cache[key] = document
@@ -37,8 +35,8 @@ async def make(statistics: PublicStatistics, translate: Catalogue) -> bytes:
 
 
 def template_data(statistics: PublicStatistics, translate: Catalogue) -> dict[str, Any]:
-    """Return the texts and numbers that the template `report.typ` prints. Each table's bars have a length from 0 to
-    100."""
+    """Return the texts and numbers that the template `rating_report.typ` prints. Each table's bars have a length from 0
+    to 100."""
     counted, total = statistics.counted, statistics.counted["total"]
     month = date.fromisoformat(f"{counted['from']}-01")
     by_default = total.get("by_default")

@@ -8,13 +8,13 @@ from uuid import UUID
 from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
-from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
 from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
-from gateway.invitation_slips import template_context
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import office_hint
+from gateway.printing import printer, templates
+from gateway.printing.invitation_slips import template_context
 from gateway.rpc_methods import identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
@@ -56,8 +56,10 @@ async def _print(page: Page, back: str, department: str | None, subject: str | N
         return RedirectResponse(back, 303)
     state = page.request.app.state
     data = template_context.template_data(slips, page.translate, state.settings.base_url, state.zone)
-    headers = download.HEADERS | {"Content-Disposition": dated_attachment("invitations", state.zone, "pdf")}
-    return Response(await download.make(data, template_context.TEMPLATE), media_type="application/pdf", headers=headers)
+    headers = printer.HEADERS | {"Content-Disposition": dated_attachment("invitations", state.zone, "pdf")}
+    return Response(
+        await printer.render(data, templates.INVITATION_SLIPS), media_type="application/pdf", headers=headers
+    )
 
 
 @router.post("/{subject:uuid}/invite")

@@ -19,7 +19,6 @@ from chassis.domain.case_record import (
     Party,
     Result,
 )
-from gateway.certificates.template_context import in_words, mark_statement, script_of
 from gateway.i18n import Catalogue
 from gateway.pages.archive.history_text import describe_entry
 from gateway.pages.archive.wording import Wording, join_lines
@@ -27,6 +26,8 @@ from gateway.pages.cases.answer_changes import compare_answers
 from gateway.pages.cases.grounds import describe_grounds, describe_internal_warnings
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.printing.typesetting import script_of
+from gateway.questions.answer_text import in_words, mark_statement
 from onehall.contracts.questions import Form, held_licence
 
 Row = tuple[str, str]

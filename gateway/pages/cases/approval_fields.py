@@ -10,11 +10,11 @@ from starlette.datastructures import FormData
 
 from chassis.domain import shared_option_lists
 from chassis.domain.responses.case_file import CaseFile
-from gateway.certificates.template_context import granted_in_words
 from gateway.i18n import Catalogue
 from gateway.pages.forms.field_names import question_name
 from gateway.pages.forms.fields import Field, Section, value_of
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.questions.answer_text import granted_in_words
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts import typed

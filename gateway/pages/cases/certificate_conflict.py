@@ -8,7 +8,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from gateway.certificates.template_context import answer_in_words
+from gateway.questions.answer_text import answer_in_words
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import fields_of
 from gateway.web.page import Page, text_in

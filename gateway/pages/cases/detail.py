@@ -13,7 +13,6 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
-from gateway.certificates.template_context import in_words
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import (
     action_forms,
@@ -40,6 +39,7 @@ from gateway.pages.documents.attachments import (
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.ratings.rating_form import closing_in, shown_of
 from gateway.problems import describe_error
+from gateway.questions.answer_text import in_words
 from gateway.rpc_methods import cases, rating
 from gateway.usecases.filing_context import account_of
 from gateway.web.csrf_and_security_headers import WITH_CAMERA

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
-from gateway.certificates.template_context import answer_in_words, in_words
 from gateway.i18n import Catalogue
 from gateway.problems import describe_error
+from gateway.questions.answer_text import answer_in_words, in_words
 
 FOR_CASE: Final = "for_case"
 """The parameter of a result's page with the case that waits for its revocation."""

@@ -3,18 +3,16 @@ back."""
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Final
 from uuid import UUID
 
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from gateway import letters
-from gateway.certificates import download
 from gateway.files.download_names import dated_attachment
 from gateway.http.lazy_routes import Router
-from gateway.letters import template_context
+from gateway.printing import printer, templates
+from gateway.printing.letters import template_context
 from gateway.problems import describe_error
 from gateway.rpc_methods import notify
 from gateway.web.download_fallback import MayBeSaved
@@ -27,7 +25,6 @@ HERE: Final = "/department/letters"
 RETURN_REASONS: Final = ("moved", "unknown", "address", "refused", "unclaimed")
 DONE: Final = ("nothing", "posted", "returned", "gone")
 MAX_FIELD: Final = 100
-TEMPLATE: Final = Path(letters.__file__).with_name("letters.typ")
 
 
 @router.get("")
@@ -65,9 +62,11 @@ async def print_batch(page: ThisPage, batch: UUID) -> Response:
     except NotFound:
         return RedirectResponse(f"{HERE}?done=gone", 303)
     today = clock.now().astimezone(page.request.app.state.zone).date()
-    document = await download.make(template_context.template_data(printed["items"], page.translate, today), TEMPLATE)
+    document = await printer.render(
+        template_context.template_data(printed["items"], page.translate, today), templates.LETTERS
+    )
     headers = {"Content-Disposition": dated_attachment("letters", page.request.app.state.zone, "pdf")}
-    return Response(document, media_type="application/pdf", headers=download.HEADERS | headers)
+    return Response(document, media_type="application/pdf", headers=printer.HEADERS | headers)
 
 
 @router.post("/batches/{batch:uuid}/posted")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
-from gateway.form_prints.printer import get_printer
 from gateway.http.lazy_routes import Router
+from gateway.printing.forms.printer import get_printer
 from gateway.rpc_methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.download_fallback import MayBeSaved

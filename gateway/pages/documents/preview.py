@@ -8,7 +8,6 @@ from typing import Any, Final
 from starlette.responses import Response
 
 from chassis.formats.errors import FileRefused
-from gateway.certificates import pdf_page_images
 from gateway.files import download
 from gateway.files.certificate_photo import report_damage
 from gateway.files.service import refusal
@@ -16,6 +15,7 @@ from gateway.files.store import FileStore
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents import thumbnails
 from gateway.pages.documents.preview_cache import PreviewCache
+from gateway.printing import pdf_page_images
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound

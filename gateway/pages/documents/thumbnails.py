@@ -12,7 +12,7 @@ from chassis.formats import sandbox_runner
 from chassis.formats.images.downscaling import downscale
 from chassis.formats.pdf.rendering import render_part
 from gateway.files.store import FileStore, translate_store_errors
-from gateway.fonts import FONTS, await_fonts
+from gateway.printing.fonts import FONTS, await_fonts
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
 SIDE: Final = 320

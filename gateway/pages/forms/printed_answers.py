@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.domain.question_kinds import get_kind
-from gateway.form_prints.answers import AnswerKey, PrintedAnswer
 from gateway.i18n import Catalogue
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.printing.forms.answers import AnswerKey, PrintedAnswer
 from onehall.contracts.questions import Form, decimals
 from onehall.contracts.questions.form import Answer
 from onehall.contracts.questions.unit_conversion import find_unit

@@ -10,8 +10,6 @@ from fastapi import HTTPException
 from starlette.datastructures import FormData
 from starlette.responses import HTMLResponse, Response
 
-from gateway.certificates import download
-from gateway.certificates.template_context import template_data
 from gateway.http.content_security_policy import PREVIEW_POLICY
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
@@ -19,6 +17,8 @@ from gateway.pages.forms.full_form_parser import ROW_CHANGES, passed_on, posted_
 from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.home.service_item import render_item
+from gateway.printing import printer, templates
+from gateway.printing.certificates.template_context import template_data
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 
@@ -78,7 +78,7 @@ async def show_preview(page: ThisPage, code: str, view: str, region: str = "") -
         photo = _PHOTO if "photo" in item["result"] else None
         data = template_data(preview["printed"], page.translate, page.request.app.state.settings.base_url, photo)
         data["title"] = page.translate("preview.specimen", title=data["title"])
-        sheets = [base64.b64encode(each).decode() for each in await download.page_images(data)]
+        sheets = [base64.b64encode(each).decode() for each in await printer.render_page_images(data, templates.RESULT)]
         rows = [(data["department"], data["title"]), *data["rows"]]
     return shown.render("item_editor/preview.html", problems=preview["problems"], sheets=sheets, rows=rows)
 

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from starlette.responses import Response
 
 from chassis.formats.xlsx import workbooks
-from gateway.certificates.template_context import answer_in_words
 from gateway.files.download_names import dated_attachment
 from gateway.i18n import Catalogue
 from gateway.pages.offers.layout import title_with_unit
+from gateway.questions.answer_text import answer_in_words
 from gateway.web.page import Page
 from onehall.contracts.responses.offers import ExportedRow, Field
 

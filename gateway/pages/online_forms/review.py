@@ -10,14 +10,14 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.paper_forms import MAX_SERVICES, PaperFormView
-from gateway.form_prints.printer import get_printer
-from gateway.form_prints.sample import describe_sample
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.fields import chinese
 from gateway.pages.online_forms.cards import list_part_cards
 from gateway.pages.online_forms.file_list import PATH
 from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.pages.online_forms.reading import read_form
+from gateway.printing.forms.printer import get_printer
+from gateway.printing.forms.sample import describe_sample
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved

@@ -9,14 +9,15 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
-from gateway.certificates.template_context import describe_checked, granted_in_words, stated_in_words
 from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.held_licence import FOR_CASE
 from gateway.pages.casework import second_officer_confirmation
+from gateway.printing.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
+from gateway.printing.certificates.template_context import describe_checked
+from gateway.questions.answer_text import granted_in_words, stated_in_words
 from gateway.rpc_methods import cases
 from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved

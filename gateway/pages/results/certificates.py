@@ -14,9 +14,9 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
-from gateway.certificates.template_context import granted_in_words, stated_in_words
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.review import RENEWAL
+from gateway.questions.answer_text import granted_in_words, stated_in_words
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
-from gateway.certificates.template_context import in_words
 from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
+from gateway.questions.answer_text import in_words
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyAttempts

@@ -12,8 +12,8 @@ import pypdfium2
 from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.responses.form_prints import FormPrint
-from gateway.form_prints.printer import FormPrinter
 from gateway.pages.forms.printed_answers import list_printed_answers
+from gateway.printing.forms.printer import FormPrinter
 from services.cases.catalogue.source.compiler import compile_item
 
 PRINTER = FormPrinter(ZoneInfo("Asia/Shanghai"), list_printed_answers)

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import unquote
 
-from gateway.certificates import pdf, template_context
 from gateway.i18n import CATALOGUES
+from gateway.printing import pdf, templates
+from gateway.printing.certificates import template_context
 from tests.support.gateway.fakes import NAME
 
 CODE = "2345-6789-wxyz-abcd"
@@ -76,7 +77,9 @@ RESULT = VERIFIED | {
 
 
 def made(printed: dict[str, Any], language: str = "zh-Hans") -> bytes:
-    return pdf.render(template_context.template_data(printed, CATALOGUES[language], "https://hall.example"))
+    return pdf.render(
+        template_context.template_data(printed, CATALOGUES[language], "https://hall.example"), templates.RESULT
+    )
 
 
 def name_of(response: Any) -> str:

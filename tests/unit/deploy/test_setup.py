@@ -234,7 +234,7 @@ def test_make_run_installs_the_local_packages_in_the_versions_of_the_tests():
 
 
 def test_a_build_runs_before_any_library_is_installed(tmp_path):
-    (tmp_path / "sample.py").write_text("import gateway.fonts.build, gateway.styles.build, tests.node.install")
+    (tmp_path / "sample.py").write_text("import gateway.printing.fonts.build, gateway.styles.build, tests.node.install")
     command = [sys.executable, "-S", "gateway/styles/standalone.py", "sample"]
     subprocess.run(command, env=os.environ | {"PYTHONPATH": str(tmp_path)}, check=True)
 

@@ -13,13 +13,14 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.responses.form_prints import FormPrint
-from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
-from gateway.certificates.template_context import qr, script_of
-from gateway.form_prints.printer import get_document, get_printer
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
+from gateway.printing import printer, templates
+from gateway.printing.certificates.download import SealMissing, print_out, unavailable_message_key
+from gateway.printing.forms.printer import get_document, get_printer
+from gateway.printing.typesetting import qr, script_of
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ActionNotAllowed
@@ -74,7 +75,7 @@ async def print_result(page: ThisPage, number: str) -> Response:
 async def print_receipt_of(page: ThisPage, number: str) -> Response:
     await page.form()
     file = await page.call(cases.get_case_file, number)
-    return _printing(page, await print_receipt(_receipt(page, file)))
+    return _printing(page, await printer.render_page_images(_receipt(page, file), templates.RECEIPT))
 
 
 @forms.get("/drafts/{draft:code}/forms/{document:code}/print")

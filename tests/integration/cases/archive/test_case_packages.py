@@ -18,11 +18,9 @@ import pypdfium2
 import pytest
 from starlette.requests import Request
 
-from gateway.archive import package as packing
 from gateway.archive.download import Download
-from gateway.certificates import pdf
-from gateway.certificates.download import make
 from gateway.files.store import FileStore
+from gateway.printing import pdf, printer, templates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.cases.archive import ended_cases
@@ -265,8 +263,8 @@ def test_others_print_while_a_case_file_is_rendered(office, scan, monkeypatch):
     printed = []
 
     def print_meanwhile(template):
-        if template == str(packing._TEMPLATE):
-            printed.append(asyncio.run(asyncio.wait_for(make({}, pdf._ONE), 30)))
+        if template == str(templates.CASE_FILE):
+            printed.append(asyncio.run(asyncio.wait_for(printer.render({}, templates.ONE_CHARACTER), 30)))
         return compiler(template)
 
     monkeypatch.setattr(pdf, "_compiler", print_meanwhile)

@@ -8,9 +8,9 @@ from datetime import date, timedelta
 import pytest
 
 from chassis.util import clock
-from gateway.certificates.template_context import template_data
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.grounds import describe_grounds
+from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.core.grounds import warnings

@@ -7,7 +7,7 @@ import pytest
 from cli.local import font_download
 from cli.local.font_download import fetch_fonts_afterwards
 from cli.local.state import State
-from gateway import fonts
+from gateway.printing import fonts
 
 
 class Waits(Exception):

@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from gateway.certificates.template_context import template_data
 from gateway.i18n import CATALOGUES
+from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.casework.case_actions import act_on_case

@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from gateway.certificates.template_context import template_data
 from gateway.i18n import CATALOGUES
+from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem

@@ -5,10 +5,10 @@ from datetime import timedelta
 import pypdfium2
 import pytest
 
-from gateway.certificates import pdf
-from gateway.certificates.template_context import template_data
 from gateway.i18n import CATALOGUES
 from gateway.official_seals.seal_position import position_of
+from gateway.printing import pdf, templates
+from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted
 from services.cases.casework.applicant_contact.commands import record_call, update_call_task
 from services.cases.catalogue.links import store as link_store
@@ -99,7 +99,7 @@ def test_the_annex_and_the_text_of_other_are_printed_and_never_public(cases_data
     permit.act("approve")
     data = permit.printed()
     assert data["rows"][1:] == [("类别", "水果、其他（绿化）"), ("植物", "共 1 项，见附页")]
-    document = pdf.render(data)
+    document = pdf.render(data, templates.RESULT)
     annex = pypdfium2.PdfDocument(document)[1].get_textpage().get_text_range()
     assert "其他（苗木）" in annex
     assert "老王" not in annex

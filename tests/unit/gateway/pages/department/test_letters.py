@@ -11,11 +11,11 @@ import pytest
 from pypdf import PdfReader, Transformation
 from pypdf.generic import ContentStream
 
-from gateway.certificates import pdf
 from gateway.i18n import CATALOGUES
-from gateway.letters import postal_addresses, template_context
 from gateway.pages.account import notification_preferences
 from gateway.pages.department import letters as pages
+from gateway.printing import pdf, templates
+from gateway.printing.letters import postal_addresses, template_context
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify.letters import domain
 from services.notify.preferences import topics
@@ -64,7 +64,7 @@ has 90 x 45 mm. The numbers are the left, top, right and bottom edges of this pa
 
 
 def make_pdf(*letters: dict[str, Any]) -> bytes:
-    return pdf.render(template_context.template_data(letters, CATALOGUES["en"], date(2026, 12, 20)), pages.TEMPLATE)
+    return pdf.render(template_context.template_data(letters, CATALOGUES["en"], date(2026, 12, 20)), templates.LETTERS)
 
 
 def texts_of(document: bytes) -> list[str]:

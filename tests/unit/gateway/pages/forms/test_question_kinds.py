@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 from starlette.datastructures import FormData
 
-from gateway.certificates.template_context import answer_in_words
 from gateway.i18n import CATALOGUES
 from gateway.pages.cases.approval_fields import granted_in, marker_value
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.questions.answer_text import answer_in_words
 from onehall.contracts.errors import Fault
 from services.cases.documents.results.views import spelling_of
 from tests.support.cases.company_item import HOLDER_NUMBERS, company_answers, company_item, field

@@ -12,9 +12,10 @@ from typing import Any
 import pytest
 from pypdf import PdfReader
 
-from gateway.certificates import pdf, template_context
 from gateway.files.upload_streaming import part_name
 from gateway.i18n import CATALOGUES
+from gateway.printing import pdf, templates
+from gateway.printing.certificates import template_context
 from gateway.rpc.calls import InternalError
 from onehall.contracts.errors import ActionNotAllowed, NotFound, TooManyAttempts
 from tests.support.factories.sample_files import damaged_photo
@@ -45,7 +46,8 @@ def test_what_somebody_wrote_is_text_and_no_markup():
 def test_a_character_that_no_font_has_is_written_as_its_number():
     data = template_context.template_data(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
     rare = data | {"rows": [["姓名", "\U00031350\U000323af"]]}
-    assert pdf.render(rare) == pdf.render(data | {"rows": [["姓名", "[U+31350][U+323AF]"]]})
+    numbered = data | {"rows": [["姓名", "[U+31350][U+323AF]"]]}
+    assert pdf.render(rare, templates.RESULT) == pdf.render(numbered, templates.RESULT)
 
 
 def test_only_characters_without_a_glyph_are_reported_as_unprinted():
@@ -100,7 +102,7 @@ def test_many_characters_without_a_glyph_need_few_compile_attempts(monkeypatch):
     compiled = pdf._compile
     monkeypatch.setattr(pdf, "_compile", lambda text, template: attempts.append(text) or compiled(text, template))
     foreign = "".join(chr(0x31350 + each * 37) for each in range(60))
-    assert made(REFUSED | {"reason": f"某某{foreign}"}) == compiled(attempts[-1], pdf._DOCUMENT)
+    assert made(REFUSED | {"reason": f"某某{foreign}"}) == compiled(attempts[-1], templates.RESULT)
     assert "某某[U+31350][U+31375]" in attempts[-1]
     assert len(attempts) < 12
 

@@ -12,11 +12,12 @@ import pypdfium2
 import pytest
 import typst
 
-from gateway.certificates import download, pdf
 from gateway.files.upload_streaming import part_with
 from gateway.i18n import CATALOGUES
 from gateway.official_seals import documents
 from gateway.official_seals.service import Place
+from gateway.printing import pdf
+from gateway.printing.certificates import download
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import UNSEALED, ActionNotAllowed, NotFound
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client

@@ -11,8 +11,8 @@ from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.domain.responses.paper_forms import PaperFormSample
-from gateway.form_prints.answers import AnswerKey, PrintedAnswer
-from gateway.form_prints.sample import describe_sample
+from gateway.printing.forms.answers import AnswerKey, PrintedAnswer
+from gateway.printing.forms.sample import describe_sample
 from tests.support.gateway.form_prints import (
     LAYOUT,
     QUESTIONS,

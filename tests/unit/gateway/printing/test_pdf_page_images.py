@@ -13,9 +13,9 @@ from PIL import Image, ImageChops
 
 from chassis.formats.errors import FileRefused
 from chassis.formats.pdf.rendering import MAX_HEIGHT, MAX_PIXELS
-from gateway.certificates.pdf_page_images import MAX_WIDTH, page_image, page_numbers
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
+from gateway.printing.pdf_page_images import MAX_WIDTH, page_image, page_numbers
 from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
 from tests.support.factories.sample_files import stream, written_pdf

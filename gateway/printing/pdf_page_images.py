@@ -9,7 +9,7 @@ from typing import Any, Final
 from chassis.formats import sandbox_runner
 from chassis.formats.pdf.rendering import list_parts, render_part
 from gateway.files.store import FileStore, translate_store_errors
-from gateway.fonts import FONTS, await_fonts
+from gateway.printing.fonts import FONTS, await_fonts
 from onehall.contracts.errors import NotFound
 
 MEDIA_TYPE: Final = "image/jpeg"

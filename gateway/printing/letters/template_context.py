@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from gateway.certificates.template_context import qr, script_of
 from gateway.i18n import CATALOGUES, Catalogue
-from gateway.letters.postal_addresses import lines_of
+from gateway.printing.letters.postal_addresses import lines_of
+from gateway.printing.typesetting import qr, script_of
 
 
 def template_data(letters: Sequence[dict[str, Any]], translate: Catalogue, today: date) -> dict[str, Any]:

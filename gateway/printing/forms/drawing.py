@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from chassis.domain.paper_forms.blank import Blank, Paragraph, Table, iter_paragraphs
-from gateway.form_prints.blocks import (
+from gateway.printing.forms.blocks import (
     INSET,
     Block,
     DrawnCell,
@@ -18,7 +18,7 @@ from gateway.form_prints.blocks import (
     prepare_runs,
     squeeze_spaces,
 )
-from gateway.form_prints.filling import Filler
+from gateway.printing.forms.filling import Filler
 
 _PORTRAIT_WIDTHS: Final = (450, 530)
 _LANDSCAPE_WIDTHS: Final = (700, 775)

@@ -5,22 +5,19 @@ from __future__ import annotations
 import io
 from collections.abc import Sequence
 from datetime import datetime, tzinfo
-from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
 import segno
 
 from chassis.util import clock
 from gateway import city
-from gateway.certificates.template_context import script_of
 from gateway.i18n import Catalogue
+from gateway.printing.typesetting import script_of
 from onehall.contracts.responses.staff_invitations import Slip
-
-TEMPLATE: Final = Path(__file__).with_name("slips.typ")
 
 
 def template_data(slips: Sequence[Slip], translate: Catalogue, base_url: str, zone: tzinfo) -> dict[str, Any]:
-    """Return what `slips.typ` prints."""
+    """Return what `invitation_slips.typ` prints."""
     today = clock.now().astimezone(zone).date()
     return {
         **script_of(translate),

@@ -1,5 +1,5 @@
 // Invitations on A4, five on a page, with lines to cut along. All text comes as data, never as markup.
-#import "/certificates/long_words.typ": broken
+#import "long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
 #let quiet = rgb("#484949")

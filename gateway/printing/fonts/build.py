@@ -1,4 +1,4 @@
-"""`python -m gateway.fonts.build` puts the fonts that documents embed into `fonts/build/`.
+"""`python -m gateway.printing.fonts.build` puts the fonts that documents embed into `fonts/build/`.
 
 They come from npm, in the versions of the lock file beside this module. The repository does not have them, because they
 are 73 MB of other people's files. Rare characters are in 62 small files, and a document loads only those that it needs.
@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from gateway.fonts import FONTS as BUILD
+from gateway.printing.fonts import FONTS as BUILD
 from gateway.styles.build import INSTALL
 from gateway.styles.node import node, npm
 

@@ -1,6 +1,6 @@
 // Letters on A4, each with pages of its own, folded twice for a DL envelope (ISO 269). The address stands behind its
 // window, also when the sheet slips inside (DIN 5008, form B, and DIN 680). All text comes as data, never as markup.
-#import "/certificates/long_words.typ": broken
+#import "long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
 #let brand = rgb(said.colour)

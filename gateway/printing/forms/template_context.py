@@ -6,20 +6,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import groupby
-from pathlib import Path
 from typing import Any, Final
 
 from chassis.domain.paper_forms.blank import Blank, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Signature
-from gateway.certificates.template_context import script_of
-from gateway.form_prints.answers import PrintedAnswer
-from gateway.form_prints.blocks import INSET, Run, prepare_runs, split_blank_text
-from gateway.form_prints.drawing import Drawing, choose_width
-from gateway.form_prints.extra_rows import add_rows
-from gateway.form_prints.filling import Filler, Mark
 from gateway.i18n import Catalogue
+from gateway.printing.forms.answers import PrintedAnswer
+from gateway.printing.forms.blocks import INSET, Run, prepare_runs, split_blank_text
+from gateway.printing.forms.drawing import Drawing, choose_width
+from gateway.printing.forms.extra_rows import add_rows
+from gateway.printing.forms.filling import Filler, Mark
+from gateway.printing.typesetting import script_of
 
-TEMPLATE: Final = Path(__file__).with_name("form.typ")
 _LABEL_WIDTH: Final = 140
 _LABEL_EMS: Final = 12
 _ANSWER_EMS: Final = 27

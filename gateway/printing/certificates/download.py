@@ -6,34 +6,28 @@ from __future__ import annotations
 import asyncio
 import hashlib
 import math
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any, Final
 
 from starlette.responses import Response
 
 from chassis.formats.errors import FileRefused
 from chassis.util.poll_intervals import scaled
-from gateway.certificates import pdf, pdf_page_images, photos
-from gateway.certificates.template_context import answer_in_words, template_data
 from gateway.files.certificate_photo import report_damage
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.store import FileStore, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
 from gateway.http.head_requests import is_head, only_headers
 from gateway.i18n import CATALOGUES, Catalogue
+from gateway.printing import pdf_page_images, printer, templates
+from gateway.printing.certificates import photos
+from gateway.printing.certificates.template_context import template_data
+from gateway.questions.answer_text import answer_in_words
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 
-HEADERS: Final = {
-    "Content-Security-Policy": "default-src 'none'; sandbox",
-    "X-Content-Type-Options": "nosniff",
-    "Cross-Origin-Resource-Policy": "same-origin",
-    "Cache-Control": "no-store",
-}
 SEALED_LANGUAGE: Final = "zh-Hans"
 """The language of the document that bears the issuer's seal. Documents in other languages are translations of it."""
 SEAL_WAIT_SECONDS: Final = 12.0
@@ -41,10 +35,6 @@ SEAL_WAIT_SECONDS: Final = 12.0
 SEAL_POLL_SECONDS: Final = 2.0
 
 _PDF: Final = "application/pdf"
-_RECEIPT: Final = Path(__file__).parent / "receipt.typ"
-_printer: Final = ThreadPoolExecutor(1, thread_name_prefix="documents")
-"""The thread in which PDFs are made. There is only one, since the compiler makes one document at a time. Documents wait
-here, and not in the threads that files or RPCs need."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,25 +57,7 @@ async def unprinted_in(result: dict[str, Any]) -> list[str]:
     """Return the characters of a result (as `cases.get_result` returns it) that no font has. Its document shows their
     numbers instead."""
     rare = result["rare_characters"]
-    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.unprinted, rare) if rare else []
-
-
-async def make(data: dict[str, Any], template: Path) -> bytes:
-    """Return the PDF that a template makes from the data. Nothing is recorded, so use `download` for the document of a
-    result."""
-    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.render, data, template)
-
-
-async def print_receipt(data: dict[str, Any]) -> list[bytes]:
-    """Return the pages of an application's receipt as pictures. `receipt.typ` is the template, and explains what `data`
-    needs."""
-    loop = asyncio.get_running_loop()
-    return (await loop.run_in_executor(_printer, pdf.render_with_page_images, data, _RECEIPT))[1]
-
-
-async def page_images(data: dict[str, Any]) -> list[bytes]:
-    """Return the pages of a specimen of a result as pictures."""
-    return (await asyncio.get_running_loop().run_in_executor(_printer, pdf.render_with_page_images, data))[1]
+    return await printer.find_unprinted(rare) if rare else []
 
 
 async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | None:
@@ -104,7 +76,7 @@ async def render_result(rpc: Rpc, store: FileStore, printed: dict[str, Any], lan
     """Return the PDF of a result in this language. `printed` is the response of `cases.download_result`. Raise
     `ActionNotAllowed` if its photo is damaged."""
     data = template_data(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
-    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.render, data)
+    return await printer.render(data, templates.RESULT)
 
 
 async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
@@ -156,7 +128,7 @@ async def print_out(
         data = template_data(printed, translate, base_url, await _photo(rpc, store, printed))
         if printed.get("has_seal"):
             data["lines"].append(translate("result.copy-without-seal"))
-        document, sheets = await asyncio.get_running_loop().run_in_executor(_printer, pdf.render_with_page_images, data)
+        document, sheets = await printer.render_with_page_images(data, templates.RESULT)
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, printed["result"])
     return Printout(sheets, language)
@@ -177,7 +149,7 @@ async def download(
     if is_head():
         # a HEAD only checks the access: a download would count as handing over the result
         await rpc.by(actor).call(cases.get_result, number, purpose)
-        return only_headers(media_type=_PDF, headers=HEADERS)
+        return only_headers(media_type=_PDF, headers=printer.HEADERS)
     printed: dict[str, Any] = await rpc.by(actor).call(cases.download_result, number, language, purpose)
     if actor.channel == "hall" and language == SEALED_LANGUAGE:
         # a clerk prints it for somebody who stands at the counter, and who will not download it again
@@ -193,7 +165,7 @@ async def download_sealed(
     seal service has returned it. Raise the errors of `cases.download_sealed_result`."""
     if is_head():
         await rpc.by(actor).call(cases.get_result, number, purpose)
-        return only_headers(headers=HEADERS)
+        return only_headers(headers=printer.HEADERS)
     found: dict[str, Any] = await rpc.by(actor).call(cases.download_sealed_result, number, purpose)
     sealed = found["sealed"]
     with translate_store_errors():
@@ -212,7 +184,7 @@ async def _record_and_respond(
     # old clients get the name that they have always got
     saved = attachment(file_name(result, CATALOGUES[language], extension), f"{result['number']}-{language}.{extension}")
     headers = {"Content-Disposition": saved, "ETag": f'"{digest}"'}
-    return Response(document, media_type=media_type, headers=HEADERS | headers)
+    return Response(document, media_type=media_type, headers=printer.HEADERS | headers)
 
 
 def file_name(result: dict[str, Any], translate: Catalogue, extension: str) -> str:

@@ -2,22 +2,15 @@
 
 from __future__ import annotations
 
-import io
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from datetime import date
 from typing import Any, Final
 
-import segno
-
-from chassis.domain import site_colour
-from gateway.branding.colours import PALE, main_colour
 from gateway.i18n import Catalogue
-from gateway.questions.presentations import get_presentation
+from gateway.printing.typesetting import qr, script_of
+from gateway.questions.answer_text import answer_in_words, in_words, mark_statement
 from onehall.contracts.collection import NONE, PAYMENT, UNANNOUNCED
-from onehall.contracts.questions import decimals
 
-_FONTS: Final = {"zh-Hans": ("SC", "TC"), "zh-Hant": ("TC", "SC"), "en": ("SC", "TC")}
-_LOCALES: Final = {"zh-Hans": ("zh", "cn"), "zh-Hant": ("zh", "hk"), "en": ("en", "gb")}
 _LONG_TITLE: Final = 24
 _MAX_COLUMNS: Final = 5
 _UNPRINTED_CHECKS: Final = ("service", "answers")
@@ -27,7 +20,7 @@ _UNPRINTED_CHECKS: Final = ("service", "answers")
 def template_data(
     printed: dict[str, Any], translate: Catalogue, base_url: str, photo: str | None = None
 ) -> dict[str, Any]:
-    """Return the texts and data that the template `document.typ` prints. `printed` is the response of
+    """Return the texts and data that the template `result.typ` prints. `printed` is the response of
     `cases.download_result`, and `photo` is an SVG."""
     url = f"{base_url}/verify/{printed['code']}"
     title, department = translate.pick(printed["name"]), _department(printed, translate)
@@ -63,21 +56,6 @@ def template_data(
         "qr": qr(url),
         "qr-alt": translate("result.qr-alt", code=printed["code"]),
         "footer": translate("result.footer", number=printed["number"]),
-    }
-
-
-def script_of(translate: Catalogue) -> dict[str, Any]:
-    """Return the options for typesetting a document in this language: language, region, fonts and colours. `platform`
-    is the city's name for the platform, and may be empty."""
-    lang, region = _LOCALES[translate.language]
-    colour = main_colour()
-    return {
-        "lang": lang,
-        "region": region,
-        "fonts": [f"Noto Sans {script}" for script in _FONTS[translate.language]],
-        "colour": colour,
-        "pale": PALE if colour == site_colour.DEFAULT else site_colour.pale(colour),
-        "platform": translate.own_site_name,
     }
 
 
@@ -217,45 +195,3 @@ def _file_part(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, 
         if digest
         else []
     )
-
-
-def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
-    """Return an answer as people read it. `field` has its `value`, `format` and `labels`."""
-    value = field["value"]
-    if isinstance(value, bool):
-        return translate("form.yes" if value else "form.no")
-    if str(value) in field["labels"]:
-        return translate.pick(field["labels"][str(value)])
-    if display := get_presentation(field["format"]).display:
-        return display(translate, str(value))
-    return decimals.with_unit(value, translate.pick(field.get("unit")))
-
-
-def granted_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
-    """Return what the office has granted, in pairs of a title and a text. `result` is one that `cases` shows to readers
-    of the case."""
-    return in_words([each for each in result["fields"] if each["name"] in result["granted"]], translate)
-
-
-def stated_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
-    """Return what a result states besides what was granted, such as the holder's address."""
-    return in_words([each for each in result["fields"] if each["name"] not in result["granted"]], translate)
-
-
-def in_words(fields: Iterable[dict[str, Any]], translate: Catalogue) -> list[tuple[str, str]]:
-    """Return fields of a result in pairs of a title and a text."""
-    return [
-        (translate.pick(field["title"]), mark_statement(answer_in_words(field, translate), field, translate))
-        for field in fields
-    ]
-
-
-def mark_statement(words: str, field: Mapping[str, Any], translate: Catalogue) -> str:
-    return translate("statement.marked", value=words) if field.get("is_statement") else words
-
-
-def qr(url: str) -> str:
-    """Return the QR code of a URL as an SVG. It has only a narrow margin, since the page has enough white around it."""
-    drawn = io.BytesIO()
-    segno.make(url, error="m", micro=False).save(drawn, kind="svg", xmldecl=False, svgns=True, border=1)
-    return drawn.getvalue().decode()

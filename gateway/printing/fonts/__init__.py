@@ -1,4 +1,4 @@
-"""The fonts of documents. `gateway.fonts.build` fetches them.
+"""The fonts of documents. `gateway.printing.fonts.build` fetches them.
 
 The first `make run` of a checkout fetches them while the pages already work, and holds a lock on this folder meanwhile.
 Unlike a marker file, the lock ends with its process, so nobody waits for fonts that will not come.

@@ -16,13 +16,13 @@ from starlette.responses import Response
 from chassis.domain.paper_forms.layout import Layout
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.util import clock
-from gateway.certificates import pdf
-from gateway.certificates.download import HEADERS
 from gateway.files.download_names import attachment, build_file_name
-from gateway.form_prints.answers import PrintedAnswer
-from gateway.form_prints.template_context import TEMPLATE, PrintedConfirmation, Printout, template_data
 from gateway.http.head_requests import is_head, only_headers
 from gateway.i18n import CATALOGUES, Catalogue
+from gateway.printing import pdf, templates
+from gateway.printing.forms.answers import PrintedAnswer
+from gateway.printing.forms.template_context import PrintedConfirmation, Printout, template_data
+from gateway.printing.printer import HEADERS
 from onehall.contracts.questions.form import Document, Form
 
 T = TypeVar("T")
@@ -53,11 +53,11 @@ class FormPrinter:
         return Response(await self.render(form), media_type=PDF, headers=HEADERS | {"Content-Disposition": saved})
 
     async def render(self, form: FormPrint) -> bytes:
-        return await _in_thread(lambda: pdf.render(self._describe(form), TEMPLATE))
+        return await _in_thread(lambda: pdf.render(self._describe(form), templates.FORM))
 
     async def draw_pages(self, form: FormPrint) -> list[bytes]:
         """Return a PNG of each page."""
-        _, pages = await _in_thread(lambda: pdf.render_with_page_images(self._describe(form), TEMPLATE))
+        _, pages = await _in_thread(lambda: pdf.render_with_page_images(self._describe(form), templates.FORM))
         return pages
 
     def _describe(self, form: FormPrint) -> dict[str, Any]:

@@ -17,10 +17,10 @@ from typing import Any, Final
 
 import typst
 
-from gateway.fonts import FONTS, wait_for_fonts
+from gateway.printing import templates
+from gateway.printing.fonts import FONTS, wait_for_fonts
 from onehall.contracts import typed
 
-_HERE = Path(__file__).parent
 _STANDARDS: Final = ["ua-1", "a-2a"]
 _NOT_IN_FONT = re.compile('the text `"(.+?)"` could not be displayed')
 _ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
@@ -37,8 +37,6 @@ _SELECTORS: Final = frozenset(map(chr, (*range(0xFE00, 0xFE10), *range(0xE0100, 
 before them. They are removed, and the character then has its usual shape."""
 _JOINED: Final = re.compile("[\u064b-\u0655\u0670\u0f71-\u0fbc]")
 """Matches the vowels and lower letters that Arabic and Tibetan fonts draw together with the letter before them."""
-_DOCUMENT: Final = _HERE / "document.typ"
-_ONE: Final = _HERE / "one_character.typ"
 _MAX_TESTED: Final = 50
 _LOCKS: Final[defaultdict[Path, threading.Lock]] = defaultdict(threading.Lock)
 """Each template has one compiler, which works for one caller at a time. A page takes 0.01 seconds."""
@@ -48,9 +46,8 @@ class RenderingFailed(Exception):
     """The document could not be made, because the fonts are missing or the template has an error."""
 
 
-def render(data: dict[str, Any], template: Path = _DOCUMENT) -> bytes:
-    """Return a PDF that is made from a template and its data. By default, the template is the document of a result,
-    with the data from `gateway.certificates.template_context`.
+def render(data: dict[str, Any], template: Path) -> bytes:
+    """Return a PDF that is made from a template and its data.
 
     This keeps a processor busy: call it in a thread.
 
@@ -60,7 +57,7 @@ def render(data: dict[str, Any], template: Path = _DOCUMENT) -> bytes:
     return _render(data, template)[0]
 
 
-def render_with_page_images(data: dict[str, Any], template: Path = _DOCUMENT) -> tuple[bytes, list[bytes]]:
+def render_with_page_images(data: dict[str, Any], template: Path) -> tuple[bytes, list[bytes]]:
     """Return the same PDF as `render`, and also a PNG of each page. The pictures are for a browser that prints the
     document but must not keep a file."""
     document, text = _render(data, template)
@@ -113,9 +110,11 @@ def _rare(text: str) -> list[str]:
 
 @lru_cache(maxsize=5_000)
 def _is_printed(character: str) -> bool:
-    with _LOCKS[_ONE]:
+    with _LOCKS[templates.ONE_CHARACTER]:
         try:
-            _compiler(str(_ONE)).compile(format="pdf", sys_inputs={"said": character}, pdf_standards=_STANDARDS)
+            _compiler(str(templates.ONE_CHARACTER)).compile(
+                format="pdf", sys_inputs={"said": character}, pdf_standards=_STANDARDS
+            )
         except typst.TypstError:
             return False
     return True
@@ -131,15 +130,14 @@ def _compile(text: str, template: Path) -> bytes:
 
 @cache
 def _compiler(template: str) -> Any:
-    # templates of other folders use the parts that are here
-    return typst.Compiler(template, root=str(_HERE.parent), font_paths=_fonts())
+    return typst.Compiler(template, root=str(templates.FOLDER), font_paths=_fonts())
 
 
 @cache
 def _fonts() -> Any:
     wait_for_fonts()
     if not FONTS.is_dir():
-        raise RenderingFailed("the fonts are missing: run `python -m gateway.fonts.build`")
+        raise RenderingFailed("the fonts are missing: run `python -m gateway.printing.fonts.build`")
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[str(FONTS)])
 
 

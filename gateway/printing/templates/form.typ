@@ -1,4 +1,4 @@
-// A form with its answers (gateway.form_prints.template_context). All text comes as data.
+// A form with its answers (gateway.printing.forms.template_context). All text comes as data.
 #let data = json(bytes(sys.inputs.said))
 #let quiet = rgb("#484949")
 #let ink = rgb("#10307a")

@@ -9,9 +9,9 @@ from typing import Final, NamedTuple
 
 from chassis.domain.paper_forms.blank import GAP, Paragraph, Table, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Slot, Span
-from gateway.form_prints.answers import AnswerKey, PrintedAnswer, is_unit
-from gateway.form_prints.blocks import Run, count_lines, split_blank_text
 from gateway.i18n import Catalogue
+from gateway.printing.forms.answers import AnswerKey, PrintedAnswer, is_unit
+from gateway.printing.forms.blocks import Run, count_lines, split_blank_text
 
 MAX_LINES: Final = 12
 """A longer answer goes into the annex. In a narrow cell, it would stretch one row over many pages."""

@@ -10,8 +10,8 @@ from chassis.domain.responses.confirmations import ConfirmationView
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.domain.responses.paper_forms import PaperFormSample
 from chassis.util import clock
-from gateway.form_prints.printer import LANGUAGE, get_document
 from gateway.i18n import CATALOGUES
+from gateway.printing.forms.printer import LANGUAGE, get_document
 from onehall.contracts.questions import Form, Question
 
 
