@@ -42,7 +42,7 @@ class BuildWithGeneratedFiles(build_py):
             record_commit(Path(self.build_lib))
             write_alias_stubs(Path(self.build_lib))
             for runbook in RUNBOOKS:
-                packaged = Path(self.build_lib, "gateway/monitoring", runbook)
+                packaged = Path(self.build_lib, "gateway/pages/platform/monitoring", runbook)
                 packaged.parent.mkdir(parents=True, exist_ok=True)
                 shutil.copyfile(HERE / runbook, packaged)
 

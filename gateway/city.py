@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Final
 
 from chassis.domain import national_regions, shared_option_lists
 from chassis.util.poll_intervals import scaled
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.city import City, Department, Hall, Office, Region, Text, empty_directory, office_code, serves
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.region_code import RegionCode, are_different_townships

@@ -246,6 +246,11 @@ class Catalogue:
 CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 
 
+def choose_language(texts: dict[str, Any], translate: Catalogue) -> str:
+    """Return the reader's language if there is a text in it, or else the first of our languages that has one."""
+    return next((language for language in (translate.language, *LANGUAGES) if language in texts), translate.language)
+
+
 def load_catalogues() -> None:
     """Load the message catalogues of all languages now. The gateway does this when it starts, so that its first visitor
     does not wait, and an invalid file stops the start."""

@@ -12,8 +12,8 @@ from pydantic_settings import SettingsConfigDict
 from chassis.config import demo_mode
 from chassis.config.settings import EncryptionKey, PathSecret, RpcSettings, TimeZone
 from chassis.webhooks.settings import WebhookNetworkSettings
+from gateway.files.home_picture import HomePicture
 from gateway.files.settings import FileSettings
-from gateway.home_picture import HomePicture
 from gateway.i18n import LANGUAGES
 
 _DEMO_SECRET = demo_mode.CLIENT_SECRET

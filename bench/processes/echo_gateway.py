@@ -12,10 +12,10 @@ import uvicorn
 from chassis.config.settings import load
 from chassis.observability import logs
 from gateway.api.authentication import CasesActor, Services
-from gateway.app import create_app
 from gateway.rpc import Call, Rpc
 from gateway.rpc.broker import Broker
 from gateway.rpc.http_fallback import HttpTransport
+from gateway.server.app import create_app
 from gateway.settings import GatewaySettings
 
 

@@ -237,6 +237,6 @@ class Rpc(nameko_rpc.Rpc):
 
 def rpc(method: Method) -> Method:
     """Mark a method of a service that the gateway may call. Its parameters are checked at each call of the gateway
-    (`gateway.rpc_methods`)."""
+    (`gateway.rpc.methods`)."""
     marked: Method = Rpc.decorator(method)
     return marked

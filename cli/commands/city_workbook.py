@@ -14,10 +14,10 @@ from cli.common.identity_context import identity_call, note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import identity_database
 from cli.common.sheet_review import print_review
-from gateway.city_workbook import importer, sandbox_tasks
-from gateway.city_workbook.layout import MAX_BYTES
-from gateway.city_workbook.report import MAX_LISTED, Finding, Report, report_of
 from gateway.i18n import CATALOGUES, Catalogue
+from gateway.pages.city.workbook import importer, sandbox_tasks
+from gateway.pages.city.workbook.layout import MAX_BYTES
+from gateway.pages.city.workbook.report import MAX_LISTED, Finding, Report, report_of
 from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from onehall.contracts.errors import TextChanged
 from onehall.contracts.responses.staff_import import StaffImportResult, StaffRow

@@ -19,7 +19,7 @@ from cli.common.identity_context import keys_of
 from cli.demo.guides import ONLINE_FORM_CODE, add_english
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
-from gateway.form_proposals.proposer import propose
+from gateway.pages.online_forms.proposals.proposer import propose
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import DOCX, MEDIA_TYPES
 from services.cases.catalogue.cache import load

@@ -18,10 +18,10 @@ from typing import Any, Final
 
 from fastapi import FastAPI
 
-from gateway import openapi
 from gateway.api import PREFIX
 from gateway.api.schemas import MAX_LIMIT
-from gateway.app import ROUTE_INDEX
+from gateway.api.specs import openapi
+from gateway.server.app import ROUTE_INDEX
 from gateway.settings import GatewaySettings
 
 MODULE: Final = Path("onehall", "departments", "api.py")

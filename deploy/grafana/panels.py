@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from gateway.monitoring import chart_queries
+from gateway.pages.platform.monitoring import chart_queries
 from onehall.contracts.topology import SERVICES, publishers
 
 WINDOW = "$__rate_interval"

@@ -9,11 +9,11 @@ from fastapi import Depends, Request, Security
 from fastapi.security import OAuth2AuthorizationCodeBearer, SecurityScopes
 
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused, Tokens
-from gateway.catalogue_cache import Items
 from gateway.files.service import Files
 from gateway.http.head_requests import is_head
+from gateway.rpc.catalogue_cache import Items
 from gateway.rpc.client import Rpc, rpc_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web import action_metrics
 from onehall.contracts.actors import ARCHIVE_SCOPE, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor

@@ -22,7 +22,7 @@ from pydantic import (
 from pydantic.config import JsonDict
 from pydantic_core import PydanticCustomError
 
-from gateway.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
+from gateway.web.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
 from onehall.contracts import typed
 
 MAX_LIMIT = 100

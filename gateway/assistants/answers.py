@@ -15,8 +15,8 @@ from chassis.domain.question_kinds import as_meant, get_field_kind
 from gateway.assistants.tool_call import ToolError
 from gateway.i18n import Catalogue
 from gateway.pages.forms.chosen_situation import ChosenSituation
-from gateway.problems import describe_error
 from gateway.questions.condition_text import label_choice
+from gateway.web.problems import describe_error
 from onehall.contracts.questions import Form, Question, decimals
 
 

@@ -17,9 +17,9 @@ from gateway.assistants.schemas import (
     ServiceDescription,
 )
 from gateway.assistants.tool_call import ToolCall, ToolError
-from gateway.fee_text import fee_in_words
 from gateway.pages.home.service_guide import DocumentLists, ServiceGuide
 from gateway.questions.condition_text import describe_condition, label_choice
+from gateway.web.fee_text import fee_in_words
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import Question, decimals
 from onehall.contracts.regions import nearest

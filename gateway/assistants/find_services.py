@@ -8,9 +8,9 @@ from typing import Any, Final
 from gateway.assistants.districts import read_district
 from gateway.assistants.schemas import Filing, FindArguments, FoundService, FoundServices, Referral
 from gateway.assistants.tool_call import ToolCall
-from gateway.catalogue_cache import Cards
 from gateway.pages.home.index import SearchFilters
 from gateway.pages.home.service_guide import name_department
+from gateway.rpc.catalogue_cache import Cards
 
 MAX_SERVICES: Final = 5
 _AUDIENCES: Final = {"any": "", "person": "individual", "company": "organisation"}

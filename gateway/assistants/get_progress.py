@@ -6,7 +6,7 @@ from gateway.assistants.schemas import ProgressArguments, ToldProgress
 from gateway.assistants.tool_call import ToolCall, ToolError
 from gateway.pages.cases import status_text
 from gateway.pages.cases.progress_by_code import is_older_code
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.errors import NotFound, TooManyAttempts
 
 

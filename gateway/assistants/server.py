@@ -25,7 +25,7 @@ from starlette.types import Receive, Scope, Send
 from gateway.assistants.tool_call import ToolCall, ToolError
 from gateway.assistants.tools import TOOLS
 from gateway.i18n import CATALOGUES, DEFAULT, first_supported
-from gateway.problems import INTERNAL, detail_of, extensions_of, problem_of, translate_pydantic_error
+from gateway.web.problems import INTERNAL, detail_of, extensions_of, problem_of, translate_pydantic_error
 from onehall.contracts.errors import ServiceError
 from onehall.contracts.release import VERSION
 

@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from fastapi import Request
 
 from gateway.branding.current import branding_of
-from gateway.catalogue_cache import Items
 from gateway.i18n import Catalogue
+from gateway.rpc.catalogue_cache import Items
 from gateway.rpc.client import Rpc, rpc_of
 
 MAX_TEXT: Final = 1_000

@@ -30,10 +30,10 @@ from fastapi import Request
 from starlette.responses import Response
 
 from chassis.crypto.encryption import cipher_of
+from chassis.util.ttl_cache import TimedCache
 from gateway.auth.tokens import TokenRefused, Tokens
-from gateway.cache import TimedCache
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.settings import GatewaySettings
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, SessionEnded

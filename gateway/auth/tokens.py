@@ -24,7 +24,7 @@ from joserfc.jwk import ECKey
 from chassis.crypto import dpop
 from chassis.util.clock import timestamp
 from gateway.rpc.calls import Calls
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from onehall.contracts import actors
 from onehall.contracts.actors import CHANNELS, CHECKS, Actor, Mandate
 from onehall.contracts.errors import ServiceUnavailable, SessionEnded

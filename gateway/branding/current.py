@@ -12,7 +12,7 @@ from fastapi import Request
 from chassis.domain.site_colour import DEFAULT
 from gateway import city
 from gateway.branding.colours import main_colour, with_colour
-from gateway.home_picture import DEFAULT_PICTURE_URL, HomePicture
+from gateway.files.home_picture import DEFAULT_PICTURE_URL, HomePicture
 from gateway.i18n import Catalogue
 from gateway.settings import DEFAULT_PHONE, GatewaySettings, text_of
 from onehall.contracts.city import Site, Text

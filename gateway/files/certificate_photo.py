@@ -11,7 +11,7 @@ from chassis.formats import sandbox_runner
 from chassis.formats.errors import FileRefused
 from chassis.formats.images.conversion import convert_to_fit
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ServiceError
 from onehall.contracts.files import JPEG

@@ -20,7 +20,7 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_names import name_of
 from gateway.files.upload_streaming import part_name, receive
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput, ServiceError
 from onehall.contracts.files import (

@@ -24,7 +24,7 @@ from gateway.files.upload_streaming import part_name
 from gateway.files.virus_scanner import Scanner, ScannerUnavailable
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases, notify, rating
+from gateway.rpc.methods import cases, notify, rating
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ServiceError
 from onehall.contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_ONCE, list_types

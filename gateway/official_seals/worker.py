@@ -24,7 +24,7 @@ from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealServic
 from gateway.printing.certificates.download import SEALED_LANGUAGE, render_result
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import ActionNotAllowed, ServiceError
 

@@ -18,7 +18,7 @@ from onehall.contracts.errors import ERROR_OF_PATH
 P = ParamSpec("P")
 Result = TypeVar("Result")
 Method = Callable[Concatenate[Any, P], Result]
-"""A method of a service, named as in `gateway.rpc_methods`."""
+"""A method of a service, named as in `gateway.rpc.methods`."""
 
 _UNKNOWN_METHOD_PATHS = ("nameko.exceptions.MethodNotFound", "nameko.exceptions.IncorrectSignature")
 
@@ -73,7 +73,7 @@ class Call:
 
 class Calls:
     """Makes calls in the name of one actor, or of nobody. A call names a method, and has its arguments:
-    `rpc.by(actor).call(cases.get_case, number)`. `gateway.rpc_methods` has the names, and mypy checks the arguments."""
+    `rpc.by(actor).call(cases.get_case, number)`. `gateway.rpc.methods` has the names, and mypy checks the arguments."""
 
     def __init__(self, send: Callable[[Call], Awaitable[Any]], actor: Actor | None = None) -> None:
         self._send = send

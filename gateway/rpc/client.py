@@ -18,7 +18,7 @@ from gateway.rpc.batching import RpcBatcher
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, Calls, ConnectionLost, fields_of, result_of
 from gateway.rpc.http_fallback import HttpTransport
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ServiceError, ServiceUnavailable
 

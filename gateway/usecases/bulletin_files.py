@@ -10,7 +10,7 @@ from gateway.files.published_uploads import receive_published
 from gateway.files.service import Files
 from gateway.files.upload_names import name_of
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
 

@@ -7,7 +7,7 @@ import uuid
 
 from chassis.domain.responses.cases import CasesOfPerson
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from onehall.contracts.actors import Actor
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput

@@ -11,7 +11,7 @@ from gateway.files.published_uploads import receive_published
 from gateway.files.service import Files
 from gateway.files.store import FileStore, in_thread, translate_store_errors
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from onehall.contracts.actors import Actor
 
 

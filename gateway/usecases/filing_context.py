@@ -11,7 +11,7 @@ from chassis.domain.responses.cases import CaseView
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from onehall.contracts import identity_documents
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, ServiceUnavailable

@@ -11,7 +11,7 @@ from chassis.domain.opening_hours import Status, status_at
 from chassis.util import clock
 from gateway import city
 from gateway.rpc.calls import Calls
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.city import Department, Hall
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 

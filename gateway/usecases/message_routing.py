@@ -12,9 +12,9 @@ from typing import Any, Final
 from chassis.domain.responses.cases import CaseDetail
 from chassis.util.pagination import MAX_LIMIT
 from gateway import city
-from gateway.catalogue_cache import Items, ItemSearch
+from gateway.rpc.catalogue_cache import Items, ItemSearch
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from onehall.contracts.typed import case_number

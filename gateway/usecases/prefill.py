@@ -12,7 +12,7 @@ from typing import Any
 from chassis.domain.responses.drafts import DraftFile, SavedDraft
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page
 from onehall.contracts.actors import Actor

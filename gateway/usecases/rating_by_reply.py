@@ -13,7 +13,7 @@ from typing import Any, Final, NamedTuple
 
 from chassis.util import request_context
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases, identity, notify, rating
+from gateway.rpc.methods import cases, identity, notify, rating
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import CaseAlreadyRated, NotFound
 

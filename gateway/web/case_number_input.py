@@ -6,8 +6,8 @@ from typing import Annotated, Final
 
 from fastapi import Query
 
-from gateway.problems import describe_error
 from gateway.web.page import Page
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.typed import LONGEST_COPY, case_number
 

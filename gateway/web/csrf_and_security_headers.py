@@ -12,8 +12,8 @@ from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.http.content_security_policy import EDITOR_POLICY, content_security_policy
-from gateway.problems import COMPRESSED, CROSS_SITE, HEADERS_TOO_LARGE, TOO_LARGE
 from gateway.web.error_handlers import error_response
+from gateway.web.problems import COMPRESSED, CROSS_SITE, HEADERS_TOO_LARGE, TOO_LARGE
 from onehall.contracts.files import MAX_SENT
 
 MAX_BODY = 1_000_000

@@ -15,12 +15,17 @@ from starlette.responses import RedirectResponse, Response
 from starlette.types import Scope
 
 from chassis.util import request_context
-from gateway import problems
 from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
 from gateway.files.multipart import EmptyForm
-from gateway.input_limits import MAX_DEPTH
-from gateway.problems import (
+from gateway.rpc.calls import InternalError
+from gateway.web import form_recovery, problems
+from gateway.web.input_limits import MAX_DEPTH
+from gateway.web.kiosk_redirects import sign_in_for
+from gateway.web.layout.navigation import PLATFORM
+from gateway.web.link_owners import Principal, list_principals
+from gateway.web.page import FreshSignInNeeded, Page, get_page
+from gateway.web.problems import (
     EMPTY_FORM,
     INTERNAL,
     OPENED_BY_ANOTHER,
@@ -30,12 +35,6 @@ from gateway.problems import (
     Problem,
     catalogue_for,
 )
-from gateway.rpc.calls import InternalError
-from gateway.web import form_recovery
-from gateway.web.kiosk_redirects import sign_in_for
-from gateway.web.layout.navigation import PLATFORM
-from gateway.web.link_owners import Principal, list_principals
-from gateway.web.page import FreshSignInNeeded, Page, get_page
 from gateway.web.redirects import came_from, local_path, page_of
 from onehall.contracts.errors import (
     VERIFIED_IDENTITY,

@@ -23,7 +23,7 @@ from gateway.files.multipart import FileForm
 from gateway.i18n import is_language
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.form_refill import Typed, fill_in, leftover
 from gateway.web.text_size import requested_size
 from onehall.contracts.actors import Actor

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from gateway import city
-from gateway.catalogue_cache import ItemSearch
+from gateway.rpc.catalogue_cache import ItemSearch
 from gateway.web.page import Page
 
 MAX_OPTIONS: Final = 100

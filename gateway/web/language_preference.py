@@ -19,7 +19,7 @@ from gateway.auth.channels import Channel
 from gateway.auth.sessions import CHOSEN, LANGUAGE, Visitor
 from gateway.i18n import is_language
 from gateway.rpc.client import Rpc, rpc_of
-from gateway.rpc_methods import identity, notify
+from gateway.rpc.methods import identity, notify
 from gateway.web.pending_preferences import SAVE_TIMEOUT_SECONDS, add_pending
 from onehall.contracts.actors import Actor
 

@@ -10,7 +10,7 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases, identity, rating
+from gateway.rpc.methods import cases, identity, rating
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceError
 

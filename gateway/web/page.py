@@ -39,12 +39,11 @@ from gateway.auth.sessions import (
     WebSessions,
 )
 from gateway.branding.current import branding_of
-from gateway.catalogue_cache import Items
 from gateway.http import user_agent
 from gateway.http.user_agent import can_save
 from gateway.i18n import CATALOGUES, LANGUAGES, UNTRANSLATED, first_supported, is_language, preferred
-from gateway.masking import mask_name
 from gateway.rpc.calls import Method, P, Result
+from gateway.rpc.catalogue_cache import Items
 from gateway.rpc.client import rpc_of
 from gateway.settings import GatewaySettings
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout
@@ -56,6 +55,7 @@ from gateway.web.layout import unread_badge, work_badges
 from gateway.web.layout.bounce_banner import mail_to_check, mark_notice_shown
 from gateway.web.layout.navigation import Link, find_queue_hall, guide_at, work_of
 from gateway.web.layout.sidebar import Sidebar, sidebar_of
+from gateway.web.masking import mask_name
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import PhoneCode, code_for
 from gateway.web.redirects import page_of

@@ -25,10 +25,10 @@ from gateway.auth.sessions import (
     Cookies,
 )
 from gateway.i18n import is_language
-from gateway.problems import INTERNAL
 from gateway.web import action_metrics, form_recovery
 from gateway.web.double_submit_guard import TO_SIGN_IN
 from gateway.web.error_handlers import error_response, loggable_path
+from gateway.web.problems import INTERNAL
 from gateway.web.text_size import requested_size
 
 log = logging.getLogger(__name__)

@@ -21,19 +21,27 @@ from chassis.util.linkify import linkify
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.branding.colours import with_colour
-from gateway.fee_text import fee_in_words
 from gateway.i18n import CATALOGUES, SITE_NAME, UNTRANSLATED, Catalogue
-from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
-from gateway.masking import mask, mask_within_family
 from gateway.questions.answer_text import in_words
 from gateway.questions.condition_text import describe_condition, label_choice
 from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.components import Components, describe_control, html_attributes
 from gateway.web.dates import days_in_words, days_left_in_words, expected_on
+from gateway.web.fee_text import fee_in_words
 from gateway.web.form_recovery import SECRET_NAMES
+from gateway.web.input_limits import (
+    MAX_ANSWER,
+    MAX_COMMENT,
+    MAX_MESSAGE,
+    MAX_NOTE,
+    MAX_PICTURES,
+    MAX_REASON,
+    MAX_WINDOW,
+)
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FORM_SECONDS
 from gateway.web.lang_attributes import with_lang
+from gateway.web.masking import mask, mask_within_family
 from gateway.web.tab_bar import is_form, tab_of
 from gateway.web.template_cache import TemplateCache
 from gateway.web.template_optimizer import ConditionalOutput

@@ -14,7 +14,7 @@ from fastapi import Request
 from gateway.auth.channels import KIOSK_CHANNEL, Channel
 from gateway.auth.sessions import CHOSEN_TEXT_SIZE, NEW_TEXT_SIZE, TEXT_SIZE, Visitor
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.pending_preferences import SAVE_TIMEOUT_SECONDS, add_pending
 
 log = logging.getLogger(__name__)

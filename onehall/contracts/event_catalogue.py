@@ -1,7 +1,7 @@
 """The catalogue of the event types that can be subscribed to: the group of each, who may receive it, and an example.
 
 The AsyncAPI document, the events' reference and the form of a subscription all read it. The gateway has the words
-(`gateway.event_words`).
+(`gateway.web.event_words`).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 import json
 import re
 
-from gateway.archive.schema import build_schemas
+from gateway.usecases.archive.schema import build_schemas
 from tests.support.repository import ROOT
 
 PACKED = {

@@ -45,7 +45,7 @@ from deploy.check import compose, kubernetes, network_table, prometheus, setting
 from deploy.check.kustomize import Document, containers, pod_template, render
 from deploy.check.settings_table import settings_read_by
 from gateway.files.settings import FileSettings
-from gateway.main import KEEP_ALIVE_SECONDS
+from gateway.server.main import KEEP_ALIVE_SECONDS
 from onehall.contracts.broker_accounts import accounts
 from onehall.contracts.release import VERSION
 from onehall.contracts.topology import SERVICES, Process, processes, publishers
@@ -604,7 +604,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     printed = subprocess.run(command, cwd=tmp_path / "installed", capture_output=True, text=True, check=True).stdout
     assert wheel.name.startswith(f"onehall-{VERSION}-")
     assert printed == f"onehall {VERSION} (commit 1a2b3c1a2b3c)\n"
-    code = "from gateway.monitoring.runbook_html import render; render('zh-Hans')"
+    code = "from gateway.pages.platform.monitoring.runbook_html import render; render('zh-Hans')"
     subprocess.run([sys.executable, "-c", code], cwd=tmp_path / "installed", check=True)
 
 

@@ -18,9 +18,9 @@ from chassis.formats.spreadsheets.table_reader import tables
 from chassis.formats.spreadsheets.transfer import load_table
 from cli.commands.catalogue import import_lists
 from cli.commands.catalogue.link_sheet import read_answered_rows
-from gateway.city_workbook import reader as city_reader
-from gateway.city_workbook.import_plan import empty_plan
 from gateway.i18n import CATALOGUES
+from gateway.pages.city.workbook import reader as city_reader
+from gateway.pages.city.workbook.import_plan import empty_plan
 from gateway.pages.forms.sheet_rows import read_rows
 from gateway.pages.offers.sheet import ListReader
 from onehall.contracts.questions.question import questions_of

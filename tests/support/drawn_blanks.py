@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import count, groupby
 
-from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
+from chassis.formats.word.blank import Blank, Cell, Paragraph, Table
 
 
 def draw_blank(drawing: str) -> Blank:

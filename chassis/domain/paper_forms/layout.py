@@ -7,7 +7,7 @@ from typing import Literal, Self
 
 from pydantic import model_validator
 
-from chassis.domain.paper_forms.blank import Blank, Model, iter_paragraphs
+from chassis.formats.word.blank import Blank, Model, iter_paragraphs
 
 Signer = Literal["applicant", "other", "office"]
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any, Literal
 
-from chassis.domain.paper_forms.blank import Model
 from chassis.domain.paper_forms.layout import Layout
+from chassis.formats.word.blank import Model
 
 
 class Part(Model):

@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator
 from itertools import count
 from typing import Final
 
-from chassis.domain.paper_forms import blank
-from chassis.formats.word import word
+from chassis.formats.word import blank, word
 from chassis.formats.word.grid import Area, Grid
 from chassis.formats.word.text import Fields, join_runs
 

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator
 from itertools import chain, groupby, pairwise
 from typing import IO, Final, NamedTuple
 
-from chassis.domain.paper_forms.blank import MAX_DEPTH, BlankTooLarge
 from chassis.formats.word import word
+from chassis.formats.word.blank import MAX_DEPTH, BlankTooLarge
 from chassis.formats.word.doc_properties import Properties, Sprm, iter_changes, read_number, read_row, read_tab_stops
 from chassis.formats.word.doc_streams import Part, Streams
 from chassis.formats.word.errors import BlankUnreadable

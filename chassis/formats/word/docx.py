@@ -7,8 +7,8 @@ from itertools import pairwise
 from typing import IO, Final
 from xml.etree.ElementTree import Element
 
-from chassis.domain.paper_forms.blank import BOX
 from chassis.formats.word import word
+from chassis.formats.word.blank import BOX
 from chassis.formats.word.docx_package import Package, Properties
 from chassis.formats.word.errors import BlankUnreadable
 from chassis.formats.word.text import INPUT_GAP

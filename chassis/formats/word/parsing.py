@@ -11,11 +11,11 @@ from xml.parsers.expat import ExpatError
 
 from pydantic import ValidationError
 
-from chassis.domain.paper_forms.blank import Blank, BlankTooLarge, iter_paragraphs
 from chassis.formats import ole_validation, zip_validation
 from chassis.formats.errors import FileRefused
 from chassis.formats.word import word
 from chassis.formats.word.assembly import assemble_blank
+from chassis.formats.word.blank import Blank, BlankTooLarge, iter_paragraphs
 from chassis.formats.word.doc import read_doc
 from chassis.formats.word.docx import read_docx
 from chassis.formats.word.errors import BlankUnreadable

@@ -6,9 +6,9 @@ import io
 
 from pydantic import ValidationError
 
-from chassis.domain.paper_forms.blank import MAX_JSON_BYTES, Blank
 from chassis.formats import sandbox_runner
 from chassis.formats.errors import FileRefused
+from chassis.formats.word.blank import MAX_JSON_BYTES, Blank
 from chassis.formats.word.errors import REASONS, BlankUnreadable
 from onehall.contracts.files import MAX_BYTES
 

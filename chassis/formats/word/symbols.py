@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from chassis.domain.paper_forms.blank import BOX
+from chassis.formats.word.blank import BOX
 
 CIRCLED_NUMBERS: Final = "①②③④⑤⑥⑦⑧⑨⑩"
 _BOXES: Final = str.maketrans(dict.fromkeys("☐☑☒▢◻◽⬜❏❐❑❒⃞🗆🗹🗷🞎🞏", BOX))

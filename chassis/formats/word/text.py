@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Final
 from unicodedata import east_asian_width
 
-from chassis.domain.paper_forms.blank import BOX, GAP
+from chassis.formats.word.blank import BOX, GAP
 from chassis.formats.word.symbols import translate_symbols
 from chassis.formats.word.word import FIELD_BEGIN, FIELD_END, FIELD_RESULT, LINE_BREAK, Paragraph, Run
 

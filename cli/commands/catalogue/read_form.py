@@ -36,8 +36,8 @@ def read_form(file: Path, as_json: bool) -> None:
     """
     # imported here, because the other commands would wait for the gateway's code
     from chassis.formats.word.reader import BlankUnreadable, read_blank
-    from gateway.form_proposals.proposer import propose
     from gateway.i18n import CATALOGUES
+    from gateway.pages.online_forms.proposals.proposer import propose
 
     texts = CATALOGUES[current_language()]
     with file.open("rb") as opened:

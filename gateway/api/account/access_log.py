@@ -11,7 +11,7 @@ from gateway.api.account.access_log_schemas import AccessLog
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import CaseNumber, Code, Cursor, Limit
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 
 router = make_router("access log")
 

@@ -15,7 +15,7 @@ from gateway.api.account.company_schemas import (
 from gateway.api.authentication import ActorOfKnownClient, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Id
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 
 router = make_router("mandates")
 

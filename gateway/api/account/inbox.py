@@ -8,7 +8,7 @@ from gateway.api.account.inbox_schemas import Inbox, Preferences
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
-from gateway.rpc_methods import identity, notify
+from gateway.rpc.methods import identity, notify
 from gateway.web.language_preference import save_language
 
 router = make_router("inbox")

@@ -9,7 +9,7 @@ from gateway.api.authentication import ActorOfKnownClient, CasesActor, Services
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Id
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 
 router = make_router("mandates")
 

@@ -11,7 +11,7 @@ from gateway.api.authentication import Services
 from gateway.api.bulletins.bulletin_schemas import Bulletin, BulletinKind, BulletinList
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
 
 router = make_router("bulletins", "/bulletins")

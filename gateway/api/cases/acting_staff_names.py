@@ -8,12 +8,12 @@ from typing import Annotated, Any, Final
 
 from fastapi import Depends, Request
 
+from chassis.util.ttl_cache import TimedCache
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.official_schemas import Official
 from gateway.auth.tokens import InsufficientScope
-from gateway.cache import TimedCache
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import ServiceError
 

@@ -14,8 +14,8 @@ from gateway.api.authentication import Services, get_archivist
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, Language, Text
-from gateway.archive.download import Download
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
+from gateway.usecases.archive.download import Download
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
 
 router = make_router("archive")

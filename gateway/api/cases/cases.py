@@ -31,11 +31,9 @@ from gateway.api.cases.case_schemas import (
 from gateway.api.person_id_schemas import PersonSearch, number_of
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, IdempotencyKeyHeader, Limit, Text
-from gateway.exports import cases_csv
 from gateway.files.download_names import dated_attachment
-from gateway.problems import catalogue_for
-from gateway.rpc_methods import cases
-from gateway.usecases import case_search
+from gateway.rpc.methods import cases
+from gateway.usecases import case_search, cases_csv
 from gateway.usecases.filing_context import (
     account_of,
     file_for,
@@ -44,6 +42,7 @@ from gateway.usecases.filing_context import (
     refusing_if_unknown,
     with_consent_explanations,
 )
+from gateway.web.problems import catalogue_for
 from onehall.contracts import typed
 from onehall.contracts.access import STAFF_PURPOSES
 from onehall.contracts.actors import Actor

@@ -11,7 +11,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.notification_status_schemas import SentMessages
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import CaseNumber
-from gateway.rpc_methods import cases, notify
+from gateway.rpc.methods import cases, notify
 from onehall.contracts.typed import case_number
 
 router = make_router("inbox")

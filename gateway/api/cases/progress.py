@@ -11,7 +11,7 @@ from gateway.api.authentication import Services
 from gateway.api.cases.progress_schemas import Progress
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 
 router = make_router("cases", "/progress")
 

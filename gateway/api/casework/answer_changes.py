@@ -9,7 +9,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.responses import form_versions
 
 router = make_router("cases", "/cases")

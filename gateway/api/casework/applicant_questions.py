@@ -18,7 +18,7 @@ from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, IdempotencyKeyHeader, Text
 from gateway.files.multipart import FileForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.files import ANSWER_PHOTO
 
 router = make_router("cases", "/cases")

@@ -10,7 +10,7 @@ from gateway.api.cases.cases import Purpose
 from gateway.api.casework.note_schemas import CaseNotes, CaseNoteWriting
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import IdempotencyKeyHeader
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 
 router = make_router("cases", "/cases")
 

@@ -12,7 +12,7 @@ from gateway.api.cases.cases import IfMatch
 from gateway.api.casework.second_officer_schemas import CasesToConfirm, NewSecondOfficerRequest, SecondOfficerAsking
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 
 router = make_router("cases")
 

@@ -17,7 +17,7 @@ from gateway.api.results.results import FILE_FORM
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Body, Form
 from gateway.files.multipart import FileForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.responses import form_versions
 
 router = make_router("cases", "/cases")

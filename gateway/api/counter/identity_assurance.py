@@ -8,7 +8,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.counter.identity_assurance_schemas import AssuranceRaised, CardSeen
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 
 router = make_router("assurance")
 

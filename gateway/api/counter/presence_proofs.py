@@ -17,7 +17,7 @@ from gateway.api.counter.presence_schemas import (
 )
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 
 router = make_router("presence")
 

@@ -13,7 +13,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.department.standard_text_schemas import StandardText, StandardTextList, StandardTextWriting, TextUse
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Id, Text
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 
 router = make_router("standard-texts", "/standard-texts")
 

@@ -23,7 +23,7 @@ from gateway.api.department.subscription_schemas import (
 )
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import Actor
 
 router = make_router("subscriptions", "/subscriptions")

@@ -17,7 +17,7 @@ from gateway.api.department.webhook_schemas import (
 )
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 
 router = make_router("webhooks", "/subscriptions/{name:code}")
 

@@ -7,7 +7,7 @@ from starlette.responses import Response
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.documents.declaration_schemas import DeclarationCheck, Declaring
 from gateway.api.router_factory import make_router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 
 router = make_router("declarations", "/cases")
 

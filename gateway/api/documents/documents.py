@@ -16,7 +16,7 @@ from gateway.api.documents.evidence_schemas import ChosenDocuments
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from onehall.contracts.actors import IN_PERSON
 

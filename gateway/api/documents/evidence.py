@@ -22,7 +22,7 @@ from gateway.api.documents.evidence_schemas import (
 from gateway.api.etags import parse_if_match
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Id, Limit
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed

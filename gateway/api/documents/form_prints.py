@@ -12,7 +12,7 @@ from gateway.api.cases.cases import Purpose
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.printing.forms.printer import PDF, get_printer
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 
 router = make_router("documents")

@@ -25,8 +25,8 @@ from gateway.files.service import max_upload_bytes
 from gateway.files.store import in_thread
 from gateway.files.upload_names import decode, name_of
 from gateway.files.upload_streaming import CHECKSUMS, part_name, receive, require_length
-from gateway.problems import TOO_LARGE, catalogue_for, respond
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
+from gateway.web.problems import TOO_LARGE, catalogue_for, respond
 from onehall.contracts.errors import InvalidInput, UploadMoved
 from onehall.contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
 

@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 
 from chassis.domain.responses import LanguageText
 from gateway.api.schemas import Body, CaseNumber, Code, Pictures, Text
-from gateway.input_limits import MAX_MESSAGE
+from gateway.web.input_limits import MAX_MESSAGE
 
 MessageKind = Literal["question", "help", "complaint", "report", "suggestion", "praise"]
 MessageStatus = Literal["open", "merged", "answered", "closed"]

@@ -12,7 +12,7 @@ from gateway.api.authentication import CasesActor, Catalogue, Services
 from gateway.api.feedback.message_schemas import Message, MessageAction, MessageList, MessageWriting
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit, Text
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.usecases.message_routing import find_department, write_message
 
 router = make_router("messages", "/messages")

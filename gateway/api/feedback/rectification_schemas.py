@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from pydantic import BaseModel, Field
 
 from gateway.api.schemas import Body, Code, Text
-from gateway.input_limits import MAX_TEXT
+from gateway.web.input_limits import MAX_TEXT
 
 RectificationFilter = Literal["all", "mine", "to-review"]
 

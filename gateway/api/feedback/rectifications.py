@@ -16,7 +16,7 @@ from gateway.api.feedback.rectification_schemas import (
 )
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 
 router = make_router("ratings", "/rectifications")
 

@@ -16,7 +16,7 @@ from gateway.api.filing.draft_schemas import Draft, DraftBeginning, DraftList, D
 from gateway.api.joint.joint_schemas import WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Id, Text
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import filing_options, refusing_if_unknown, with_consent_explanations
 from gateway.usecases.prefill import begin_prefilled, get_prefilled_draft
 from onehall.contracts.errors import DraftChanged, ItemIsJoint, NotFound

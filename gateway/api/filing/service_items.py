@@ -12,7 +12,7 @@ from gateway.api.filing.draft_schemas import KnownAnswers
 from gateway.api.item_schemas import Item, ItemList
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit, RepeatableFilter, Text, Version, values_of
-from gateway.catalogue_cache import TTL_SECONDS, ItemSearch
+from gateway.rpc.catalogue_cache import TTL_SECONDS, ItemSearch
 from gateway.usecases.prefill import known_answers
 
 router = make_router("items", "/items")

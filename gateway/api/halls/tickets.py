@@ -12,7 +12,7 @@ from gateway.api.authentication import Services, get_actor
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import DAY_FORMAT, Text
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import TICKETS_SCOPE, Actor
 from onehall.contracts.responses import hall_board
 from onehall.contracts.responses.queue_tickets import TicketView

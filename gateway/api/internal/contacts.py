@@ -23,7 +23,7 @@ from gateway.api.internal.contact_schemas import (
 )
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
-from gateway.rpc_methods import cases, identity, rating
+from gateway.rpc.methods import cases, identity, rating
 from gateway.usecases.rating_by_reply import Reply, rate
 from onehall.contracts.authorization import Target, is_represented_by
 from onehall.contracts.city import Unstaffed

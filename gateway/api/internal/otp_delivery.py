@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.api.authentication import CodesActor, Services
 from gateway.api.internal.contact_schemas import CodesQuestion, SecurityNoticesQuestion
 from gateway.api.router_factory import make_router
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 
 router = make_router("codes")
 

@@ -10,7 +10,7 @@ from gateway.api.cases.cases import IdempotencyKey
 from gateway.api.joint.joint_schemas import JointAction, JointFiling, JointList, WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, filing_options, new_idempotency_key, with_consent_explanations
 
 router = make_router("joint cases", "/joint-cases")

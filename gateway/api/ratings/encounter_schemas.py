@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from pydantic import BaseModel, Field
 
 from gateway.api.schemas import Body, Code, Comment, Pictures, Text
-from gateway.input_limits import MAX_WINDOW
+from gateway.web.input_limits import MAX_WINDOW
 
 
 class ChangedRating(Body):

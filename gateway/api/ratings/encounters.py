@@ -13,7 +13,7 @@ from gateway.api.ratings.rating_schemas import Rating
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Digits
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from onehall.contracts.actors import Actor
 
 router = make_router("ratings", "/cases/{number:code}")

@@ -13,7 +13,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.usecases import feedback_pictures
 
 router = make_router("ratings", "/pictures")

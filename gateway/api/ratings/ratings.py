@@ -15,7 +15,7 @@ from gateway.api.ratings.encounters import NO_STORE, rate
 from gateway.api.ratings.rating_schemas import FollowedRating, Rating, RatingGiving, RatingStatistics
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Text
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from onehall.contracts.errors import CaseNotClosed, NotFound
 
 router = make_router("ratings")

@@ -20,7 +20,7 @@ from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Li
 from gateway.files.multipart import FileForm
 from gateway.i18n import preferred
 from gateway.printing.certificates.download import download, download_sealed, unprinted_in
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.files import RESULT_DOCUMENT
 
 router = make_router("results")

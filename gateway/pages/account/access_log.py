@@ -10,9 +10,9 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, ServiceError, TooManyAttempts
 
 router = Router(prefix="/account/access-log")

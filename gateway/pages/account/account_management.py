@@ -16,13 +16,13 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION, delete_session_cookies
 from gateway.http.lazy_routes import Router
+from gateway.pages.account import personal_data_export
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.cases import company_todos, todo_links
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases, identity
-from gateway.usecases import personal_data_export
+from gateway.rpc.methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
 from onehall.contracts.errors import (
     InvalidInput,

@@ -13,9 +13,9 @@ from starlette.responses import RedirectResponse, Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import HERE, Owner
 from gateway.pages.auth.sign_in import Next, url_after_sign_in, with_next
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, TooManyAttempts
 

@@ -13,7 +13,7 @@ from gateway.auth.sessions import SESSION
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.access_log import client_name
 from gateway.pages.auth.scope_descriptions import describe_scopes
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.actors import OWN_CLIENTS
 

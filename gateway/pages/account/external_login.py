@@ -25,7 +25,7 @@ from gateway.pages.auth.session_cookies import set_session
 from gateway.pages.auth.sign_in import AUTHORIZATION, CLIENT, Next, url_after_sign_in, with_next
 from gateway.pages.auth.signed_out import HERE as SIGNED_OUT
 from gateway.pages.auth.signed_out import THERE, keep_upstream_session
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused

@@ -10,7 +10,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.push_notifications import are_offered
-from gateway.rpc_methods import cases, notify, rating
+from gateway.rpc.methods import cases, notify, rating
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ServiceError
 

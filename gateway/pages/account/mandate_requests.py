@@ -10,13 +10,13 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
-from gateway.catalogue_cache import ItemSearch
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.catalogue_cache import ItemSearch
+from gateway.rpc.methods import identity
 from gateway.web.dates import last_day
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, PollingPage, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from onehall.contracts.filters import is_part
 

@@ -12,14 +12,14 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway.auth.sessions import ACTING, CHOSE_COMPANY
-from gateway.catalogue_cache import ItemSearch
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.catalogue_cache import ItemSearch
+from gateway.rpc.methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import last_day
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, NotFound
 

@@ -11,10 +11,10 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import CHOSEN, CHOSEN_SECONDS, LANGUAGE, LANGUAGE_SECONDS
 from gateway.http.lazy_routes import Router
 from gateway.i18n import is_language
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity, notify
+from gateway.rpc.methods import identity, notify
 from gateway.web.language_preference import save_language
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
 router = Router(prefix="/inbox/preferences")

@@ -10,9 +10,9 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, checksum_of
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.countries import MAINLAND, PLACES
 from onehall.contracts.doubts.words import is_address
 from onehall.contracts.errors import InvalidInput, NotPermitted

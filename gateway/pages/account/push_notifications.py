@@ -16,7 +16,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import PUSH, PUSH_SECONDS
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput
 

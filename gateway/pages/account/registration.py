@@ -23,7 +23,7 @@ from gateway.pages.auth.sign_in import CLIENT, Next, sign_in_url, with_next
 from gateway.pages.forms.fields import Choice, Field, Section
 from gateway.pages.forms.plausibility import checksum_of
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts import identity_documents

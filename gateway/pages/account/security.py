@@ -17,10 +17,10 @@ from gateway.auth.sessions import CEREMONY, SESSION
 from gateway.branding.authenticator_labels import named_totp_offer
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
-from gateway.problems import describe_error
 from gateway.rpc.calls import P, Result
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, SignInNeeded, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAttempts
 from onehall.contracts.typed import without_blanks_around
 

@@ -8,7 +8,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.util import clock
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound

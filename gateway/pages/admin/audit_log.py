@@ -11,12 +11,12 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.input_limits import MAX_ANSWER
 from gateway.pages.account.access_log import client_name, describe_change
-from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import identity, rating
+from gateway.rpc.methods import identity, rating
+from gateway.web.input_limits import MAX_ANSWER
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
 router = Router(prefix="/auditor")

@@ -19,11 +19,11 @@ from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import Choices, choices, unknown
-from gateway.problems import describe_error
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from onehall.contracts.region_code import RegionCode
 

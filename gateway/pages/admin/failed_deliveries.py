@@ -5,7 +5,7 @@ from __future__ import annotations
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from gateway.web.page import ThisPage
 
 router = Router(prefix="/operator/messages")

@@ -10,10 +10,10 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
-from gateway.problems import describe_error
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput, NotFound, TextChanged
 

@@ -20,11 +20,11 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_invitations import invited_page
 from gateway.pages.admin.staff_workplaces import Choices, choices, office_hint, unknown
-from gateway.problems import describe_error
 from gateway.rpc.calls import P, UnknownMethod
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts import typed
 from onehall.contracts.actors import STAFF_ROLES
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken

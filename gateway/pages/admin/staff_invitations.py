@@ -15,7 +15,7 @@ from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import office_hint
 from gateway.printing import printer, templates
 from gateway.printing.invitation_slips import template_context
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from gateway import city
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page
 
 Choices = dict[str, dict[str, str]]

@@ -10,12 +10,12 @@ from starlette.responses import Response
 
 from chassis.domain.working_days import day_of
 from chassis.util import clock
-from gateway.archive.download import Download
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
+from gateway.usecases.archive.download import Download
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
 router = Router()

@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import SESSION, delete_session_cookies
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.pages.auth.signed_out import sign_out_via_upstream
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.csrf_and_security_headers import is_cross_site
 from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH

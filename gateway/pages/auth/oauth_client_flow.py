@@ -17,7 +17,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import ACTING, APP, CLERK, SIGN_IN, SIGN_IN_SECONDS, WEB
 from gateway.http.head_requests import is_head
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web import form_recovery
 from gateway.web.layout.navigation import start_of
 from gateway.web.page import Page

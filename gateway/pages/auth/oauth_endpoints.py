@@ -15,12 +15,12 @@ from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth import end_session
 from gateway.pages.auth.scope_descriptions import describe_scopes
-from gateway.problems import CROSS_SITE
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.csrf_and_security_headers import is_cross_site
 from gateway.web.error_handlers import error_response
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import CROSS_SITE
 from gateway.web.redirects import MAX_URL_LENGTH
 
 router = Router(include_in_schema=False)

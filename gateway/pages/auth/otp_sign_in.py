@@ -11,7 +11,7 @@ from gateway.auth.sessions import CODE, DEVICE, PENDING, for_target
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.sign_in import CLIENT, MAX_NAME, Next, show_sign_in, sign_in_url, url_after_sign_in, with_next
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, SignInRefused, TooManyAttempts

@@ -13,7 +13,7 @@ from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
 from gateway.branding.authenticator_labels import named_passkey_options
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.session_cookies import set_session
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import SessionEnded, SignInRefused

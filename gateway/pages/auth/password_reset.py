@@ -19,9 +19,9 @@ from gateway.auth.sessions import DEVICE, DEVICE_SECONDS
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.sign_in import sign_in_url, sign_in_with_password
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts
 from onehall.contracts.typed import without_blanks_around

@@ -20,7 +20,7 @@ from gateway.pages.auth.passkeys import has_host_name
 from gateway.pages.auth.reauthentication import ADD_PHONE, is_own_change, reauthentication_target, usable_upstreams
 from gateway.pages.auth.session_cookies import set_session
 from gateway.pages.auth.sign_out_cleanup import sign_out_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
 from onehall.contracts.errors import SignInRefused

@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import SESSION, TICKET, delete_session_cookies
 from gateway.pages.auth.push_cookie import forget_browser
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceError, ServiceUnavailable
 

@@ -17,9 +17,9 @@ from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name, read_pending
 from gateway.pages.auth.session_cookies import set_session
 from gateway.pages.auth.sign_in import Next, client_request, url_after_sign_in
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 

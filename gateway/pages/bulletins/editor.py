@@ -13,19 +13,18 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway import city
 from gateway.http.lazy_routes import Router
-from gateway.i18n import LANGUAGES
-from gateway.input_limits import MAX_TOTAL_UPLOAD_BYTES
+from gateway.i18n import LANGUAGES, choose_language
 from gateway.pages.bulletins import form
 from gateway.pages.bulletins.item_picker import ItemPicker, read_posted_names, read_saved_names, search_items
 from gateway.pages.bulletins.public import KINDS, PAGE_SIZE
 from gateway.pages.documents.attachments import size
-from gateway.problems import problem_of
-from gateway.rpc_methods import notify
-from gateway.usecases.bulletin_feed import language_of
+from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
+from gateway.web.input_limits import MAX_TOTAL_UPLOAD_BYTES
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import problem_of
 from onehall.contracts.errors import BulletinActionNotAllowed, BulletinChanged, InvalidInput, NotFound, ServiceError
 from onehall.contracts.files import BULLETIN_TYPES, MAX_BYTES, PICTURES, accepted
 
@@ -101,7 +100,7 @@ async def _confirm_destructive_action(page: Page, bulletin: UUID, action: str, p
     return render_confirmation(
         page,
         Confirmation(
-            title=page.translate(title, name=shown["texts"][language_of(shown["texts"], page.translate)]["title"]),
+            title=page.translate(title, name=shown["texts"][choose_language(shown["texts"], page.translate)]["title"]),
             readers=page.translate("sure.withdraw-bulletin-told"),
             reason=reason,
             ends=[page.translate(ends)],
@@ -216,7 +215,7 @@ async def draft_page(
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     values: dict[str, Any] = {
         "bulletin": with_urls(shown, HERE),
-        "language": language_of(shown["texts"], page.translate),
+        "language": choose_language(shown["texts"], page.translate),
         "post_to": [page.translate.word("bulletin-site", site) for site in shown["post_to"]],
         "typed": {"reason": "", "description": ""} | typed,
         "accept": accepted(BULLETIN_TYPES),

@@ -10,8 +10,8 @@ from zoneinfo import ZoneInfo
 from starlette.datastructures import FormData
 
 from gateway.i18n import LANGUAGES, Catalogue
-from gateway.problems import describe_error
 from gateway.web.page import text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import Fault
 
 LINKS = ("picture", "video", "attachment")

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from gateway.catalogue_cache import ItemSearch
+from gateway.rpc.catalogue_cache import ItemSearch
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page
 

@@ -14,11 +14,12 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.files.download import INLINE_TYPES, show
 from gateway.http.lazy_routes import Router
+from gateway.i18n import choose_language
+from gateway.pages.bulletins.feed import feed, structured_data
 from gateway.pages.documents.attachments import size
 from gateway.pages.home.index import Part
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import notify
-from gateway.usecases.bulletin_feed import feed, language_of, structured_data
+from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
@@ -81,7 +82,7 @@ async def show_list(
     found = await page.rpc.call(notify.list_bulletins, cursor=cursor, limit=PAGE_SIZE, facets=True, **filters.params)
     about = await _name_of(page, filters.item) if filters.item else ""
     return page.render(
-        "bulletins/bulletins.html", filters=filters, found=found, about=about, kinds=KINDS, language_of=language_of
+        "bulletins/bulletins.html", filters=filters, found=found, about=about, kinds=KINDS, language_of=choose_language
     )
 
 
@@ -118,7 +119,7 @@ async def show_bulletin(
     base_url = page.request.app.state.settings.base_url
     described = structured_data(with_urls(shown, f"{base_url}/bulletins"), page.translate, base_url)
     values: dict[str, Any] = {
-        "language": language_of(shown["texts"], page.translate),
+        "language": choose_language(shown["texts"], page.translate),
         "described": described,
         "size": size,
     }

@@ -12,7 +12,7 @@ from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
 from gateway.pages.bulletins import form as bulletin_form
 from gateway.pages.bulletins.editor import HERE, draft_page
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from gateway.usecases import bulletin_files
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.actors import Actor

@@ -15,7 +15,7 @@ from gateway.pages.forms.field_names import question_name
 from gateway.pages.forms.fields import Field, Section, value_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.questions.answer_text import granted_in_words
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable

@@ -10,9 +10,9 @@ from starlette.responses import Response
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import licence_warnings
-from gateway.problems import describe_error
 from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, render_confirmation
 from gateway.web.page import Page, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.approval_warnings import (
     DEEMED_RENEWED,
     DEREGISTERED,

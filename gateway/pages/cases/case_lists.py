@@ -17,15 +17,15 @@ from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
 from chassis.formats.xlsx import workbooks
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.exports import cases_csv, cases_xlsx
 from gateway.files.download_names import dated_attachment
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases import company_todos, todo_links
+from gateway.pages.cases import cases_xlsx, company_todos, todo_links
 from gateway.pages.cases import search as person_search
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
+from gateway.usecases import cases_csv
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts import typed
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.errors import InvalidInput

@@ -9,7 +9,7 @@ from starlette.datastructures import FormData
 from starlette.responses import Response
 
 from gateway.questions.answer_text import answer_in_words
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import fields_of
 from gateway.web.page import Page, text_in
 from onehall.contracts.errors import InvalidInput

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from gateway.pages.cases import todo_links
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.tasks import CompanyTasks, MemberScope

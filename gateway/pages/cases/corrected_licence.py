@@ -10,7 +10,7 @@ from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.forms.full_form_parser import filled_over
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts.questions import Form, held_licence
 

@@ -35,11 +35,11 @@ from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.full_form_parser import passed_on, posted_over
 from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
 from onehall.contracts.questions import flatten
 

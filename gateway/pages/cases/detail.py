@@ -38,12 +38,12 @@ from gateway.pages.documents.attachments import (
 )
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.ratings.rating_form import closing_in, shown_of
-from gateway.problems import describe_error
 from gateway.questions.answer_text import in_words
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.usecases.filing_context import account_of
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
 router = Router(prefix="/cases")

@@ -8,8 +8,8 @@ from typing import Final
 
 from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
 from gateway.i18n import Catalogue
-from gateway.problems import describe_error
 from gateway.questions.answer_text import answer_in_words, in_words
+from gateway.web.problems import describe_error
 
 FOR_CASE: Final = "for_case"
 """The parameter of a result's page with the case that waits for its revocation."""

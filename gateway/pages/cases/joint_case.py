@@ -14,7 +14,7 @@ from gateway.pages.documents.evidence import unused_in_parts
 from gateway.pages.forms.full_form_parser import posted_over
 from gateway.pages.forms.repeating_groups import pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web import edit_conflicts
 from gateway.web.confirm_page import Confirmation, render_confirmation

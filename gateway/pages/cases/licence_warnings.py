@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from gateway.i18n import Catalogue
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page
 from onehall.contracts.approval_warnings import (
     CANCELLED_BEFORE,

@@ -1,5 +1,5 @@
 """Live updates by server-sent events (SSE): notifies the open page of a case that the case has changed
-(`gateway.live_updates`)."""
+(`gateway.web.live_updates`)."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from fastapi import Query
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.live_updates.listeners import Listeners, TooManyListeners
-from gateway.live_updates.streams import MEDIA_TYPE, SESSION_ENDED, EventStream, event_stream
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
+from gateway.web.live_updates.listeners import Listeners, TooManyListeners
+from gateway.web.live_updates.streams import MEDIA_TYPE, SESSION_ENDED, EventStream, event_stream
 from gateway.web.page import MandateChanged, Page, PollingPage, get_polling_page
 from onehall.contracts.errors import ServiceError
 

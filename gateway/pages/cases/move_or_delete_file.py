@@ -9,14 +9,14 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.formats.errors import FileRefused
-from gateway.files.move_between_documents import move
 from gateway.files.service import Files, refusal
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.action_forms import REASON, without_request_for
 from gateway.pages.cases.detail import show_page
+from gateway.pages.cases.move_between_documents import move
 from gateway.pages.cases.refusal_confirmation import note_of_page, reasons_in
 from gateway.pages.documents.attachments import are_refused, refusal_result, save_uploads, url_after_upload
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 

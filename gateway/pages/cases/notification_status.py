@@ -9,7 +9,7 @@ from typing import Any
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases, notify
+from gateway.rpc.methods import cases, notify
 from gateway.web.page import ThisPage
 
 router = Router(prefix="/cases")

@@ -16,7 +16,7 @@ from chassis.util import readable_codes
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.ratings import rate_by_code
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import svg_file

@@ -12,7 +12,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
 from gateway.pages.documents.attachments import document_names
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
 from gateway.web.templates import receipt_of
 

@@ -16,13 +16,13 @@ from pydantic import Field, TypeAdapter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from gateway.cache import TimedCache
+from chassis.util.ttl_cache import TimedCache
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import approval_fields, just_decided
 from gateway.pages.cases.action_forms import find_form
 from gateway.pages.cases.worklist_rows import rows_of
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.web.layout import work_badges
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.query_strings import validate_query

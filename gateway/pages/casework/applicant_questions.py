@@ -13,11 +13,11 @@ from gateway.pages.cases import action_forms, refusal_confirmation
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.question_thread import REPLY
 from gateway.pages.documents.attachments import are_refused, save_uploads, upload_error_text
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
 from onehall.contracts.files import ANSWER_PHOTO
 

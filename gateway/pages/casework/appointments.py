@@ -13,11 +13,11 @@ from chassis.domain.responses.case_file import CaseFile
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.appointment_text import SUSPENDED, appointment_of, in_one_line, may_arrange
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 
 router = Router(prefix="/cases")

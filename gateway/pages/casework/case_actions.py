@@ -28,11 +28,11 @@ from gateway.pages.casework import second_officer_confirmation
 from gateway.pages.casework.applicant_questions import ASK, ASK_BUTTON, is_bare_correction, warn_of_correction
 from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web import edit_conflicts
 from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.templates import whose
 from onehall.contracts.clock_entries import BY_CLOCK
 from onehall.contracts.errors import (

@@ -10,10 +10,10 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.detail import show_page
 from gateway.pages.casework import second_officer_confirmation
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
 router = Router(prefix="/cases")

@@ -10,7 +10,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
 from gateway.pages.cases.second_officer_panel import ANCHOR
 from gateway.pages.documents import evidence
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged
 

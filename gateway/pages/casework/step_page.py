@@ -15,7 +15,7 @@ from gateway.pages.cases.step_records import Record, records_of
 from gateway.pages.documents.attachments import are_refused, save_uploads, upload_error_text
 from gateway.pages.documents.evidence import version_in
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted

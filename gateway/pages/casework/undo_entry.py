@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.detail import show_page
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import ThisPage
 from onehall.contracts.errors import ActionNotAllowed

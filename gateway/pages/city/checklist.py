@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway import city
 from gateway.city import CurrentCity
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.layout.navigation import PLATFORM
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput

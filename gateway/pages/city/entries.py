@@ -11,11 +11,11 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import directory_errors
 from gateway import city
-from gateway.city_workbook.impact_report import describe_bookings, describe_impact
 from gateway.http.lazy_routes import Router
 from gateway.pages.city.entry_directory import EditedDirectory
 from gateway.pages.city.entry_fields import FIELDS, Entry, entry_of, shipped_of, texts_of
-from gateway.rpc_methods import cases, identity
+from gateway.pages.city.workbook.impact_report import describe_bookings, describe_impact
+from gateway.rpc.methods import cases, identity
 from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.edit_conflicts import MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in

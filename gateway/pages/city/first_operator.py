@@ -10,9 +10,9 @@ from starlette.responses import Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.password_reset import require_repeated
 from gateway.pages.auth.sign_in import sign_in_with_password
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotFound, UsernameTaken
 
 router = Router(prefix="/first-operator")

@@ -15,18 +15,17 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain import site_colour
 from chassis.formats.errors import FileRefused
 from gateway import city
-from gateway.branding import picture_uploads
 from gateway.branding.current import branding_of, overrides
-from gateway.branding.picture_uploads import LogoPreview
 from gateway.files.multipart import FileForm
 from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.http.lazy_routes import Router
-from gateway.pages.city import site_form
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.pages.city import picture_uploads, site_form
+from gateway.pages.city.picture_uploads import LogoPreview
+from gateway.rpc.methods import cases
 from gateway.web import form_recovery
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.city import KINDS, CitySource, Site
 from onehall.contracts.errors import InvalidInput, TextChanged
 

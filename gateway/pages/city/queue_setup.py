@@ -10,10 +10,10 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain import opening_hours
 from gateway import city
-from gateway.catalogue_cache import ItemSearch
 from gateway.http.lazy_routes import Router
 from gateway.pages.city.entries import Editor
 from gateway.pages.city.entry_fields import Entry
+from gateway.rpc.catalogue_cache import ItemSearch
 from gateway.web.confirm_page import is_cancelled
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.item_choices import ItemChoices, item_choices

@@ -2,13 +2,13 @@
 
 from typing import Final
 
-from gateway.pages.city import checklist, entries, first_operator, overview, queue_setup, workbook
+from gateway.pages.city import checklist, entries, first_operator, overview, queue_setup, workbook_upload
 
 ROUTERS: Final = (
     checklist.router,
     first_operator.router,
     overview.router,
-    workbook.router,
+    workbook_upload.router,
     queue_setup.router,
     entries.router,
 )

@@ -9,11 +9,11 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import ACTING_COOKIES
-from gateway.catalogue_cache import ItemSearch
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.access_log import PAGE_SIZE, client_name, merge_entries
 from gateway.pages.companies.memberships import PATH, after_change, errors_of
-from gateway.rpc_methods import identity
+from gateway.rpc.catalogue_cache import ItemSearch
+from gateway.rpc.methods import identity
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in

@@ -9,9 +9,9 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import local_path
 from onehall.contracts.errors import InvalidInput, NotFound, StepUpRequired
 

@@ -8,7 +8,7 @@ from starlette.responses import Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.counter.sign_in_and_visits import MAX_NUMBER, require_clerk
 from gateway.pages.counter.visit import end_previous_visit, without_visit
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 

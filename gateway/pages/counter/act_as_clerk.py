@@ -7,7 +7,7 @@ from typing import Any
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import HALL_CHANNEL
 from gateway.auth.sessions import CLERK, Visitor, WebSessions
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, SignInNeeded
 from gateway.web.redirects import page_of
 

@@ -48,7 +48,7 @@ from gateway.pages.forms.fields import Field
 from gateway.pages.forms.full_form_parser import posted_over
 from gateway.pages.forms.repeating_groups import changes_in, pressed_row, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import begin_draft
 from gateway.web.csrf_and_security_headers import WITH_CAMERA

@@ -11,11 +11,11 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.name_comparison import is_same_name
 from gateway import city
 from gateway.http.lazy_routes import Router
-from gateway.masking import mask_name
 from gateway.pages.counter import card_reader
 from gateway.pages.halls.bookings import render, time_text
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
+from gateway.web.masking import mask_name
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts import typed

@@ -13,7 +13,7 @@ from gateway.pages.companies.memberships import errors_of
 from gateway.pages.counter import queue
 from gateway.pages.counter.act_as_clerk import clerk_of
 from gateway.pages.counter.visit import START, match_offers
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.responses.companies import LicenceChange

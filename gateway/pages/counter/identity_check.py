@@ -6,7 +6,7 @@ from __future__ import annotations
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 

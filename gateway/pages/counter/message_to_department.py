@@ -11,13 +11,13 @@ from typing import Any, Final
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback.message_form import KINDS, departments_of, question_about
-from gateway.problems import describe_error
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.usecases.message_routing import find_target
 from gateway.web.case_number_input import CaseNumberQuery
+from gateway.web.input_limits import MAX_MESSAGE
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, TooManyAttempts
 

@@ -16,7 +16,7 @@ from gateway.auth.sessions import TICKET, TICKET_NUMBER
 from gateway.http.lazy_routes import Router
 from gateway.pages.counter.visit import BOOKED, START, end_previous_visit, without_visit
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.layout.navigation import find_queue_hall
 from gateway.web.page import Page, ThisPage, text_in

@@ -14,7 +14,7 @@ from gateway.pages.cases.applicant_view import NO_OFFICE
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import document_names
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
 from gateway.web.qr_codes import inline_svg
 

@@ -19,12 +19,12 @@ from gateway.pages.cases import search
 from gateway.pages.counter import card_reader, queue
 from gateway.pages.counter.card_reader import Card
 from gateway.pages.counter.visit import end_previous_visit, match_offers, without_visit
-from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web import form_recovery
 from gateway.web.error_handlers import on_error
 from gateway.web.page import Page, SignInNeeded, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.redirects import MAX_URL_LENGTH, local_path
 from onehall.contracts.errors import (
     InvalidInput,

@@ -11,7 +11,6 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
-from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import company_todos
 from gateway.pages.cases.action_forms import seen_in
@@ -20,7 +19,8 @@ from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.documents.evidence import version_in
 from gateway.pages.home.index import Filters, SearchFilters, redirect_to_case
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases
+from gateway.rpc.catalogue_cache import Cards, ItemSearch
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import (

@@ -14,9 +14,9 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.counter import queue
 from gateway.pages.counter.act_as_clerk import clerk_of
 from gateway.pages.counter.visit import START, without_visit
-from gateway.problems import describe_error
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
 
 router = Router(prefix="/authority")

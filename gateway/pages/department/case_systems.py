@@ -9,10 +9,10 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 
 router = Router(prefix="/work/systems")

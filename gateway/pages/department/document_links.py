@@ -13,7 +13,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import MAX_SECONDS, Count, PageNumber
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable

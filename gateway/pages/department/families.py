@@ -12,7 +12,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
 from gateway.pages.department.document_links import Position, publish
 from gateway.pages.department.item_opening import Count, PageNumber
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound

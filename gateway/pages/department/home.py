@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
 from onehall.contracts.errors import NotPermitted
 from onehall.contracts.filters import ANY

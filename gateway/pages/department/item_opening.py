@@ -10,7 +10,7 @@ from fastapi import HTTPException, Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
 from onehall.contracts import automatic_approval

@@ -13,10 +13,10 @@ from gateway.files.download_names import dated_attachment
 from gateway.http.lazy_routes import Router
 from gateway.printing import printer, templates
 from gateway.printing.letters import template_context
-from gateway.problems import describe_error
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotFound
 
 router = Router(prefix="/department/letters")

@@ -16,12 +16,12 @@ from chassis.formats.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.files.download_names import attachment, build_file_name
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.usecases.monthly_findings import DESCRIPTION, Finding, list_findings, top_findings
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 

@@ -14,16 +14,15 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from gateway.catalogue_cache import ItemSearch
 from gateway.http.lazy_routes import Router
-from gateway.i18n import LANGUAGES
-from gateway.problems import describe_error, problem_of
-from gateway.rpc_methods import cases
-from gateway.usecases.bulletin_feed import language_of
+from gateway.i18n import LANGUAGES, choose_language
+from gateway.rpc.catalogue_cache import ItemSearch
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.item_choices import item_choices
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error, problem_of
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 
 router = Router(prefix="/department/texts")
@@ -44,7 +43,7 @@ async def list_texts(
     done: Annotated[str, Query(max_length=10)] = "",
 ) -> Response:
     found = await page.call_as_oneself(cases.list_standard_texts, q or None)
-    shown = [each | each["texts"][language_of(each["texts"], page.translate)] for each in found["items"]]
+    shown = [each | each["texts"][choose_language(each["texts"], page.translate)] for each in found["items"]]
     return page.render(
         "department/standard_texts.html",
         groups=[(item, list(texts)) for item, texts in groupby(shown, itemgetter("item"))],
@@ -136,7 +135,7 @@ async def remove(page: ThisPage, text: UUID) -> Response:
 
 
 def _confirm_removal(page: Page, text: dict[str, Any]) -> Response:
-    translated = text["texts"][language_of(text["texts"], page.translate)]
+    translated = text["texts"][choose_language(text["texts"], page.translate)]
     return render_confirmation(
         page,
         Confirmation(

@@ -12,15 +12,14 @@ from fastapi import Query
 from starlette.responses import Response
 
 from chassis.formats.xlsx.workbooks import MEDIA_TYPE
-from gateway.exports.statistics import cases_xlsx, row_names
 from gateway.files.download_names import attachment, build_file_name
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.case_lists import is_staff
-from gateway.pages.department import statistics_summary
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.pages.department import statistics_rows, statistics_summary, statistics_xlsx
+from gateway.rpc.methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 
@@ -64,10 +63,10 @@ async def show_statistics(
         everywhere=_url(department, period_params) if region else "",
         region_url=lambda code: _url(department, period_params, code),
         department_url=lambda code: _url(code, period_params, region or ""),
-        regions=row_names.list_regions(stats),
-        name_item=partial(row_names.name_item, translate=page.translate),
-        name_region=partial(row_names.name_region, translate=page.translate),
-        name_department=partial(row_names.name_department, translate=page.translate),
+        regions=statistics_rows.list_regions(stats),
+        name_item=partial(statistics_rows.name_item, translate=page.translate),
+        name_region=partial(statistics_rows.name_region, translate=page.translate),
+        name_department=partial(statistics_rows.name_department, translate=page.translate),
         cases_of=partial(_cases_of, stats["region"]) if is_staff(page) else None,
         workbook=_url(department, {name: stats[name] for name in period_params}, region or "", ".xlsx"),
         percent=_percent,
@@ -94,7 +93,7 @@ async def download_statistics(
         build_file_name(page.translate("figures.title"), *period, extension="xlsx"), f"{'-'.join(period)}.xlsx"
     )
     headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
-    return Response(await cases_xlsx.to_xlsx(stats, page.translate), media_type=MEDIA_TYPE, headers=headers)
+    return Response(await statistics_xlsx.to_xlsx(stats, page.translate), media_type=MEDIA_TYPE, headers=headers)
 
 
 def _url(department: str | None, period_params: Mapping[str, str], region: str = "", extension: str = "") -> str:

@@ -10,7 +10,7 @@ from fastapi import FastAPI
 from starlette.concurrency import run_in_threadpool
 from starlette.responses import Response
 
-from gateway import openapi
+from gateway.api.specs import openapi
 from gateway.http.content_security_policy import API_REFERENCE_POLICY
 from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES, Catalogue

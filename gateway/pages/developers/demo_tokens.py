@@ -19,7 +19,7 @@ from gateway.auth.sessions import DEVICE
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.demo_accounts import list_demo_accounts
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, ChannelClient, challenge_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, SignInRefused
 

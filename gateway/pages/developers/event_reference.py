@@ -9,9 +9,9 @@ from typing import Any
 
 from starlette.responses import Response
 
-from gateway.event_words import list_event_groups, list_outside_wildcard
 from gateway.http.lazy_routes import Router
 from gateway.pages.developers.markup import highlight, mark_code
+from gateway.web.event_words import list_event_groups, list_outside_wildcard
 from gateway.web.page import ThisPage
 from onehall.contracts import asyncapi
 from onehall.contracts.release import VERSION

@@ -7,7 +7,7 @@ from typing import Final
 
 from starlette.datastructures import FormData
 
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts.errors import InvalidInput, NotFound
 

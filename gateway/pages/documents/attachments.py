@@ -23,11 +23,11 @@ from gateway.i18n import Catalogue
 from gateway.pages.documents import absences, online_forms, thumbnails
 from gateway.pages.documents.missing_certificate_photo import printed_in
 from gateway.pages.documents.row_documents import owners_of_documents
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web import form_recovery
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import MandateChanged, Page, ThisPage
+from gateway.web.problems import describe_error
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.files import (

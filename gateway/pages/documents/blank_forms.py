@@ -12,12 +12,12 @@ from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.files import MAX_BYTES, accepted
 

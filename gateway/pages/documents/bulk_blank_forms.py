@@ -21,9 +21,9 @@ from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents.blank_form_matching import FormIndex, Match
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_opening import ServiceForm
 

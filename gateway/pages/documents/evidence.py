@@ -17,14 +17,14 @@ from chassis.domain.responses.cases import HistoryEntry
 from chassis.domain.responses.documents import ChoiceView, DocumentsView, Way
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
-from gateway.masking import is_identifier, mask
 from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.attachments import HANDED_IN, OPEN
 from gateway.pages.forms.fields import as_posted
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of, why_unused
 from gateway.web.dates import is_day, last_day
 from gateway.web.edit_conflicts import revision_in
+from gateway.web.masking import is_identifier, mask
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from gateway.i18n import Catalogue
-from gateway.masking import is_identifier, mask
+from gateway.web.masking import is_identifier, mask
 
 
 def find_identifying(item: Mapping[str, Any], document: str) -> dict[str, str]:

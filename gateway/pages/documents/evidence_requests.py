@@ -15,7 +15,7 @@ from gateway.i18n import Catalogue
 from gateway.pages.documents.evidence import due_on, key_label
 from gateway.pages.forms.fields import Choice, Field, Section
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 

@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
 from gateway.printing.forms.printer import get_printer
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import ThisPage

@@ -20,10 +20,10 @@ from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
 from gateway.pages.documents.correction_documents import views_of
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.phone_upload_tokens import UploadTicket, checksum_of
+from gateway.web.problems import describe_error
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, SessionEnded
 from onehall.contracts.files import ANSWER_PHOTO, PICTURES

@@ -16,7 +16,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.documents import thumbnails
 from gateway.pages.documents.preview_cache import PreviewCache
 from gateway.printing import pdf_page_images
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES

@@ -11,7 +11,7 @@ from gateway.api.documents import resumable_uploads
 from gateway.api.documents.resumable_uploads import Tus
 from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted, SessionEnded

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from gateway.masking import is_identifier
+from gateway.web.masking import is_identifier
 from onehall.contracts.questions import Form, conditional_documents
 from onehall.contracts.questions.form import Row
 

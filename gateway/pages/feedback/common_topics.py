@@ -10,7 +10,7 @@ from fastapi import Query
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.web.page import ThisPage
 
 router = Router(prefix="/work/said")

@@ -11,14 +11,14 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway import city
-from gateway.catalogue_cache import ItemSearch
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
-from gateway.problems import describe_error
+from gateway.rpc.catalogue_cache import ItemSearch
 from gateway.usecases.message_routing import list_recipients, write_message
 from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.csrf_and_security_headers import WITH_POSITION
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 

@@ -15,11 +15,11 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.cases.refusal_confirmation import with_standard_text
 from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
-from gateway.problems import describe_error, problem_of
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.usecases.message_routing import find_department
 from gateway.web.edit_conflicts import LAST_READ, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error, problem_of
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
 
 own = Router(prefix="/messages")

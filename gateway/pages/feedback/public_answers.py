@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.feedback.message_form import KINDS, departments_of
 from gateway.pages.home.index import Part
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.web.page import ThisPage
 from gateway.web.search_params import SearchText
 

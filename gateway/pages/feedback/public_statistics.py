@@ -13,14 +13,14 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.formats.spreadsheets.csv_writer import MEDIA_TYPE
 from chassis.formats.xlsx import workbooks
-from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
-from gateway.exports.statistics.queries import TABLES, PublicStatistics, load, share
 from gateway.files.download_names import attachment, dated_attachment
 from gateway.http.lazy_routes import Router
+from gateway.pages.feedback import monthly_report_pdf, ratings_csv, ratings_xlsx
+from gateway.pages.feedback.statistics_queries import TABLES, PublicStatistics, load, share
 from gateway.pages.home.index import Part
-from gateway.problems import describe_error
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.region_code import RegionCode
 

@@ -20,10 +20,10 @@ from gateway.pages.ratings.rating_form import (
     thanks,
     unavailable_page,
 )
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
 

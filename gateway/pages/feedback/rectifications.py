@@ -10,11 +10,11 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.input_limits import MAX_TEXT
-from gateway.problems import describe_error
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.web.edit_conflicts import revision_in
+from gateway.web.input_limits import MAX_TEXT
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 
 router = Router(prefix="/work/rectifications")

@@ -18,7 +18,7 @@ from gateway.files.download_names import dated_attachment
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.feedback import message_threads, rectifications
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
 

@@ -16,7 +16,7 @@ from gateway.pages.forms.field_names import CHANGED, html_name, question_name
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.repeating_groups import changes_in, row_of
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web import edit_conflicts
 from gateway.web.form_recovery import OPENER

@@ -25,7 +25,7 @@ from gateway.pages.filing.eligibility import DESPITE, Start, get_start
 from gateway.pages.filing.questions import save_first, show_first
 from gateway.pages.forms.chosen_situation import ChosenSituation
 from gateway.pages.forms.field_names import posted_answers
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.prefill import begin_draft
 from gateway.web.dates import is_day
 from gateway.web.page import Page, ThisPage, text_in

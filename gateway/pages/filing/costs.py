@@ -10,8 +10,8 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.responses.drafts import DraftFile
-from gateway.fee_text import amount_in_words, fee_in_words
 from gateway.i18n import Catalogue
+from gateway.web.fee_text import amount_in_words, fee_in_words
 from gateway.web.page import text_in
 
 SHOWN: Final = "_costs"

@@ -16,7 +16,7 @@ from chassis.domain.responses.documents import BY_UPLOAD, OfferView
 from chassis.domain.responses.drafts import DraftFile
 from gateway.pages.documents.attachments import name_waiver
 from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, source_of
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.page import Page, text_in
 from onehall.contracts.errors import InvalidInput

@@ -8,7 +8,7 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import ThisPage, text_in
 from gateway.web.qr_codes import inline_svg

@@ -12,11 +12,11 @@ from typing import Any, Final
 
 from chassis.domain.responses.drafts import DraftRow
 from gateway.pages.forms.fields import Field, build_field
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import source_of
 from gateway.web.page import Page
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.identity_documents import ID_NUMBER
 

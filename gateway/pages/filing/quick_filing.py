@@ -30,10 +30,10 @@ from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, Section, build_field
 from gateway.pages.forms.repeating_groups import changes_in
 from gateway.pages.forms.schema_form import ASKED, FilledForm
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, filing_options, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
 from onehall.contracts.questions import Form, conditional_documents
 

@@ -19,7 +19,7 @@ from gateway.pages.documents import evidence_comparison
 from gateway.pages.documents.evidence import CONSENT, contents_of, names_of, source_of, titles_of
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import id_number_of
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput

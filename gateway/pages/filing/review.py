@@ -46,7 +46,7 @@ from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import shown_value
 from gateway.pages.forms.repeating_groups import changes_in, pressed_row, row_of, with_lists
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, filing_options
 from gateway.web.edit_conflicts import is_unchanged
 from gateway.web.page import Page, ThisPage

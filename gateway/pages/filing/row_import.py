@@ -18,8 +18,8 @@ from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.draft_context import IMPORTED, ORIGIN, DraftContext, open_draft, origin_query
 from gateway.pages.forms.sheet_rows import ReadRows, TooWide, list_typed_columns, read_rows
 from gateway.pages.tables.upload import Upload, hold, read_upload
-from gateway.problems import describe_error
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotFound
 from onehall.contracts.questions import Form, Question, cell_key, decimals
 

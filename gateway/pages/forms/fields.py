@@ -12,10 +12,10 @@ from typing import Any, Final
 from chassis.domain import shared_option_lists
 from chassis.domain.question_kinds import as_meant, get_kind
 from gateway.i18n import Catalogue
-from gateway.masking import is_identifier
 from gateway.pages.forms import field_names
 from gateway.pages.forms.formulas import Formula
 from gateway.questions.presentations import Presentation, get_presentation
+from gateway.web.masking import is_identifier
 from onehall.contracts.questions import Kind, decimals, held_licence, kind_of
 from onehall.contracts.questions.conditions import Condition
 from onehall.contracts.questions.question import ONE_LINE

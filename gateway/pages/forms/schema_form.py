@@ -14,12 +14,12 @@ from typing import Any
 
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.i18n import Catalogue
-from gateway.masking import mask, mask_name
 from gateway.pages.forms.field_names import posted_answers
 from gateway.pages.forms.fields import Field, Section, build_field, posted_values, value_of
 from gateway.pages.forms.formulas import formulas_of
 from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
-from gateway.problems import describe_error
+from gateway.web.masking import mask, mask_name
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import Fault
 from onehall.contracts.questions import Form, flatten
 from onehall.contracts.questions.form import FiledApplication

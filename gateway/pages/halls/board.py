@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.working_days import LOCAL
 from chassis.util import clock
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import PollingPage, ThisPage

@@ -11,7 +11,7 @@ from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.halls import own_bookings
 from gateway.pages.halls.calendar_file import calendar_file
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.usecases.halls import find_hall
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.download_fallback import MayBeSaved

@@ -15,7 +15,7 @@ from chassis.util import clock
 from gateway import city
 from gateway.auth.sessions import KIOSK_HALL, KIOSK_PAIRING, KIOSK_PAPER
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.halls import find_hall
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg

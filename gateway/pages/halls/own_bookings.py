@@ -10,7 +10,7 @@ from typing import Any, Final
 from chassis.domain.working_days import day_of
 from chassis.util import clock
 from gateway import city
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page
 from onehall.contracts.errors import ServiceUnavailable
 from onehall.contracts.responses.bookings import OwnBooking, Principal

@@ -10,11 +10,11 @@ from starlette.responses import Response
 from chassis.domain.opening_hours import format_clauses
 from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
+from chassis.util.ttl_cache import TimedCache
 from gateway import city
-from gateway.cache import TimedCache
 from gateway.http.lazy_routes import Router
 from gateway.pages.halls.hours_text import days_text, status_text
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.halls import calendars_of, departments_at, find_hall, map_url_of, sits_at
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText, matches

@@ -5,7 +5,7 @@ from __future__ import annotations
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage, text_in
 
 router = Router(prefix="/account/offers")

@@ -13,14 +13,14 @@ from pydantic import Field, TypeAdapter
 from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import Overview
-from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.halls import own_bookings
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
-from gateway.rpc_methods import cases
+from gateway.rpc.catalogue_cache import Cards, ItemSearch
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.query_strings import validate_query
 from gateway.web.search_params import SearchText

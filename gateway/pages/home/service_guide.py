@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from chassis.domain.working_days import WORKING
-from gateway.catalogue_cache import Items
-from gateway.fee_text import fee_in_words
 from gateway.i18n import Catalogue
 from gateway.pages.home.procedure_diagram import acceptance_days, limit_in_words
+from gateway.rpc.catalogue_cache import Items
+from gateway.web.fee_text import fee_in_words
 
 _SHOWN_HALLS: Final = 2
 

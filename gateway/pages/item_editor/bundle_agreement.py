@@ -6,7 +6,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.review import Number
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged
 from onehall.contracts.responses.item_review import MAX_REASON

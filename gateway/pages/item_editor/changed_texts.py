@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from gateway.pages.item_editor.conditions import choices_of
 from gateway.pages.item_editor.fields import Editing, Field, Kind, Path, chinese, reworded
-from gateway.questions.guessing import choice_code
+from gateway.pages.item_editor.guessing import choice_code
 
 SITUATIONS: Final = ("situations",)
 _MAX_ASKED_CHOICES: Final = 30

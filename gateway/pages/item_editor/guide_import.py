@@ -13,18 +13,18 @@ from chassis.domain.responses.guide_import import ServiceDifference, UploadOptio
 from chassis.formats.errors import FileRefused
 from chassis.formats.spreadsheets.review import list_open_doubts
 from chassis.formats.xlsx.workbooks import MEDIA_TYPE
-from gateway.files import list_upload
 from gateway.files.download_names import attachment
 from gateway.files.multipart import FileForm
 from gateway.files.upload_names import name_of
 from gateway.http.lazy_routes import Router
+from gateway.pages.item_editor import list_upload
 from gateway.pages.item_editor.import_differences import describe_differences, write_workbook
 from gateway.pages.tables.upload import read_choices
-from gateway.problems import describe_error
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.responses.guide_import import Kind
 

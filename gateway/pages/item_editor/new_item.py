@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.item_editing import BUNDLE

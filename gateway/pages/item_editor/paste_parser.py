@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any, Final
 
-from gateway.questions.guessing import choice_code, guess_kind
+from gateway.pages.item_editor.guessing import choice_code, guess_kind
 from onehall.contracts.responses.item_editing import new_code
 
 _BOXES: Final = "□☐☑○◯"

@@ -19,7 +19,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.home.service_item import render_item
 from gateway.printing import printer, templates
 from gateway.printing.certificates.template_context import template_data
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 
 router = Router(prefix="/department/items")

@@ -15,7 +15,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.fields import Card, Editing, chinese
 from gateway.pages.item_editor.form_binding import BoundForm, Outcome, apply_post
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
 from onehall.contracts.responses.item_editing import ItemDraft

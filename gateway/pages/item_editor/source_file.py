@@ -13,7 +13,7 @@ from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor import router_factory
 from gateway.pages.item_editor.fields import chinese
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.download_fallback import require_saving
 from gateway.web.edit_conflicts import revision_in

@@ -7,7 +7,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor.diff import list_changes
 from gateway.pages.item_editor.review import Number
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, TextChanged

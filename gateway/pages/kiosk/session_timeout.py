@@ -11,13 +11,13 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import KIOSK, KIOSK_COOKIES
 from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
-from gateway.problems import CROSS_SITE
 from gateway.rpc.calls import InternalError
 from gateway.web.csrf_and_security_headers import is_cross_site
 from gateway.web.error_handlers import error_response
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FIRST_PAGE
 from gateway.web.kiosk_redirects import Next, page_at_kiosk
 from gateway.web.page import ThisPage
+from gateway.web.problems import CROSS_SITE
 from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)

@@ -13,9 +13,9 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.sessions import KIOSK, KIOSK_CODE
 from gateway.http.lazy_routes import Router
-from gateway.masking import mask
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.kiosk_redirects import Next, page_at_kiosk, sign_in_for
+from gateway.web.masking import mask
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 

@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.sessions import KIOSK, KIOSK_WAIT
 from gateway.http.lazy_routes import Router
 from gateway.pages.kiosk.start import name_of
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.kiosk_redirects import page_at_kiosk
 from gateway.web.page import Page, ThisPage, text_in

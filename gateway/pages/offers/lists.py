@@ -12,7 +12,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import PageNumber
 from gateway.pages.offers.export import Table, send_workbook
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved

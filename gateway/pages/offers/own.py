@@ -18,7 +18,7 @@ from gateway.pages.filing.review import filed_url, where_to_go
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import source_of
 from gateway.web import edit_conflicts

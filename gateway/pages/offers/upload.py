@@ -21,10 +21,10 @@ from gateway.pages.offers.export import send_workbook
 from gateway.pages.offers.lists import HERE
 from gateway.pages.offers.sheet import MAX_LINES, ListReader, ListRefused, ReadList
 from gateway.pages.tables.upload import Upload, hold, read_upload
-from gateway.problems import describe_error
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.offers import BATCH_SIZE, MAX_ROWS, MAX_TITLE, ListedItem, NewList, SheetRow
 

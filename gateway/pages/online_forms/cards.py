@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final, get_args
 
-from chassis.domain.paper_forms.blank import BOX
 from chassis.domain.paper_forms.layout import Signer, Span
 from chassis.domain.paper_forms.proposal import Part
+from chassis.formats.word.blank import BOX
 from gateway.pages.item_editor import conditions, questions
 from gateway.pages.item_editor.conditions import Questions, choices_of, questions_at
 from gateway.pages.item_editor.fields import Action, Card, Field, Refused, chinese

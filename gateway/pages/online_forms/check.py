@@ -16,7 +16,7 @@ from gateway.pages.online_forms.cards import find_open_place, list_cards
 from gateway.pages.online_forms.drawing import Drawing
 from gateway.pages.online_forms.file_list import PATH
 from gateway.pages.online_forms.form_editing import FormEditing
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import InvalidInput, NotPermitted, TextChanged
 from onehall.contracts.responses.item_editing import Problem

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from chassis.domain.paper_forms.blank import BOX, Cell, Paragraph, Table
+from chassis.formats.word.blank import BOX, Cell, Paragraph, Table
 from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.pages.online_forms.places import Place, Places, name_signer_card
 from gateway.pages.online_forms.targets import Target, list_targets

@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.paper_forms import FormState
 from gateway.http.lazy_routes import Router
 from gateway.pages.online_forms.reading import read_form
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
 
 PATH: Final = "/department/online-forms"

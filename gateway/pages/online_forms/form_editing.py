@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from chassis.domain.paper_forms.blank import BOX
 from chassis.domain.paper_forms.layout import Signature, Slot, Span
 from chassis.domain.paper_forms.proposal import Doubt, Part, Proposal, ProposedQuestion
 from chassis.domain.responses.paper_forms import PaperFormView
-from gateway.form_proposals.proposer import propose_question
+from chassis.formats.word.blank import BOX
 from gateway.i18n import Catalogue
 from gateway.pages.item_editor.conditions import questions_at
 from gateway.pages.item_editor.fields import Editing
 from gateway.pages.online_forms import layout_edits
 from gateway.pages.online_forms.places import Places
+from gateway.pages.online_forms.proposals.proposer import propose_question
 from gateway.pages.online_forms.targets import Target, list_targets
 from onehall.contracts.responses.item_editing import ItemDraft, Source
 

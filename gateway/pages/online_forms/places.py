@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Final
 
-from chassis.domain.paper_forms.blank import BOX, GAP, Cell, Paragraph, Table, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
+from chassis.formats.word.blank import BOX, GAP, Cell, Paragraph, Table, iter_paragraphs
 
 _DATE: Final = rf"(?<![{GAP}\s])[{GAP}\s]*年[{GAP}\s]+月(?:[{GAP}\s]+日)?"
 _GAPS: Final = re.compile(rf"{BOX}|{_DATE}|{GAP}+|(?<=[：:])\s{{2,}}")

@@ -8,8 +8,8 @@ from contextlib import suppress
 from chassis.domain.responses.paper_forms import PaperFormRow, PaperFormView
 from chassis.formats.word.reader import BlankUnreadable, read_blank
 from gateway.files.store import ObjectMissing, in_thread, translate_store_errors
-from gateway.form_proposals.proposer import propose
-from gateway.rpc_methods import cases
+from gateway.pages.online_forms.proposals.proposer import propose
+from gateway.rpc.methods import cases
 from gateway.web.page import Page
 from onehall.contracts.errors import InvalidInput, NotFound, TextChanged
 

@@ -18,7 +18,7 @@ from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.pages.online_forms.reading import read_form
 from gateway.printing.forms.printer import get_printer
 from gateway.printing.forms.sample import describe_sample
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from chassis.diagnostics.process_status import ProcessStatus
-from gateway.monitoring.poller import Poller
-from gateway.monitoring.snapshot import Snapshot
+from gateway.pages.platform.monitoring.poller import Poller
+from gateway.pages.platform.monitoring.snapshot import Snapshot
 from gateway.web.page import Page
 from onehall.contracts.errors import NotPermitted
 

@@ -20,7 +20,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.platform.access import get_statuses
 from gateway.pages.platform.case_trace_view import Replies, TraceView
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases, notify, rating
+from gateway.rpc.methods import cases, notify, rating
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotFound, ServiceUnavailable

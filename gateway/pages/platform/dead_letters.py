@@ -16,10 +16,15 @@ from starlette.responses import RedirectResponse, Response
 from chassis.messaging.dead_letter_responses import QueueDeadLetters
 from chassis.util import clock
 from gateway.http.lazy_routes import Router
-from gateway.monitoring.dead_letter_counts import ALL_SUBSCRIPTIONS, DeadLetterCount, count_dead_letters, find_publisher
 from gateway.pages.platform.access import get_statuses, require_operator
+from gateway.pages.platform.monitoring.dead_letter_counts import (
+    ALL_SUBSCRIPTIONS,
+    DeadLetterCount,
+    count_dead_letters,
+    find_publisher,
+)
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases, identity, rating
+from gateway.rpc.methods import cases, identity, rating
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 

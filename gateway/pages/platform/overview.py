@@ -19,14 +19,14 @@ from chassis.diagnostics.findings import format_duration
 from chassis.util import clock
 from chassis.util.poll_intervals import scaled
 from gateway.http.lazy_routes import Router
-from gateway.live_updates.streams import CHECK_SECONDS, MEDIA_TYPE, SESSION_ENDED, EventStream
-from gateway.monitoring.snapshot import Snapshot
 from gateway.pages.auth.oauth_endpoints import external_url
 from gateway.pages.platform.access import get_snapshot, require_operator
+from gateway.pages.platform.monitoring.snapshot import Snapshot
 from gateway.pages.platform.problems import list_problems
 from gateway.rpc.calls import InternalError
-from gateway.rpc_methods import identity
+from gateway.rpc.methods import identity
 from gateway.web.layout.navigation import PLATFORM
+from gateway.web.live_updates.streams import CHECK_SECONDS, MEDIA_TYPE, SESSION_ENDED, EventStream
 from gateway.web.page import MandateChanged, Page, PollingPage, ThisPage, get_polling_page
 from gateway.web.templates import TEMPLATES
 from onehall.contracts.errors import ServiceError

@@ -11,9 +11,9 @@ from typing import Final
 from chassis.diagnostics import next_steps
 from chassis.diagnostics.findings import Finding, State
 from gateway.i18n import Catalogue
-from gateway.monitoring import runbook
-from gateway.monitoring.alerts import Alert
-from gateway.monitoring.snapshot import Snapshot
+from gateway.pages.platform.monitoring import runbook
+from gateway.pages.platform.monitoring.alerts import Alert
+from gateway.pages.platform.monitoring.snapshot import Snapshot
 
 MAX_SUBJECTS: Final = 8
 

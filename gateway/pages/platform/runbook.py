@@ -7,8 +7,8 @@ import asyncio
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.monitoring import runbook, runbook_html
 from gateway.pages.platform.access import require_operator
+from gateway.pages.platform.monitoring import runbook, runbook_html
 from gateway.web.page import ThisPage
 
 router = Router()

@@ -10,7 +10,7 @@ from starlette.responses import Response
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rate_by_code import url_of
 from gateway.pages.ratings.rating_form import unavailable_page
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
 from gateway.web.qr_codes import inline_svg
 

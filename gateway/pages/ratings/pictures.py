@@ -11,12 +11,12 @@ from starlette.responses import Response
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
-from gateway.input_limits import MAX_PICTURES
-from gateway.problems import describe_error
-from gateway.rpc_methods import rating
+from gateway.rpc.methods import rating
 from gateway.usecases import feedback_pictures
 from gateway.web import form_recovery
+from gateway.web.input_limits import MAX_PICTURES
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, TooManyAttempts
 

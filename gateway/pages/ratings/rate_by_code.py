@@ -22,7 +22,7 @@ from gateway.pages.ratings.rating_form import (
     thanks,
     unavailable_page,
 )
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.usecases.feedback_pictures import data_url
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in

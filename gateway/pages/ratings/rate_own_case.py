@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.ratings.rating_form import RatingInput, closing_in, form_page, origin_of, thanks, unavailable_page
-from gateway.rpc_methods import cases, rating
+from gateway.rpc.methods import cases, rating
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import CaseAlreadyRated, Fault, NotFound, NotPermitted, RatingStands
 

@@ -14,10 +14,10 @@ from starlette.responses import Response
 from chassis.domain.responses.case_file import CaseFile
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.auth.sessions import CLERK
-from gateway.input_limits import MAX_COMMENT, MAX_WINDOW
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
-from gateway.problems import describe_error
+from gateway.web.input_limits import MAX_COMMENT, MAX_WINDOW
 from gateway.web.page import Page, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts.actors import Actor
 from onehall.contracts.encounters import CLOSING, is_encounter
 from onehall.contracts.errors import Fault

@@ -1,1 +1,1 @@
-"""The page of the leaders' report."""
+"""The leaders' report, as a page, a PDF and a workbook."""

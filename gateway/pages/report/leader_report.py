@@ -12,16 +12,16 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from chassis.formats.xlsx import workbooks
-from gateway.exports.leader_report.content import name_report, write_content
-from gateway.exports.leader_report.pdf import to_pdf
-from gateway.exports.leader_report.queries import Report, load_report
-from gateway.exports.leader_report.xlsx import to_xlsx
 from gateway.files.download_names import attachment, build_file_name
 from gateway.http.lazy_routes import Router
-from gateway.problems import describe_error
+from gateway.pages.report.content import name_report, write_content
+from gateway.pages.report.pdf import to_pdf
+from gateway.pages.report.queries import Report, load_report
+from gateway.pages.report.xlsx import to_xlsx
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.layout.navigation import REPORT
 from gateway.web.page import Page, ThisPage
+from gateway.web.problems import describe_error
 from gateway.web.search_params import SearchText
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable
 

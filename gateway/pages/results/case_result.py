@@ -18,7 +18,7 @@ from gateway.pages.casework import second_officer_confirmation
 from gateway.printing.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
 from gateway.printing.certificates.template_context import describe_checked
 from gateway.questions.answer_text import granted_in_words, stated_in_words
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in

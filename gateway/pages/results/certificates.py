@@ -17,7 +17,7 @@ from chassis.util import clock
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.review import RENEWAL
 from gateway.questions.answer_text import granted_in_words, stated_in_words
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts.errors import (

@@ -7,7 +7,7 @@ from typing import Any
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 
 router = Router(prefix="/certificates/changes")

@@ -8,7 +8,7 @@ from starlette.responses import Response
 from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES
 from gateway.questions.answer_text import in_words
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, TooManyAttempts
 from onehall.contracts.typed import LONGEST_COPY

@@ -20,7 +20,7 @@ from gateway.pages.developers.demo_tokens import DemoSession, open_session, requ
 from gateway.pages.developers.markup import mark_code
 from gateway.pages.kiosk import sign_in_by_qr
 from gateway.pages.tour.stops import APPLICANT, ID_NUMBER, ITEM, STOPS, Stop
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, SignInRefused
 

@@ -24,7 +24,7 @@ from gateway.printing.certificates import photos
 from gateway.printing.certificates.template_context import template_data
 from gateway.questions.answer_text import answer_in_words
 from gateway.rpc.client import Rpc
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, Literal, NamedTuple, TypedDict, final
 
-from chassis.domain.paper_forms.blank import GAP
+from chassis.formats.word.blank import GAP
 
 INSET: Final = 3
 """The space between a cell's border and its text."""

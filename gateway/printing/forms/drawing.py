@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Final
 
-from chassis.domain.paper_forms.blank import Blank, Paragraph, Table, iter_paragraphs
+from chassis.formats.word.blank import Blank, Paragraph, Table, iter_paragraphs
 from gateway.printing.forms.blocks import (
     INSET,
     Block,

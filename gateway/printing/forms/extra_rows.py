@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import count
 
-from chassis.domain.paper_forms.blank import Cell, Paragraph, Table, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Slot
+from chassis.formats.word.blank import Cell, Paragraph, Table, iter_paragraphs
 
 
 def add_rows(layout: Layout, question: str, needed: int) -> Layout:

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from chassis.domain.paper_forms.blank import GAP, Paragraph, Table, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Slot, Span
+from chassis.formats.word.blank import GAP, Paragraph, Table, iter_paragraphs
 from gateway.i18n import Catalogue
 from gateway.printing.forms.answers import AnswerKey, PrintedAnswer, is_unit
 from gateway.printing.forms.blocks import Run, count_lines, split_blank_text

@@ -8,8 +8,8 @@ from datetime import date
 from itertools import groupby
 from typing import Any, Final
 
-from chassis.domain.paper_forms.blank import Blank, iter_paragraphs
 from chassis.domain.paper_forms.layout import Layout, Signature
+from chassis.formats.word.blank import Blank, iter_paragraphs
 from gateway.i18n import Catalogue
 from gateway.printing.forms.answers import PrintedAnswer
 from gateway.printing.forms.blocks import INSET, Run, prepare_runs, split_blank_text

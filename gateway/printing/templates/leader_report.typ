@@ -1,4 +1,4 @@
-// The leaders' report (`content.py`). All that it says comes as data, never as markup.
+// The leaders' report (gateway.pages.report.content). All that it says comes as data, never as markup.
 #let said = json(bytes(sys.inputs.said))
 #let words = said.words
 #let brand = rgb(said.colour)

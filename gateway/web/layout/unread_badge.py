@@ -17,7 +17,7 @@ from starlette.responses import Response
 from chassis.util import clock
 from gateway.auth.sessions import UNREAD, Cookies, Visitor
 from gateway.rpc.client import rpc_of
-from gateway.rpc_methods import notify
+from gateway.rpc.methods import notify
 from onehall.contracts.errors import ServiceError
 
 TIMEOUT_SECONDS: Final = 2.0

@@ -1,7 +1,7 @@
 """Sends messages to followers of a WeChat official account (a verified service account), as WeChat's template messages.
 
 WeChat has to approve a template with named fields. The setting says which field gets the subject and which one the case
-number. WeChat reports later whether a message has arrived, to the URL that `gateway.inbound.wechat_chat` serves.
+number. WeChat reports later whether a message has arrived, to the URL that `gateway.api.callbacks.wechat_chat` serves.
 """
 
 from __future__ import annotations

@@ -20,11 +20,11 @@ from chassis.config.settings import load
 from chassis.util import request_context
 from cli.demo.stories import ITEM, PASSWORD
 from cli.local.platform import Platform
-from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
 from gateway.rpc.http_fallback import HttpTransport
+from gateway.server.app import create_app
 from gateway.settings import GatewaySettings
 from tests.support.checks.sql_counter import counting
 from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor

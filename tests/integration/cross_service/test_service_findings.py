@@ -18,7 +18,7 @@ from chassis.diagnostics.table_checks import Check, Inspection
 from chassis.runtime.service import ANONYMOUS
 from chassis.util import clock
 from cli.doctor import tables
-from gateway.monitoring import service_findings
+from gateway.pages.platform.monitoring import service_findings
 from gateway.rpc import InternalError, UnknownMethod
 from gateway.rpc.calls import Calls
 from onehall.contracts import topology

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 import pytest
 import yaml
 
-from gateway.monitoring import prometheus
+from gateway.pages.platform.monitoring import prometheus
 from tests.support.repository import ROOT
 from tests.support.servers.debian_servers import free_port, require_installed, running
 

@@ -34,11 +34,11 @@ from cli.common.identity_context import identity_call
 from cli.demo.stories import ITEM
 from cli.local.platform import Platform
 from gateway import city
-from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
 from gateway.rpc.http_fallback import HttpTransport
+from gateway.server.app import create_app
 from gateway.settings import GatewaySettings
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.casework.standard_texts.demo import seed_texts

@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 
 from gateway.api.authentication import SCOPES
-from gateway.app import create_app
+from gateway.server.app import create_app
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, make_settings
 
 EVERY_SCOPE = " ".join(SCOPES)

@@ -20,10 +20,10 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseDetail, CaseRow, HistoryEntry
 from chassis.domain.responses.documents import DocumentsView
 from chassis.webhooks.ssrf_guard import HostNotFound
-from gateway.app import create_app
 from gateway.http.head_requests import require_read_only
-from gateway.monitoring.poller import Poller
+from gateway.pages.platform.monitoring.poller import Poller
 from gateway.rpc.calls import Call, Calls
+from gateway.server.app import create_app
 from gateway.settings import GatewaySettings
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from onehall.contracts.actors import Actor

@@ -9,9 +9,9 @@ from zoneinfo import ZoneInfo
 
 import pypdfium2
 
-from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.responses.form_prints import FormPrint
+from chassis.formats.word.blank import Blank, Cell, Paragraph, Table
 from gateway.pages.forms.printed_answers import list_printed_answers
 from gateway.printing.forms.printer import FormPrinter
 from services.cases.catalogue.source.compiler import compile_item

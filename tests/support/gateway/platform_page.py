@@ -9,7 +9,7 @@ from typing import Any
 
 from chassis.diagnostics import process_status
 from chassis.diagnostics.process_status import ProcessStatus
-from gateway.monitoring.poller import Poller
+from gateway.pages.platform.monitoring.poller import Poller
 from onehall.contracts import topology
 from tests.support.gateway.staff_admin import PAGE, at
 

@@ -20,8 +20,8 @@ from sqlalchemy import select, update
 
 from chassis.db.database import Database
 from chassis.runtime.service import ANONYMOUS
-from gateway.app import create_app
 from gateway.rpc.calls import Call, Calls
+from gateway.server.app import create_app
 from services.identity.core import tables
 from services.identity.service import IdentityService
 from services.identity.settings import IdentitySettings

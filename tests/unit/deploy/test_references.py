@@ -35,7 +35,9 @@ def check(path, text):
     ],
 )
 def test_a_stale_name_is_reported_with_its_line(name):
-    assert check("gateway/app.py", f'"""Pages.\n\nSee `{name}`."""') == [f"gateway/app.py:3: `{name}` does not exist"]
+    assert check("gateway/server/app.py", f'"""Pages.\n\nSee `{name}`."""') == [
+        f"gateway/server/app.py:3: `{name}` does not exist"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -48,14 +50,14 @@ def test_a_stale_name_is_reported_with_its_line(name):
     ],
 )
 def test_a_name_that_exists_or_is_not_ours_passes(name):
-    assert check("gateway/app.py", f'"""See `{name}`."""') == []
+    assert check("gateway/server/app.py", f'"""See `{name}`."""') == []
 
 
 @pytest.mark.parametrize(
     ("path", "text"),
     [
-        ("gateway/app.py", "LIMIT = 1  # as in services/shop/store.py."),
-        ("gateway/app.py", 'class Page:\n    size = 1\n    """See `store.drop_order(session)`."""'),
+        ("gateway/server/app.py", "LIMIT = 1  # as in services/shop/store.py."),
+        ("gateway/server/app.py", 'class Page:\n    size = 1\n    """See `store.drop_order(session)`."""'),
         ("gateway/templates/home.html", "{# as in\nservices.shop.store #}"),
         ("gateway/static/app.js", "// see `shop/store.py`"),
         ("Makefile", "# see `shop.store`"),
@@ -74,16 +76,18 @@ def test_the_changelog_may_have_old_names_and_the_manual_keys_of_json():
 
 def test_a_renamed_parameter_is_reported_though_its_old_name_is_still_a_word():
     source = 'def show(page, {0}) -> str:\n    """Show `page`. `total` is the sum."""\n    return render(total={0})'
-    assert check("gateway/app.py", source.format("total")) == []
-    assert check("gateway/app.py", source.format("amount")) == ["gateway/app.py:2: `total` is no parameter"]
+    assert check("gateway/server/app.py", source.format("total")) == []
+    assert check("gateway/server/app.py", source.format("amount")) == [
+        "gateway/server/app.py:2: `total` is no parameter"
+    ]
 
 
 def test_a_comment_may_name_an_attribute_of_a_variable():
-    assert check("gateway/app.py", 'size = getattr(basket, "size")  # as `basket.size`') == []
+    assert check("gateway/server/app.py", 'size = getattr(basket, "size")  # as `basket.size`') == []
 
 
 def test_a_docstring_may_describe_the_keys_of_its_result():
-    assert check("gateway/app.py", 'def load(page) -> dict:\n    """Load `page`. `total` is the sum."""') == []
+    assert check("gateway/server/app.py", 'def load(page) -> dict:\n    """Load `page`. `total` is the sum."""') == []
 
 
 def test_the_command_fails_until_the_name_exists(tmp_path):

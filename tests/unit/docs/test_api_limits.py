@@ -10,13 +10,12 @@ from chassis.db.rate_limits import Rule
 from chassis.formats import type_detection, zip_validation
 from chassis.formats.errors import FileRefused
 from chassis.formats.images import conversion
-from gateway import input_limits
 from gateway.files import multipart, upload_streaming
 from gateway.files.service import refusal
 from gateway.http import uvicorn_protocol
 from gateway.i18n import CATALOGUES
-from gateway.problems import describe_error
-from gateway.web import csrf_and_security_headers
+from gateway.web import csrf_and_security_headers, input_limits
+from gateway.web.problems import describe_error
 from onehall.contracts import errors, files, filters
 from onehall.contracts.questions import DEFAULT_ROWS, MAX_ROWS
 from services.cases.casework.progress.codes import PROGRESS_CASE, PROGRESS_IP

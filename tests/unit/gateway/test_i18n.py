@@ -16,22 +16,22 @@ from chassis.diagnostics.findings import State
 from chassis.webhooks.sender import ERRORS
 from gateway.api.authentication import SCOPES
 from gateway.api.documents.evidence_schemas import CheckOutcome, EvidenceStatus
-from gateway.exports import cases_xlsx
 from gateway.i18n import CATALOGUES, DEFAULT, LANGUAGES, preferred
-from gateway.monitoring import diagram
-from gateway.monitoring.capabilities import CAPABILITIES
-from gateway.monitoring.health import Health
 from gateway.pages.account.mandates import FLASH_CODES
 from gateway.pages.account.notification_preferences import ZONES
 from gateway.pages.account.sessions import APP, OTHERS, SESSION
 from gateway.pages.bulletins.form import LINKS, SITES
 from gateway.pages.bulletins.public import KINDS
+from gateway.pages.cases import cases_xlsx
 from gateway.pages.documents.evidence import UNSUCCESSFUL
 from gateway.pages.documents.evidence_requests import RESULTS
 from gateway.pages.feedback import xlsx_exports
 from gateway.pages.home import about
 from gateway.pages.kiosk.start import CHOICES
-from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
+from gateway.pages.platform.monitoring import diagram
+from gateway.pages.platform.monitoring.capabilities import CAPABILITIES
+from gateway.pages.platform.monitoring.health import Health
+from gateway.web.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from onehall.contracts import access, topology
 from onehall.contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
 from onehall.contracts.errors import ERROR_OF_PATH

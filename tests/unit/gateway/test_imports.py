@@ -7,14 +7,14 @@ import sys
 
 import pytest
 
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 
 _FORBIDDEN = {"services", "nameko", "eventlet", "sqlalchemy", "xlsxwriter", "python_calamine"}
 
 
 @pytest.mark.slow
 def test_the_gateway_loads_no_service() -> None:
-    code = "import sys, gateway.main; print(*{name.split('.')[0] for name in sys.modules})"
+    code = "import sys, gateway.server.main; print(*{name.split('.')[0] for name in sys.modules})"
     loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout.split()
     assert "gateway" in loaded
     assert not _FORBIDDEN & set(loaded)

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from gateway.api.callbacks import sms_callbacks as gateway_callbacks
 from gateway.api.cases.notification_status_schemas import SentMessage
 from gateway.i18n import CATALOGUES, DEFAULT
-from gateway.inbound import sms_callbacks as gateway_callbacks
 from gateway.pages.admin import notification_templates
 from services.notify import receipt_callbacks
 from services.notify.contact_and_case_client import Contact

@@ -19,7 +19,7 @@ from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.details import Refusal, render_refusal, render_webhook_secret
 from gateway.pages.department.subscriptions.fields import HOME, describe_refusal, read_day_start, subscription_url
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in

@@ -12,15 +12,15 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.subscriptions import SubscriptionChoices
 from gateway.api.authentication import WebhookEndpoints
-from gateway.event_words import list_event_groups
 from gateway.http.lazy_routes import Router
 from gateway.pages.department.subscriptions.details import render_webhook_secret
 from gateway.pages.department.subscriptions.fields import describe_refusal, read_day_start, subscription_url
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
-from gateway.problems import describe_error
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
+from gateway.web.event_words import list_event_groups
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.problems import describe_error
 from onehall.contracts import errors
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.filters import ANY, MOST_VALUES

@@ -16,7 +16,7 @@ from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.fields import subscription_url
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
 from onehall.contracts.events import SubscriptionTested

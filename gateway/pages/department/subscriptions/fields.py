@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date, datetime, time
 from typing import Final
 
-from gateway.problems import describe_error, detail_of, extensions_of, problem_of
 from gateway.web.page import Page
+from gateway.web.problems import describe_error, detail_of, extensions_of, problem_of
 from onehall.contracts.errors import InvalidInput, ServiceError
 
 HOME: Final = "/department/"

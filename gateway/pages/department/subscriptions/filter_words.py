@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from gateway import city
-from gateway.event_words import list_event_groups
+from gateway.web.event_words import list_event_groups
 from gateway.web.page import Page
 from onehall.contracts.event_catalogue import EVENT_TYPES, Audience
 from onehall.contracts.filters import ANY

@@ -17,7 +17,7 @@ from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.questions import Question, answers_in, fields_of, open_field, show, with_list
-from gateway.rpc_methods import cases, identity
+from gateway.rpc.methods import cases, identity
 from gateway.usecases.prefill import begin_draft, source_of
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg

@@ -9,7 +9,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.cases import status_text
 from gateway.pages.cases.approval_banner import is_approved_automatically
 from gateway.pages.cases.detail import documents_context
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage
 
 router = Router(prefix="/sent")

@@ -17,7 +17,7 @@ from gateway.pages.forms.full_form_parser import passed_on
 from gateway.pages.forms.repeating_groups import pressed_row
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_named, is_search, next_cell, show
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
 router = Router(prefix="/cases")

@@ -7,7 +7,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.draft_context import draft_url
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import ThisPage, text_in
 
 router = Router(prefix="/drafts")

@@ -21,7 +21,7 @@ from gateway.printing import printer, templates
 from gateway.printing.certificates.download import SealMissing, print_out, unavailable_message_key
 from gateway.printing.forms.printer import get_document, get_printer
 from gateway.printing.typesetting import qr, script_of
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import ActionNotAllowed
 

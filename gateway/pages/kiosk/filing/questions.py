@@ -12,7 +12,6 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.drafts import DraftFile
 from gateway.http.lazy_routes import Router
-from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.forms.field_names import posted_answers
@@ -20,6 +19,7 @@ from gateway.pages.forms.fields import Choice, Field
 from gateway.pages.forms.repeating_groups import changes_in, group_of, pressed_row, row_of, with_changes, with_lists
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
+from gateway.web.masking import mask
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import Form

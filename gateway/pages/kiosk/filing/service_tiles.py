@@ -11,8 +11,8 @@ from pydantic import AfterValidator
 from starlette.responses import Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.catalogue_cache import Cards, ItemSearch
 from gateway.http.lazy_routes import Router
+from gateway.rpc.catalogue_cache import Cards, ItemSearch
 from gateway.web.page import ThisPage
 
 router = Router(prefix="/apply")

@@ -33,7 +33,8 @@ _MAX_LIMIT: Final = 500
 class ImportingEntrypoints(CasesBase):
     @rpc
     def begin_guide_import(self, options: UploadOptions, content: str, list_name: str = "") -> str:
-        """Begin the dry run, and return the import's id. `content` is as `gateway.files.list_upload` packs it."""
+        """Begin the dry run, and return the import's id. `content` is as `gateway.pages.item_editor.list_upload` packs
+        it."""
         author = _require_operator(self.actor)
         upload = str(uuid.uuid4())
         with self.database.transaction() as session:

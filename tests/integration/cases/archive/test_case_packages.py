@@ -18,9 +18,9 @@ import pypdfium2
 import pytest
 from starlette.requests import Request
 
-from gateway.archive.download import Download
 from gateway.files.store import FileStore
 from gateway.printing import pdf, printer, templates
+from gateway.usecases.archive.download import Download
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooManyAttempts
 from services.cases.archive import ended_cases

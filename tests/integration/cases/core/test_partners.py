@@ -22,7 +22,7 @@ from sqlalchemy import NullPool, create_engine, text
 
 from chassis.db.database import Database
 from chassis.relay.replay_store import routing_condition
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
 from onehall.contracts.events import CaseRatingChanged, CaseRectificationOpened
 from onehall.contracts.filters import matches

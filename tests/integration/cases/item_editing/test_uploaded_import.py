@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db import feature_gates
-from gateway.files import list_upload
 from gateway.i18n import CATALOGUES
+from gateway.pages.item_editor import list_upload
 from gateway.pages.item_editor.import_differences import describe_differences
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted

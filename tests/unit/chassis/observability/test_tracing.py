@@ -185,7 +185,7 @@ def test_a_collector_that_hangs_holds_up_neither_work_nor_the_stop(collector, mo
 @pytest.mark.slow
 def test_without_an_endpoint_the_sdk_is_not_imported():
     code = (
-        "import sys, gateway.main, chassis.relay.main, chassis.runtime.service\n"
+        "import sys, gateway.server.main, chassis.relay.main, chassis.runtime.service\n"
         "from chassis.observability import tracing\n"
         "with tracing.exporting('gateway'), tracing.start_span('work', 'INTERNAL', None):\n"
         "    print(*sys.modules)"

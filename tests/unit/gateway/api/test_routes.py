@@ -12,7 +12,7 @@ from jsonschema import Draft202012Validator
 from jsonschema_specifications import REGISTRY
 from openapi_spec_validator import validate
 
-from gateway.catalogue_cache import TTL_SECONDS, Items
+from gateway.rpc.catalogue_cache import TTL_SECONDS, Items
 from tests.support.gateway.api import EVERY_SCOPE, FILING, api_operations, describe, sample_url
 from tests.support.gateway.fakes import CASE, ITEM, FakeRpc, bearer, make_gateway_client
 from tests.support.repository import ROOT

@@ -54,7 +54,7 @@ def test_it_is_off_by_default():
 
 @pytest.mark.slow
 def test_a_gateway_starts_without_importing_the_sdk():
-    program = "import sys, gateway.main; sys.exit('mcp' in sys.modules or 'mcp_types' in sys.modules)"
+    program = "import sys, gateway.server.main; sys.exit('mcp' in sys.modules or 'mcp_types' in sys.modules)"
     subprocess.run([sys.executable, "-c", program], cwd=ROOT, check=True)
 
 

@@ -29,7 +29,7 @@ from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name, receive
 from gateway.files.virus_scanner import Clamd, NoScanner, ScannerUnavailable
 from gateway.pages.documents.thumbnails import thumbnail
-from gateway.problems import Problem, problem_of
+from gateway.web.problems import Problem, problem_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, ServiceUnavailable
 from onehall.contracts.files import DEFAULT_TYPES, LEGACY_TYPES, MAX_BYTES, MEDIA_TYPES, UNCHECKED_AT_ONCE

@@ -6,8 +6,8 @@ import re
 
 import pytest
 
-from gateway.app import ROUTE_INDEX
 from gateway.auth.sessions import KIOSK, WEB
+from gateway.server.app import ROUTE_INDEX
 from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import BASE, FakeRpc, bearer, make_gateway_client, web_session
 from tests.support.gateway.oauth import answer_token, sign_in

@@ -3,9 +3,9 @@
 from fastapi import FastAPI
 from fastapi.testclient import TestClient
 
-from gateway.app import ROUTE_INDEX
 from gateway.http.lazy_routes import LazyRoute, Router
 from gateway.http.routing import RouteIndex, with_prefix
+from gateway.server.app import ROUTE_INDEX
 
 
 def test_every_route_can_be_built_and_has_the_attributes_of_the_real_one():

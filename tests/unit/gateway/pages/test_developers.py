@@ -9,11 +9,11 @@ from html import unescape
 import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
-from gateway.app import ROUTE_INDEX
 from gateway.i18n import CATALOGUES
 from gateway.pages.developers.api_tasks import TASKS, find_tasks, group_by_task
 from gateway.pages.developers.demo_tokens import PROGRAMS
 from gateway.pages.developers.markup import highlight, mark_code
+from gateway.server.app import ROUTE_INDEX
 from onehall.contracts.event_catalogue import EVENT_TYPES
 from services.identity import demo
 from tests.support.gateway.api import describe

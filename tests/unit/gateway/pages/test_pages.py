@@ -10,9 +10,9 @@ from urllib.parse import quote
 import pytest
 
 from gateway.i18n import CATALOGUES
-from gateway.input_limits import MAX_COMMENT, MAX_NOTE
 from gateway.pages.forms.fields import value_of
 from gateway.rpc.calls import Call
+from gateway.web.input_limits import MAX_COMMENT, MAX_NOTE
 from gateway.web.layout import unread_badge
 from onehall.contracts.actors import Mandate
 from onehall.contracts.errors import (

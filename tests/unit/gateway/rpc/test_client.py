@@ -18,7 +18,7 @@ from gateway.rpc.broker import Broker
 from gateway.rpc.broker_probe import BrokerProbe
 from gateway.rpc.calls import UnknownMethod, result_of
 from gateway.rpc.http_fallback import HttpTransport
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnavailable
 from tests.support.servers.asyncio_servers import serving

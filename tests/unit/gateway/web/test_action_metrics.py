@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from gateway.app import ROUTE_INDEX
+from gateway.server.app import ROUTE_INDEX
 from gateway.web import action_metrics
 from gateway.web.request_middleware import RequestContextMiddleware
 from onehall.contracts.actors import Actor

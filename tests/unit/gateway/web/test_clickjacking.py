@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from gateway.app import create_app
 from gateway.http.content_security_policy import policy_for_redirect
+from gateway.server.app import create_app
 from onehall.contracts.errors import SessionEnded, SignInRefused
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, make_settings, page_routes
 

@@ -8,9 +8,9 @@ import re
 import pytest
 
 from gateway.i18n import CATALOGUES
-from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.account import postal_address
 from gateway.web.form_rewriting import with_checksums, with_languages, with_lengths
+from gateway.web.input_limits import MAX_MESSAGE
 from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.delegation.postal_addresses import domain
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client

@@ -7,7 +7,7 @@ import pytest
 
 from chassis.observability import tracing
 from gateway.rpc import ConnectionLost, Rpc
-from gateway.rpc_methods import cases
+from gateway.rpc.methods import cases
 from onehall.contracts.errors import NotFound
 from tests.support.fakes.trace_collector import collecting
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from starlette.datastructures import Headers
 
-from gateway.app import ROUTE_INDEX, create_app
 from gateway.http.content_security_policy import content_security_policy, policy_for_redirect
+from gateway.server.app import ROUTE_INDEX, create_app
 from gateway.web.csrf_and_security_headers import MAX_BODY, MAX_HEADERS, UPLOADS, _may_contain_files
 from gateway.web.request_middleware import correlation_id_of
 from tests.support.gateway.fakes import BASE, CASE, FakeRpc, bearer, make_gateway_client, make_settings

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis.domain.paper_forms.blank import Table, iter_paragraphs
+from chassis.formats.word.blank import Table, iter_paragraphs
 from chassis.formats.word.parsing import parse_blank
 from chassis.formats.word.reader import BlankUnreadable, read_blank
 from tests.support.word_blanks import cell, docx, gap, paragraph, run, table

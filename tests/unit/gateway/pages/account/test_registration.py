@@ -9,7 +9,7 @@ from urllib.parse import quote
 import pytest
 
 from gateway.auth.sessions import CLERK
-from gateway.usecases.personal_data_export import MAX_PAGES
+from gateway.pages.account.personal_data_export import MAX_PAGES
 from onehall.contracts.errors import InvalidInput, NotFound, ServiceUnavailable, SignInRefused, TooManyAttempts
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.registration import ASSURANCE, FORM, PASSWORD, SESSION, own, registering

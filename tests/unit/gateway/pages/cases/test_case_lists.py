@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from chassis.formats.spreadsheets.csv_writer import FORMULA, lines
-from gateway.exports import cases_csv as rows
 from gateway.i18n import CATALOGUES
+from gateway.usecases import cases_csv as rows
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests.support.checks.workbooks import opened

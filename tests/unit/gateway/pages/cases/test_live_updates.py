@@ -12,11 +12,11 @@ from typing import Any
 import pytest
 from aiormq.exceptions import ChannelAccessRefused
 
-from gateway.live_updates import broker_listener, streams
-from gateway.live_updates.listeners import MAX_PER_SESSION, Listener, Listeners, TooManyListeners
-from gateway.live_updates.streams import HEARTBEAT, SESSION_ENDED, event_stream
 from gateway.pages.cases import live_updates
 from gateway.rpc.calls import ConnectionLost
+from gateway.web.live_updates import broker_listener, streams
+from gateway.web.live_updates.listeners import MAX_PER_SESSION, Listener, Listeners, TooManyListeners
+from gateway.web.live_updates.streams import HEARTBEAT, SESSION_ENDED, event_stream
 from onehall.contracts.errors import NotFound, NotPermitted, SessionEnded
 from tests.support.gateway.channels import session_of
 from tests.support.gateway.fakes import FILE
@@ -159,7 +159,7 @@ def test_page_gets_missed_updates_at_once_until_its_session_ends() -> None:
     rpc, gateway = signed_in({})
 
     def end_session(_: str) -> int:
-        gateway.app.state.web_sessions.forget("w-1")
+        gateway.server.app.state.web_sessions.forget("w-1")
         rpc.answers["identity.get_web_session"] = SessionEnded()
         return 3
 
@@ -169,7 +169,7 @@ def test_page_gets_missed_updates_at_once_until_its_session_ends() -> None:
     assert response.headers["content-type"].startswith("text/event-stream")
     assert response.headers["x-accel-buffering"] == "no"
     assert "no-store" in response.headers["cache-control"]
-    assert len(gateway.app.state.listeners) == 0
+    assert len(gateway.server.app.state.listeners) == 0
     # an open page alone does not prolong the session
     assert rpc.of("identity.get_web_session") == [("w-1", {"is_idle": True})] * 2
 
@@ -185,7 +185,7 @@ def test_idle_session_lookup_is_not_reused_for_a_page_request() -> None:
 def test_who_may_not_see_the_case_gets_no_stream(error: Exception, status: int) -> None:
     _, gateway = signed_in({"cases.get_version": error})
     assert gateway.get("/cases/OH-1/news").status_code == status
-    assert len(gateway.app.state.listeners) == 0
+    assert len(gateway.server.app.state.listeners) == 0
 
 
 def test_no_updates_without_a_session_or_at_a_kiosk() -> None:

@@ -16,10 +16,10 @@ from PIL import Image, ImageColor, ImageDraw
 from pypdf import PdfReader
 
 from chassis.domain import site_colour
-from gateway.branding import logo_rendering
 from gateway.branding.authenticator_labels import named_passkey_options, named_totp_offer
 from gateway.branding.colours import replacements
 from gateway.i18n import CATALOGUES
+from gateway.pages.city import logo_rendering
 from gateway.web.templates import STATIC
 from onehall.contracts.city import Site
 from onehall.contracts.errors import NotPermitted

@@ -33,7 +33,11 @@ def phone(**answers: Any) -> tuple[FakeRpc, GatewayClient, str]:
         "cases.list_documents": DOCUMENTS,
     }
     rpc, gateway = at(None, known | answers)
-    return rpc, gateway, UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.app.state.ticket_cipher)
+    return (
+        rpc,
+        gateway,
+        UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.server.app.state.ticket_cipher),
+    )
 
 
 @pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
@@ -77,7 +81,7 @@ def test_deleted_draft_returns_404() -> None:
 
 def test_ticket_without_codes_lists_all_documents_of_the_draft() -> None:
     _, gateway, named = phone()
-    ticket = UploadTicket("s-1", {"draft": "d-1"}, ()).encrypt(gateway.app.state.ticket_cipher)
+    ticket = UploadTicket("s-1", {"draft": "d-1"}, ()).encrypt(gateway.server.app.state.ticket_cipher)
     for path in ("/bring/papers", "/bring/news"):
         found, expected = (gateway.post(path, data={"ticket": each}) for each in (ticket, named))
         assert (found.status_code, found.text) == (200, expected.text)

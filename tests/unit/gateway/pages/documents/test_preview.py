@@ -27,7 +27,7 @@ def holding(content: bytes, media_type: str) -> tuple[FakeRpc, GatewayClient]:
     parts = {"parts": [[part, len(content)]]}
     rpc = FakeRpc({"identity.get_web_session": session, "cases.get_attachment": file | parts})
     gateway = make_gateway_client(rpc)
-    gateway.app.state.files.store.write(ID, part, content)
+    gateway.server.app.state.files.store.write(ID, part, content)
     gateway.cookies.set("onehall_web", "w-1")
     return rpc, gateway
 
@@ -134,7 +134,7 @@ class UnreachableFileSystem:
 
 def test_unavailable_store_returns_503(monkeypatch: pytest.MonkeyPatch) -> None:
     _, gateway = holding(pdf(RED), "application/pdf")
-    monkeypatch.setattr(gateway.app.state.files.store, "_system", UnreachableFileSystem())
+    monkeypatch.setattr(gateway.server.app.state.files.store, "_system", UnreachableFileSystem())
     for path in (PAGES, f"{PAGES}/1"):
         assert gateway.get(path).status_code == 503
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback import message_form
+from gateway.web.input_limits import MAX_MESSAGE
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, TooManyAttempts
 from services.rating.feedback_tickets.domain import MAX_TEXT
 from services.rating.messages import domain

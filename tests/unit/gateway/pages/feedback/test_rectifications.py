@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from gateway.input_limits import MAX_TEXT
+from gateway.web.input_limits import MAX_TEXT
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.rating.feedback_tickets import domain
 from tests.support.gateway.fakes import ITEM, FakeRpc, bearer, make_gateway_client

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from gateway.questions.guessing import choice_code
+from gateway.pages.item_editor.guessing import choice_code
 from tests.support.gateway.item_editor import Drafts
 
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from gateway.app import create_app
 from gateway.auth.tokens import InsufficientScope, TokenRefused
-from gateway.problems import PROBLEM_OF_ERROR
 from gateway.rpc.calls import InternalError
+from gateway.server.app import create_app
 from gateway.web.csrf_and_security_headers import MAX_BODY, MAX_HEADERS
 from gateway.web.kiosk_idle_timeout import SECONDS
+from gateway.web.problems import PROBLEM_OF_ERROR
 from onehall.contracts.errors import NotFound, ServiceUnavailable, SessionEnded
 from tests.support.gateway.channels import at, deleted_cookies, session_of
 from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, make_gateway_client, make_settings, page_routes
@@ -31,7 +31,7 @@ def failing(error: Any) -> GatewayClient:
     """Return a client for a kiosk at which somebody is signed in. `error` is the result of every RPC that is not about
     the person or the item."""
     _, gateway = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk")})
-    rpc = gateway.app.state.rpc
+    rpc = gateway.server.app.state.rpc
     rpc.answers = _Failing(rpc.answers, error)
     return gateway
 
@@ -74,7 +74,7 @@ def test_every_kiosk_error_page_times_out() -> None:
     gateway = failing(None)
     for kind in PROBLEM_OF_ERROR:
         error = kind("en", 1) if kind in (TokenRefused, InsufficientScope) else kind(2, 3, 4, "5", [])
-        gateway.app.state.rpc.answers = _Failing(gateway.app.state.rpc.answers, error)
+        gateway.server.app.state.rpc.answers = _Failing(gateway.server.app.state.rpc.answers, error)
         assert_times_out(gateway.get("/kiosk/cases/OH-1", headers=PAGE))
 
 

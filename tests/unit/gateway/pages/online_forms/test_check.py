@@ -2,9 +2,9 @@
 
 import pytest
 
-from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.paper_forms.proposal import Part, Proposal, ProposedQuestion
+from chassis.formats.word.blank import Blank, Cell, Paragraph, Table
 from tests.support.gateway.item_editor import EditorPage
 from tests.support.gateway.sessions import signed_in
 

@@ -6,8 +6,8 @@ import pytest
 
 from chassis.diagnostics.process_status import ProcessStatus
 from chassis.util import clock
-from gateway.monitoring.poller import Poller
 from gateway.pages.platform.dead_letters import HERE
+from gateway.pages.platform.monitoring.poller import Poller
 from gateway.rpc.calls import UnknownMethod
 from onehall.contracts import topology
 from onehall.contracts.errors import ServiceUnavailable

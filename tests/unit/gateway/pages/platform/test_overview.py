@@ -10,10 +10,10 @@ import pytest
 from chassis.diagnostics.finding_records import to_record
 from chassis.diagnostics.findings import Finding, State
 from chassis.util import clock
-from gateway.monitoring import prometheus
-from gateway.monitoring.alerts import Alert
-from gateway.monitoring.prometheus import Reading
 from gateway.pages.platform import overview
+from gateway.pages.platform.monitoring import prometheus
+from gateway.pages.platform.monitoring.alerts import Alert
+from gateway.pages.platform.monitoring.prometheus import Reading
 from onehall.contracts.errors import ServiceUnavailable, SessionEnded
 from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import web_session

@@ -6,7 +6,7 @@ import pytest
 
 from deploy.check import prometheus
 from gateway.i18n import LANGUAGES
-from gateway.monitoring.runbook import PATH, url_for_alert, url_for_finding
+from gateway.pages.platform.monitoring.runbook import PATH, url_for_alert, url_for_finding
 from tests.support.gateway.staff_admin import PAGE, at
 from tests.support.repository import ROOT, find_files
 

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from chassis.domain.paper_forms.blank import Blank, Cell, Paragraph, Table
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.domain.responses.paper_forms import PaperFormSample
+from chassis.formats.word.blank import Blank, Cell, Paragraph, Table
 from gateway.printing.forms.answers import AnswerKey, PrintedAnswer
 from gateway.printing.forms.sample import describe_sample
 from tests.support.gateway.form_prints import (

@@ -1,0 +1,204 @@
+"""A chat bot that answers "where is my case?" in the chat of the city's WeChat official account.
+
+WeChat posts each message here and shows the answer in the same chat. Whoever sends the progress code of a case gets
+what the progress page shows. Nobody has to link an account, and the answer has no personal data. The account's server
+configuration names `/callbacks/wechat`, its token, and the plain text mode.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import re
+from collections.abc import Mapping
+from datetime import UTC, datetime
+from typing import Annotated, Any, Final
+from xml.etree import ElementTree
+
+from fastapi import HTTPException, Query, Request
+from starlette.responses import PlainTextResponse, Response
+
+from chassis.util import clock, request_context
+from chassis.util.readable_codes import ALPHABET, LENGTH
+from gateway.api.callbacks.sms_callbacks import Receipt, settle
+from gateway.auth.sessions import CookieCipher
+from gateway.http.lazy_routes import Router
+from gateway.i18n import CATALOGUES, Catalogue
+from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc.methods import cases
+from gateway.usecases.rating_by_reply import NOT_INVITED, RATED, RATED_BEFORE, Reply, rate
+from gateway.web.dates import expected_on
+from onehall.contracts import typed
+from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
+from onehall.contracts.responses.tasks import QUESTION
+
+router = Router(prefix="/callbacks/wechat", include_in_schema=False)
+
+LANGUAGE: Final = "zh-Hans"
+FRESH_SECONDS: Final = 600
+LINKING: Final = ("绑定", "綁定", "bind")
+"""The words that people send in the chat if they want to be notified there about their cases."""
+
+MAX_BYTES: Final = 65_536
+_OUTCOMES: Final = {
+    RATED: "wechat.rated",
+    RATED_BEFORE: "wechat.rated-before",
+    NOT_INVITED: "wechat.not-invited",
+}
+"""The keys of our answers in the chat after somebody has sent a digit to rate a case."""
+_MAX_TIMESTAMP_DIGITS = 10
+"""The maximum number of digits that a Unix time in WeChat's data may have. A longer number is ignored."""
+
+_PART = f"[{ALPHABET}]"
+_NUMBER = re.compile(r"(?<!\d)\d{15,18}(?!\d)")
+_CODE = re.compile(
+    rf"(?<![0-9a-z])(?:{_PART}{{5}}[ \-–—]?{_PART}{{5}}|{_PART}{{4}}(?:[ \-–—]?{_PART}{{4}}){{2}})(?![0-9a-z])",
+    re.IGNORECASE,
+)
+"""Matches a progress code in a message. It has ten characters. A code of releases up to 0.2 has twelve, and people send
+the case number with it."""
+
+QueryText = Annotated[str, Query(max_length=200)]
+
+
+@router.get("")
+async def confirm_address(
+    request: Request,
+    signature: QueryText = "",
+    timestamp: QueryText = "",
+    nonce: QueryText = "",
+    echostr: QueryText = "",
+) -> Response:
+    """Confirm to WeChat that this URL belongs to the official account. WeChat asks this once, when the URL is entered
+    in the account's configuration."""
+    _require_signed(request, signature, timestamp, nonce)
+    return PlainTextResponse(echostr)
+
+
+@router.post("")
+async def answer_message(
+    request: Request, signature: QueryText = "", timestamp: QueryText = "", nonce: QueryText = ""
+) -> Response:
+    """Answer a message that somebody has sent in the chat. If the answer takes longer than five seconds, WeChat sends
+    the message again. That does no harm: a case is rated only once."""
+    _require_signed(request, signature, timestamp, nonce)
+    message = _read(await request.body())
+    if message.get("Event") == "TEMPLATESENDJOBFINISH":
+        await _settle(request, message)
+    if message.get("MsgType") == "event" and message.get("Event") != "subscribe":
+        return PlainTextResponse("success")
+    # all messages come from WeChat's servers, so the rate limit counts by user and not by IP address
+    request_context.client_ip.set(f"wechat {message.get('FromUserName', '')}"[:100])
+    rpc, translate = rpc_of(request), CATALOGUES[LANGUAGE]
+    text = (
+        _link(request, message)
+        or await _rate(rpc, translate, message)
+        or await _answer(rpc, translate, message.get("Content", ""))
+    )
+    return Response(_reply(message, text), media_type="application/xml")
+
+
+async def _settle(request: Request, message: Mapping[str, str]) -> None:
+    """Report to `notify` whether WeChat has delivered one of its messages. WeChat reports the status `success` or, for
+    example, `failed:user block`."""
+    status = message.get("Status", "")
+    reason = None if status == "success" else re.sub("[^a-z]+", "-", status.lower()).strip("-")[:40] or "unknown"
+    receipt: Receipt = {"delivery": None, "reference": message.get("MsgID", "")[:40], "reason": reason}
+    token = request.app.state.settings.wechat_token.get_secret_value()
+    await settle(rpc_of(request), "wechat", token, [receipt])
+
+
+def _link(request: Request, message: Mapping[str, str]) -> str | None:
+    """Return the answer to somebody who wants to be notified in this chat. It contains a link that works for ten
+    minutes. Return `None` if the message says something else."""
+    if message.get("Content", "").strip().lower() not in LINKING:
+        return None
+    cipher: CookieCipher = request.app.state.wechat_cipher
+    encrypted = cipher.close({"openid": message.get("FromUserName", ""), "until": clock.timestamp() + FRESH_SECONDS})
+    return CATALOGUES[LANGUAGE]("wechat.link", link=f"{request.app.state.settings.base_url}/account/wechat/{encrypted}")
+
+
+async def _rate(rpc: Rpc, translate: Catalogue, message: Mapping[str, str]) -> str | None:
+    """Rate the case of the last invitation if the whole message is a digit, and return the answer. Return `None` for
+    any other message."""
+    at = message.get("CreateTime", "")
+    sent_at = (
+        datetime.fromtimestamp(int(at), UTC) if at.isdecimal() and len(at) <= _MAX_TIMESTAMP_DIGITS else clock.now()
+    )
+    reply = Reply("wechat", "wechat", message.get("FromUserName", ""), message.get("Content", ""), sent_at)
+    try:
+        outcome = await rate(rpc, reply)
+    except ServiceError:
+        return translate("wechat.later")
+    return translate(_OUTCOMES[outcome]) if outcome else None
+
+
+def _require_signed(request: Request, signature: str, timestamp: str, nonce: str) -> None:
+    token = request.app.state.settings.wechat_token.get_secret_value()
+    if not token:
+        raise HTTPException(404)
+    signed = hashlib.sha1("".join(sorted((token, timestamp, nonce))).encode()).hexdigest()  # noqa: S324 WeChat's own way
+    is_fresh = timestamp.isdecimal() and abs(clock.timestamp() - int(timestamp)) < FRESH_SECONDS
+    if not hmac.compare_digest(signed.encode(), signature.encode()) or not is_fresh:
+        raise HTTPException(403)
+
+
+def _read(body: bytes) -> dict[str, str]:
+    """Return the elements of the XML message that WeChat has posted. Messages with entities are refused: entities could
+    make the text grow without end (XML bomb), and WeChat sends none."""
+    if len(body) > MAX_BYTES or b"<!DOCTYPE" in body or b"<!ENTITY" in body:
+        raise HTTPException(400)
+    try:
+        return {part.tag: part.text or "" for part in ElementTree.fromstring(body)}  # noqa: S314 checked above
+    except ElementTree.ParseError as error:
+        raise HTTPException(400) from error
+
+
+async def _answer(rpc: Rpc, translate: Catalogue, text: str) -> str:
+    number = _NUMBER.search(text)
+    code = _CODE.search(_NUMBER.sub(" ", text))
+    if code is None:
+        return translate("wechat.help")
+    if number is None and len(typed.code(code[0])) == LENGTH:
+        return translate("progress.number-needed")
+    try:
+        return _progress_text(await rpc.call(cases.get_progress, number[0] if number else "", code[0]), translate)
+    except NotFound:
+        return translate("progress.unknown")
+    except TooManyAttempts as error:
+        return translate("progress.too-many", minutes=-(-int(error.args[0]) // 60))
+    except ServiceError:
+        return translate("wechat.later")
+
+
+def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
+    lines = [
+        f"{translate.pick(case['item_name'])} {case['number']}",
+        (
+            f"{translate.word('status', case['decision'] or case['status'])}。"
+            f"{translate('progress.awaited-' + case['awaited'])}"
+        ),
+    ]
+    if any(task["kind"] == QUESTION for task in case["tasks"]):
+        lines.append(translate("progress.question-open"))
+    if case["answer_by"]:
+        lines += [f"- {translate.pick(name)}" for name in case["missing"]]
+        lines.append(translate("case.answer-by", day=translate.day(case["answer_by"])))
+    elif (expected := expected_on(case["due"])) and case["decision"] is None:
+        lines.append(translate("case.due-on", day=translate.day(expected)))
+    return "\n".join(lines)
+
+
+def _reply(message: Mapping[str, str], text: str) -> bytes:
+    reply = ElementTree.Element("xml")
+    parts = {
+        "ToUserName": message.get("FromUserName", ""),
+        "FromUserName": message.get("ToUserName", ""),
+        "CreateTime": str(int(clock.timestamp())),
+        "MsgType": "text",
+        "Content": text,
+    }
+    for name, value in parts.items():
+        ElementTree.SubElement(reply, name).text = value
+    sent: bytes = ElementTree.tostring(reply, encoding="utf-8")
+    return sent

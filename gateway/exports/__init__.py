@@ -1,1 +1,0 @@
-"""CSV, Excel and PDF exports."""

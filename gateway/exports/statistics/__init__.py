@@ -1,1 +1,0 @@
-"""Exports of statistics about ratings and cases: CSV files, Excel workbooks, and a PDF report for each month."""

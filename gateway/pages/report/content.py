@@ -1,0 +1,183 @@
+"""The report in words. The page and the PDF both print this, so they cannot disagree."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+from zoneinfo import ZoneInfo
+
+from gateway.pages.report.attention import Concern, choose_concerns
+from gateway.pages.report.figures import ALL, DECIDED, FILED, GOOD_RATE, LATE, ON_TIME, SHOWN, Figure
+from gateway.pages.report.queries import Report, Row
+
+MAX_BARS: Final = 8
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """A figure beside that of the month before. `direction` is `up`, `down` or empty, and `verdict` is `better`,
+    `worse` or empty."""
+
+    value: str
+    before: str
+    direction: str
+    verdict: str
+
+
+@dataclass(frozen=True, slots=True)
+class TableRow:
+    name: str
+    region: str
+    cells: list[Cell]
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    title: str
+    heading: str
+    rows: list[TableRow]
+
+
+@dataclass(frozen=True, slots=True)
+class Bar:
+    name: str
+    percent: float
+    cell: Cell
+
+
+@dataclass(frozen=True, slots=True)
+class Chart:
+    title: str
+    note: str
+    bars: list[Bar]
+
+
+@dataclass(frozen=True, slots=True)
+class Definition:
+    name: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    """`columns` name the cells of `total` and of every row."""
+
+    title: str
+    period: str
+    summary: list[str]
+    warnings: list[str]
+    concerns: list[Concern]
+    columns: list[str]
+    total: TableRow
+    ratings_note: str
+    charts: list[Chart]
+    tables: list[Table]
+    definitions: list[Definition]
+    as_of: str
+
+
+def write_content(report: Report, zone: ZoneInfo) -> Content:
+    translate = report.translate
+    month = translate.month(report.month)
+    groups = {"department": report.list_departments(), "region": report.list_regions()}
+    # a region's own services alone would repeat the total
+    if len(groups["region"]) == 1 and not groups["region"][0].region:
+        groups["region"] = []
+    charts = [_draw(report, figure, kind, rows) for figure in (ON_TIME, GOOD_RATE) for kind, rows in groups.items()]
+    return Content(
+        title=name_report(report),
+        period=translate("figures.so-far", month=month) if report.is_partial else month,
+        summary=_summarise(report),
+        warnings=_list_warnings(report),
+        concerns=choose_concerns(report),
+        columns=[translate(figure.label) for figure in SHOWN],
+        total=_write_row(report.total, report),
+        ratings_note=translate("report.ratings-note") if report.total.current.smallest_count > 1 else "",
+        charts=[chart for chart in charts if chart.bars],
+        tables=[
+            Table(
+                translate(f"figures.by-{kind}"), translate(f"figures.{kind}"), [_write_row(row, report) for row in rows]
+            )
+            for kind, rows in groups.items()
+            if rows
+        ],
+        definitions=_list_definitions(report),
+        as_of=translate("report.as-of", at=translate.moment(report.cases["as_of"], zone)),
+    )
+
+
+def name_report(report: Report) -> str:
+    if report.cases["region"] is None:
+        return report.translate("report.title")
+    return report.translate("report.title-in-region", region=report.region_name)
+
+
+def _summarise(report: Report) -> list[str]:
+    """Return a line about the month, and one about today."""
+    total = report.total
+    counts = {figure.name: total.current.format(figure) for figure in (FILED, DECIDED, LATE)}
+    lines = [report.translate("report.summary", decided_late=f"{total.current.decided_late:,}", **counts)]
+    if report.is_recent and total.open:
+        lines.append(report.translate("report.summary-open", open=f"{total.open:,}", overdue=f"{total.open_overdue:,}"))
+    return lines
+
+
+def _list_warnings(report: Report) -> list[str]:
+    warnings = []
+    if report.cases["is_counting"]:
+        warnings.append(report.translate("figures.counting"))
+    if report.ratings is None:
+        warnings.append(report.translate("report.no-ratings"))
+    return warnings
+
+
+def _write_row(row: Row, report: Report) -> TableRow:
+    return TableRow(row.name, row.region, [_compare(row, figure, report) for figure in SHOWN])
+
+
+def _compare(row: Row, figure: Figure, report: Report) -> Cell:
+    """Counts have no trend until the month is over: on the 3rd, every department would seem to have collapsed."""
+    value, before = row.current.read(figure), row.previous.read(figure)
+    texts = (value.format(figure), before.format(figure))
+    is_too_early = figure.unit == "count" and report.is_partial
+    if value.exact is None or before.exact is None or is_too_early or len(set(texts)) == 1:
+        return Cell(*texts, direction="", verdict="")
+    change = value.exact - before.exact
+    verdict = ""
+    if figure.better:
+        verdict = "better" if change * figure.better > 0 else "worse"
+    return Cell(*texts, direction="up" if change > 0 else "down", verdict=verdict)
+
+
+def _draw(report: Report, figure: Figure, kind: str, rows: Sequence[Row]) -> Chart:
+    """Return the rows with the lowest shares, the lowest first."""
+    translate = report.translate
+    bars = [
+        Bar(row.name, round(share * 100, 2), _compare(row, figure, report))
+        for row in rows
+        if (share := row.current.read(figure).number) is not None
+    ]
+    return Chart(
+        title=f"{translate(figure.label)} · {translate(f'figures.by-{kind}')}",
+        note=translate("report.lowest", count=MAX_BARS, total=len(bars)) if len(bars) > MAX_BARS else "",
+        bars=sorted(bars, key=lambda bar: bar.percent)[:MAX_BARS],
+    )
+
+
+def _list_definitions(report: Report) -> list[Definition]:
+    translate = report.translate
+    keys = [
+        *((figure.label, figure.definition) for figure in ALL),
+        ("figures.open", "figure-definition.open"),
+        ("report.overdue", "figure-definition.overdue"),
+        ("report.late-decisions", "figure-definition.late-decisions"),
+        ("report.attention", "figure-definition.attention"),
+        ("figures.department", "figure-definition.department"),
+        ("figures.region", "figure-definition.region"),
+    ]
+    definitions = [Definition(translate(name), translate(text)) for name, text in keys]
+    if report.ratings and report.ratings["smallest_count"] > 1:
+        rounded = translate("report.rounded", count=report.ratings["smallest_count"])
+        definitions.append(Definition(translate("report.ratings"), rounded))
+    return definitions

@@ -1,0 +1,63 @@
+"""The report as an Excel workbook, with numbers that a spreadsheet can calculate with."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from zoneinfo import ZoneInfo
+
+from chassis.formats.xlsx.workbooks import Cell, Share, Sheet, workbook
+from gateway.pages.report.content import write_content
+from gateway.pages.report.figures import ALL, Figure, Value
+from gateway.pages.report.queries import Report, Row
+
+
+async def to_xlsx(report: Report, zone: ZoneInfo) -> bytes:
+    translate = report.translate
+    content = write_content(report, zone)
+    headings = [
+        translate("report.attention"),
+        translate("report.responsible"),
+        translate("report.count"),
+        translate("mend.unit"),
+        translate("mend.why"),
+    ]
+    concerns = [
+        (concern.title, concern.responsible, concern.count, concern.unit, " ".join(concern.reasons))
+        for concern in content.concerns
+    ]
+    notes = [
+        *((content.period, text) for text in (*content.summary, content.as_of)),
+        *((definition.name, definition.text) for definition in content.definitions),
+    ]
+    return await workbook(
+        Sheet(headings, concerns, translate("report.attention")),
+        _make_sheet(report, "department", report.list_departments()),
+        _make_sheet(report, "region", report.list_regions()),
+        Sheet([content.title, translate("figures.definitions")], notes, translate("figures.definitions")),
+    )
+
+
+def _make_sheet(report: Report, kind: str, rows: Sequence[Row]) -> Sheet:
+    translate = report.translate
+    months = [translate.month(month) for month in (report.month, report.cases["previous_month"])]
+    headings = [translate(f"figures.{kind}")]
+    headings += [f"{translate(figure.label)} {month}" for figure in ALL for month in months]
+    if report.is_recent:
+        headings += [translate("figures.open"), translate("report.overdue")]
+    lines = []
+    for row in (report.total, *rows):
+        cells: list[Cell] = [row.name]
+        cells += [_to_cell(month.read(figure), figure) for figure in ALL for month in (row.current, row.previous)]
+        if report.is_recent:
+            cells += [row.open, row.open_overdue]
+        lines.append(cells)
+    return Sheet(headings, lines, translate(f"figures.by-{kind}"))
+
+
+def _to_cell(value: Value, figure: Figure) -> Cell:
+    """A limit is a text, so that no formula takes it for the value."""
+    if value.sign:
+        return value.format(figure)
+    if value.number is not None and figure.unit == "share":
+        return Share(value.number)
+    return value.number

@@ -1,0 +1,1 @@
+"""The gateway's process: its entry point, the application factory and the health checks."""

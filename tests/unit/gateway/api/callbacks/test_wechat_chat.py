@@ -1,0 +1,122 @@
+"""Chats with the WeChat official account. Requests are signed as WeChat does it, and answered as its documents say."""
+
+from __future__ import annotations
+
+import pytest
+
+from onehall.contracts.errors import NotFound, ServiceUnavailable, TooManyAttempts
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
+from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
+
+NUMBER, CODE = "202701010000018", "abcd-efgh-jkmn"
+CASE = {
+    "number": NUMBER,
+    "item_name": {"zh-Hans": "居住证申领", "en": "Residence permit"},
+    "status": "correction_requested",
+    "decision": None,
+    "awaited": "applicant",
+    "answer_by": "2027-01-04",
+    "tasks": [{"kind": "correct", "due_on": "2027-01-04"}],
+    "missing": [{"zh-Hans": "租赁合同"}],
+    "due": {"on": None},
+}
+
+
+def send_chat(text, progress=CASE, **how):
+    rpc = FakeRpc({"cases.get_progress": progress})
+    client = make_gateway_client(rpc, wechat_token=how.pop("set_token", TOKEN))
+    body = how.pop("body", None) or message(text, **how.pop("more", {}))
+    return rpc, client.post("/callbacks/wechat", params=signed(**how), content=body.encode())
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{NUMBER} {CODE}",
+        f"查询 {NUMBER}，{CODE.upper()}",
+        f"{CODE.replace('-', ' ')}\n{NUMBER}",
+        f"{NUMBER}{chr(12288)}abcdefghjkmn",
+    ],
+)
+def test_a_number_with_its_code_is_answered_with_what_to_do_and_until_when(text):
+    rpc, response = send_chat(text)
+    reply = reply_text(response)
+    assert "居住证申领" in reply
+    assert "租赁合同" in reply
+    assert "2027年1月4日" in reply
+    (((number, code),),) = (rpc.of("cases.get_progress"),)
+    assert (number, code.lower().replace("-", "").replace(" ", "")) == (NUMBER, "abcdefghjkmn")
+
+
+@pytest.mark.parametrize("text", ["abcde-fghjk", "查询码：ABCDE FGHJK。"])
+def test_the_code_is_enough(text):
+    rpc, response = send_chat(text)
+    assert "居住证申领" in reply_text(response)
+    (((number, code),),) = (rpc.of("cases.get_progress"),)
+    assert (number, code.lower().replace(" ", "-")) == ("", "abcde-fghjk")
+
+
+@pytest.mark.parametrize("text", ["", "你好", "hello world", NUMBER, CODE, "<script>"])
+def test_other_text_gets_usage_instructions(text):
+    rpc, response = send_chat(text)
+    assert "查询码" in reply_text(response)
+    assert not rpc.of("cases.get_progress")
+
+
+@pytest.mark.parametrize("error", [NotFound("progress"), TooManyAttempts(60), ServiceUnavailable("cases")])
+def test_service_error_gets_a_reply_in_the_chat(error):
+    _, response = send_chat(f"{NUMBER} {CODE}", error)
+    assert response.status_code == 200
+    assert reply_text(response)
+
+
+@pytest.mark.parametrize("how", [{"token": "guessed"}, {"at": 1_700_000_000}, {"nonce": ""}])
+def test_wrong_signature_or_stale_timestamp_is_403(how):
+    _, response = send_chat(f"{NUMBER} {CODE}", **how)
+    assert response.status_code == (200 if how == {"nonce": ""} else 403)
+
+
+def test_callback_is_404_without_a_token():
+    assert send_chat(NUMBER, set_token="")[1].status_code == 404
+
+
+@pytest.mark.parametrize("body", ["<xml>", "no xml", '<!DOCTYPE a [<!ENTITY b "c">]><xml>&b;</xml>'])
+def test_malformed_xml_or_entities_are_400(body):
+    assert send_chat("", body=body)[1].status_code == 400
+
+
+def test_url_verification_is_echoed_and_events_get_no_reply():
+    client = make_gateway_client(FakeRpc(), wechat_token=TOKEN)
+    assert client.get("/callbacks/wechat", params=signed() | {"echostr": "42"}).text == "42"
+    _, response = send_chat("", more={"kind": "event", "Event": "unsubscribe"})
+    assert response.text == "success"
+
+
+def test_bind_request_gets_a_link_without_the_senders_id():
+    _, response = send_chat("绑定")
+    link = reply_text(response)
+    assert "https://" in link or "http://" in link
+    assert "/account/wechat/" in link
+    assert "wang" not in link
+
+
+def test_delivery_receipt_is_forwarded_without_its_recipient():
+    rpc = FakeRpc({"notify.settle_receipts": False})
+    client = make_gateway_client(rpc, wechat_token=TOKEN)
+    event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "failed:user block"}
+    assert client.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
+    ((provider, _, receipts),) = rpc.of("notify.settle_receipts")
+    assert (provider, receipts) == (
+        "wechat",
+        [{"delivery": None, "reference": "200000001", "reason": "failed-user-block"}],
+    )
+
+
+def test_early_delivery_receipt_is_retried(monkeypatch):
+    """WeChat posts a delivery receipt at once, and does not repeat it."""
+    monkeypatch.setattr("gateway.api.callbacks.sms_callbacks._EARLY_SECONDS", 0)
+    rpc = FakeRpc({"notify.settle_receipts": True})
+    event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "success"}
+    client = make_gateway_client(rpc, wechat_token=TOKEN)
+    assert client.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
+    assert len(rpc.of("notify.settle_receipts")) == 2
