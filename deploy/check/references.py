@@ -97,6 +97,9 @@ class Names:
         if len(parts) > 1:
             self.roots.add(parts[0])
         self.paths.update(_join_runs(parts, "/"))
+        if path.endswith(".html"):
+            # Jinja names a feature's template without this folder
+            self.paths.update(_join_runs([part for part in parts if part != "templates"], "/"))
         tokens = set(_TOKEN.findall(code))
         words = set(_WORD.findall(" ".join(tokens)))
         self.words |= words

@@ -11,8 +11,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
+from gateway.web.template_loader import list_template_files
+
 MAX_LINE_LENGTH: Final = 160
-_TEMPLATES: Final = Path(__file__).parents[2] / "gateway" / "templates"
 _COMPONENTS: Final = "components/"
 _MARKUP: Final = {
     "field, ui.textarea, ui.select or ui.group": r"govuk-(?:form-group|input|textarea|select)\b",
@@ -43,11 +44,11 @@ def find_problems(name: str, source: str) -> Iterator[str]:
 
 
 def main() -> None:
-    chosen = [Path(argument).resolve() for argument in sys.argv[1:]] or [_TEMPLATES]
+    chosen = [Path(argument).resolve() for argument in sys.argv[1:]]
     problems: list[str] = []
-    for file in sorted(_TEMPLATES.rglob("*.html")):
-        if any(file.is_relative_to(path) for path in chosen):
-            problems += find_problems(file.relative_to(_TEMPLATES).as_posix(), file.read_text(encoding="utf-8"))
+    for name, file in list_template_files().items():
+        if not chosen or any(file.is_relative_to(path) for path in chosen):
+            problems += find_problems(name, file.read_text(encoding="utf-8"))
     if problems:
         sys.exit("\n".join(problems))
 

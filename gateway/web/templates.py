@@ -9,7 +9,7 @@ from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, cast
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined, nodes
+from jinja2 import Environment, StrictUndefined, nodes
 from jinja2.ext import Extension
 from jinja2.lexer import Token, TokenStream
 from jinja2.runtime import Context, Macro
@@ -44,11 +44,11 @@ from gateway.web.lang_attributes import with_lang
 from gateway.web.masking import mask, mask_within_family
 from gateway.web.tab_bar import is_form, tab_of
 from gateway.web.template_cache import TemplateCache
+from gateway.web.template_loader import LOADER
 from gateway.web.template_optimizer import ConditionalOutput
 from onehall.contracts.telephones import telephone
 
-_FOLDER = Path(__file__).parents[1]
-STATIC = _FOLDER / "static"
+STATIC = Path(__file__).parents[1] / "static"
 
 
 @cache
@@ -218,7 +218,7 @@ class _Environment(Environment):
 
 def _environment(translate: Catalogue) -> Environment:
     environment = _Environment(
-        loader=FileSystemLoader(_FOLDER / "templates"),
+        loader=LOADER,
         autoescape=True,
         undefined=StrictUndefined,
         trim_blocks=True,

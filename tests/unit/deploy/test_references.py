@@ -58,7 +58,7 @@ def test_a_name_that_exists_or_is_not_ours_passes(name):
     [
         ("gateway/server/app.py", "LIMIT = 1  # as in services/shop/store.py."),
         ("gateway/server/app.py", 'class Page:\n    size = 1\n    """See `store.drop_order(session)`."""'),
-        ("gateway/templates/home.html", "{# as in\nservices.shop.store #}"),
+        ("gateway/pages/home/templates.html", "{# as in\nservices.shop.store #}"),
         ("gateway/static/app.js", "// see `shop/store.py`"),
         ("Makefile", "# see `shop.store`"),
         ("docs/develop/architecture.md", "See `shop.store`."),

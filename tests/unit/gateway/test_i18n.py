@@ -32,6 +32,7 @@ from gateway.pages.platform.monitoring import diagram
 from gateway.pages.platform.monitoring.capabilities import CAPABILITIES
 from gateway.pages.platform.monitoring.health import Health
 from gateway.web.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
+from gateway.web.template_loader import list_template_files
 from onehall.contracts import access, topology
 from onehall.contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
 from onehall.contracts.errors import ERROR_OF_PATH
@@ -158,7 +159,7 @@ OFFICE_WORD = re.compile("办件|受理|办结|补正|申报|主体|辦件|辦�
 
 
 def sources() -> str:
-    files = chain(find_files("gateway/templates", "*.html"), find_files("gateway", "*.py"))
+    files = chain(list_template_files().values(), find_files("gateway", "*.py"))
     return "\n".join(path.read_text() for path in files)
 
 

@@ -11,11 +11,11 @@ from gateway.i18n import CATALOGUES
 from gateway.pages.account import postal_address
 from gateway.web.form_rewriting import with_checksums, with_languages, with_lengths
 from gateway.web.input_limits import MAX_MESSAGE
+from gateway.web.template_loader import list_template_files
 from onehall.contracts.errors import Fault, InvalidInput
 from services.identity.delegation.postal_addresses import domain
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
-from tests.support.repository import find_files
 
 LANGUAGES = '<ul class="oh-languages"><li><a href="?lang=en" lang="en" hreflang="en">English</a></li></ul>'
 NOTE = (
@@ -127,7 +127,7 @@ def test_overlong_pasted_text_is_not_truncated() -> None:
 
 
 def test_no_template_uses_maxlength() -> None:
-    templates = find_files("gateway/templates", "*.html")
+    templates = list_template_files().values()
     assert [path.name for path in templates if " maxlength=" in path.read_text()] == []
 
 

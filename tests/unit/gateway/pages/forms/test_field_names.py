@@ -13,6 +13,7 @@ from jinja2 import nodes
 
 from gateway.pages.forms import field_names
 from gateway.pages.forms.field_names import CONTROLS, html_name
+from gateway.web.template_loader import list_template_files
 from gateway.web.templates import TEMPLATES
 from tests.support.repository import ROOT
 
@@ -20,6 +21,7 @@ GATEWAY: Final = ROOT / "gateway"
 ENVIRONMENT: Final = TEMPLATES["en"]
 QUESTION_NAME: Final = re.compile("[a-z][a-z0-9_]{0,39}")
 DERIVED_ID: Final = re.compile(r"-(hint|fault|unit|source|doubt|entries|similar|\d+)$")
+FILES: Final = list_template_files()
 SHOWS_QUESTIONS: Final = re.compile(r"shared/forms/questions\.html|answers_in_place\.html|\.html_name")
 APART: Final = (
     # Editors name none of these questions.
@@ -44,7 +46,7 @@ reset role scroll slot style submit target title translate
 
 @cache
 def parse(template: str) -> nodes.Template:
-    return ENVIRONMENT.parse((GATEWAY / "templates" / template).read_text("utf-8"))
+    return ENVIRONMENT.parse(FILES[template].read_text("utf-8"))
 
 
 def macros_in(template: str) -> dict[str, tuple[str, str]]:
@@ -59,8 +61,7 @@ def macros_in(template: str) -> dict[str, tuple[str, str]]:
 
 def parts_of_pages() -> Iterator[tuple[str, nodes.Node]]:
     """Yield the templates with questions, what they extend and include, and the macros that all these call."""
-    files = (GATEWAY / "templates").rglob("*.html")
-    names = [str(file.relative_to(GATEWAY / "templates")) for file in files if SHOWS_QUESTIONS.search(file.read_text())]
+    names = [name for name, file in FILES.items() if SHOWS_QUESTIONS.search(file.read_text())]
     parts = [(name, "") for name in names if not name.startswith(APART)]
     for template, macro in parts:
         part: nodes.Node = parse(template)
@@ -128,7 +129,7 @@ def test_every_id_beside_questions_is_known() -> None:
 def test_no_template_names_an_answers_field_after_its_question() -> None:
     by_question = re.compile(r"""(?:\b(?:name|id|for)=(?:"{{ )?|"#" ~ |"#{{ |ui\.\w+\(\s*)(?:field|cell)\.name\b""")
     templates = {template for template, _ in parts_of_pages()}
-    wrong = [name for name in templates if by_question.search((GATEWAY / "templates" / name).read_text("utf-8"))]
+    wrong = [name for name in templates if by_question.search(FILES[name].read_text("utf-8"))]
     assert wrong == [], "write html_name"
 
 
