@@ -42,6 +42,8 @@ FROM environment AS installed
 COPY --from=wheel /wheels /wheels
 RUN /opt/onehall/bin/python -m pip install --no-deps --no-index /wheels/*.whl \
     && /opt/onehall/bin/python -m pip uninstall --yes pip setuptools
+# Fills the cache of parsed and derived texts, which a container cannot write
+RUN /opt/onehall/bin/python -c 'from gateway.i18n import load_catalogues; load_catalogues()'
 
 
 FROM ${BASE}

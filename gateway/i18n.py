@@ -1,5 +1,5 @@
 """Internationalisation (i18n) for the three languages of the pages: language negotiation, gettext message catalogues
-(`locales/<language>/*.po`), and localised dates and names."""
+(`locales/<language>.po`, here and in each feature of `pages`), and localised dates and names."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from babel import Locale
 from babel.core import get_global
 from babel.dates import format_date, format_skeleton, format_time, get_timezone_location
 
-from chassis.util.po_files import read_messages
+from chassis.util.po_files import read_catalogue
 from gateway import city
 from gateway.city import CurrentCity
 
@@ -32,7 +32,7 @@ more."""
 UNTRANSLATED: ContextVar[set[str]] = ContextVar("untranslated")
 """The texts that the current page shows in `DEFAULT` for lack of a translation (`gateway.web.lang_attributes`)."""
 
-_FOLDER = Path(__file__).parent / "locales"
+_GATEWAY = Path(__file__).parent
 _LOCALES = {"zh-Hans": "zh_Hans_CN", "zh-Hant": "zh_Hant_HK", "en": "en_GB"}
 _TRADITIONAL = ("zh-hant", "zh-tw", "zh-hk", "zh-mo")
 _IN_DIRECTORY = {
@@ -105,6 +105,11 @@ def _format_minute(hour: int, minute: int, locale: Locale) -> str:
     return format_time(time(hour, minute), "short", locale=locale)
 
 
+def list_catalogue_folders() -> list[Path]:
+    """Return the folder of the shared texts, and that of each feature. Keys are global, whichever folder has them."""
+    return [_GATEWAY / "locales", *sorted(_GATEWAY.glob("pages/*/locales"))]
+
+
 class Catalogue:
     """The message catalogue of one language. Call it with a key to get the translation. A missing key raises an error,
     and a test finds it."""
@@ -118,11 +123,11 @@ class Catalogue:
         """The messages by their keys. They are loaded lazily: the command line needs none, and would wait for them on
         every run."""
         messages: dict[str, str] = {}
-        for path in sorted((_FOLDER / self.language).glob("*.po")):
-            added = read_messages(path)
+        for folder in list_catalogue_folders():
+            added = read_catalogue(folder, self.language)
             if duplicates := messages.keys() & added.keys():
                 keys = ", ".join(sorted(duplicates))
-                raise ValueError(f"{path.name} of {self.language} has texts that another file has, too: {keys}")
+                raise ValueError(f"{folder}/{self.language}.po has texts that another file has, too: {keys}")
             messages |= added
         return messages
 

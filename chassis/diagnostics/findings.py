@@ -1,5 +1,5 @@
 """The findings of `onehall doctor` and of the Platform page. Each finding is a code with values, and its texts are in
-one message catalogue: `locales/<language>/findings.po`."""
+one message catalogue: `locales/<language>.po`."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from chassis.util.po_files import read_messages
+from chassis.util.po_files import read_catalogue
 
 ENGLISH = "en"
 _FOLDER = Path(__file__).parent / "locales"
@@ -174,4 +174,4 @@ def format_duration(time: timedelta, language: str = ENGLISH) -> str:
 @cache
 def catalogue(language: str) -> Mapping[str, str]:
     """Return the texts of all findings by their keys."""
-    return read_messages(_FOLDER / language / "findings.po")
+    return read_catalogue(_FOLDER, language)

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 
-from chassis.util.po_files import read_messages
+from chassis.util.po_files import read_catalogue
 
 ENGLISH = "en"
 _FOLDER = Path(__file__).parents[1] / "locales"
@@ -27,9 +27,9 @@ def current_language(environment: Mapping[str, str] = os.environ) -> str:
 
 
 @cache
-def catalogue(language: str, name: str) -> Mapping[str, str]:
-    """Return the texts of one file in `locales` by their keys."""
-    return read_messages(_FOLDER / language / f"{name}.po")
+def catalogue(language: str) -> Mapping[str, str]:
+    """Return the translations by their English texts."""
+    return read_catalogue(_FOLDER, language)
 
 
 def translate(text: str, language: str | None = None) -> str:
@@ -39,7 +39,7 @@ def translate(text: str, language: str | None = None) -> str:
     English.
     """
     language = language or current_language()
-    return text if language == ENGLISH else catalogue(language, "commands").get(text, text)
+    return text if language == ENGLISH else catalogue(language).get(text, text)
 
 
 def display_width(text: str) -> int:

@@ -28,7 +28,7 @@ from services.cases.item_editing.importing.differences import GONE
 
 _MAX_LINES: Final = 5
 _MAX_WARNINGS: Final = 50
-MESSAGES: Final = TemplateCatalogue(Path(__file__).parents[2] / "locales/zh-Hans/catalogue_import.po")
+MESSAGES: Final = TemplateCatalogue(Path(__file__).with_name("zh-Hans.po"))
 
 
 def translate(text: str) -> str:

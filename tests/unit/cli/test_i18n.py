@@ -77,7 +77,7 @@ def translatable_texts() -> set[str]:
 
 @pytest.mark.parametrize("translated", CHINESE)
 def test_messages_of_a_local_platform_are_translated(translated: str) -> None:
-    known = i18n.catalogue(translated, "commands")
+    known = i18n.catalogue(translated)
     assert len(translatable_texts()) > 20
     assert translatable_texts() - known.keys() == set()
     assert [text for text in known if placeholders(text) != placeholders(known[text])] == []
@@ -91,7 +91,7 @@ def test_no_translation_is_unused(translated: str) -> None:
         for node in ast.walk(ast.parse(source.read_text()))
         if isinstance(node, ast.Constant)
     }
-    assert i18n.catalogue(translated, "commands").keys() - written == set()
+    assert i18n.catalogue(translated).keys() - written == set()
 
 
 def test_a_failure_is_read_in_chinese_and_stays_english_for_set_up(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -13,10 +13,11 @@ import pytest
 import yaml
 
 from chassis.diagnostics.findings import State
+from chassis.util.po_files import read_catalogue
 from chassis.webhooks.sender import ERRORS
 from gateway.api.authentication import SCOPES
 from gateway.api.documents.evidence_schemas import CheckOutcome, EvidenceStatus
-from gateway.i18n import CATALOGUES, DEFAULT, LANGUAGES, preferred
+from gateway.i18n import CATALOGUES, DEFAULT, LANGUAGES, list_catalogue_folders, preferred
 from gateway.pages.account.mandates import FLASH_CODES
 from gateway.pages.account.notification_preferences import ZONES
 from gateway.pages.account.sessions import APP, OTHERS, SESSION
@@ -67,7 +68,6 @@ ABOUT = (("help", about.HELP), ("privacy", about.PRIVACY), ("accessibility", abo
 RESULT_STATUSES = (results.VALID, results.EXPIRED, results.SUPERSEDED, results.REVOKED)
 
 ITEM_SCHEMA = Path("services/cases/catalogue/item-schema.yaml")
-GATEWAY = ROOT / "gateway"
 FINDINGS = (
     *(f"{findings.SLOW}-{who}" for who in (findings.STAFF, findings.APPLICANT, findings.DEPARTMENT, findings.REGISTER)),
     *(findings.MISSING, findings.NOT_ACCEPTED, findings.COUNTER, "search"),
@@ -149,12 +149,6 @@ KEY_PREFIXES = (
 """The beginnings of keys of translations that end with a code, such as that of a status. Tests below check that all of
 these keys exist."""
 
-OF_CITIZENS = (
-    "access-log", "app", "case-status", "conditions", "drafts", "evidence", "filing", "forms", "home", "inbox", "items",
-    "joint", "kiosk", "mandates", "my-cases", "notification-preferences", "progress", "push", "rating",
-    "recommendations", "registry-prefill", "results",
-)  # fmt: skip
-"""The names of the files with translations that only citizens read."""
 OFFICE_WORD = re.compile("办件|受理|办结|补正|申报|主体|辦件|辦結|補正|申報|主體")
 
 
@@ -167,6 +161,11 @@ def test_all_languages_have_the_same_keys() -> None:
     assert {language: catalogue.keys for language, catalogue in CATALOGUES.items()} == dict.fromkeys(
         LANGUAGES, CATALOGUES[DEFAULT].keys
     )
+
+
+def test_a_text_is_in_the_same_folder_in_all_languages() -> None:
+    for folder in list_catalogue_folders():
+        assert read_catalogue(folder, "en").keys() == read_catalogue(folder, "zh-Hans").keys(), folder
 
 
 def test_every_key_that_is_used_exists() -> None:
@@ -188,13 +187,23 @@ def test_every_staff_override_has_a_base_key() -> None:
     assert {key for key in keys if key.startswith("office.") and key.removeprefix("office.") not in keys} == set()
 
 
+def list_citizens_keys() -> list[str]:
+    """Return the keys below the headings that end with "(for citizens)" in the Simplified catalogues."""
+    keys = []
+    for folder in list_catalogue_folders():
+        for section in (folder / "zh-Hans.po").read_text("utf-8").split("\n# "):
+            if section.partition("\n")[0].endswith("(for citizens)"):
+                keys += re.findall(r'^msgid "(.+)"', section, re.MULTILINE)
+    return keys
+
+
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant"])
 def test_texts_for_citizens_have_no_office_jargon(language: str) -> None:
-    files = [GATEWAY / "locales" / language / f"{name}.po" for name in OF_CITIZENS]
-    assert [line for file in files for line in file.read_text("utf-8").splitlines() if OFFICE_WORD.search(line)] == []
     catalogue = CATALOGUES[language]
-    events = [key for key in catalogue.keys if key.startswith(("happened.", "event.case."))]
-    assert [key for key in events if OFFICE_WORD.search(catalogue(key))] == []
+    keys = list_citizens_keys()
+    assert len(keys) > 1_000, "headings have lost their mark"
+    keys += [key for key in catalogue.keys if key.startswith(("happened.", "event.case."))]
+    assert [key for key in keys if OFFICE_WORD.search(catalogue(key))] == []
 
 
 def test_each_message_is_translated_with_the_same_placeholders() -> None:
@@ -347,9 +356,10 @@ def test_the_city_of_a_time_zone_is_named_in_chinese(zone: str) -> None:
 
 
 def test_a_counter_has_one_name_in_traditional_characters() -> None:
-    catalogues = find_files("gateway/locales/zh-Hant", "*.po")
-    for path in (*catalogues, Path("services/notify/templates/zh-Hant.yaml")):
-        assert not re.search("櫃[檯台位]", path.read_text(encoding="utf-8")), path.name
+    catalogue = CATALOGUES["zh-Hant"]
+    texts = [catalogue(key) for key in catalogue.keys]
+    texts += (ROOT / "services/notify/templates/zh-Hant.yaml").read_text(encoding="utf-8").splitlines()
+    assert [text for text in texts if re.search("櫃[檯台位]", text)] == []
 
 
 def test_the_editor_of_notifications_can_explain_every_field():

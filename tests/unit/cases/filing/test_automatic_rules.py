@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from gateway.i18n import CATALOGUES
 from onehall.contracts.automatic_approval import REASONS
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
@@ -17,7 +18,6 @@ from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.ways import Facts, always
 from services.cases.filing.automatic.requirements import Proofs, check_application, list_proofs
 from services.cases.item_editing.validation_errors import problems_across
-from tests.support.repository import ROOT
 
 SOURCE = {"code": "stall", "name": "摊贩备案", "department": "civil-affairs", "region": "511602", "automatic": {}}
 SOURCE |= {"summary": "备案", "promised_days": 3, "statutory_days": 9, "fee": 0, "result": {"effect": "decides"}}
@@ -205,5 +205,4 @@ def test_what_release_0_6_has_allowed_is_a_warning_in_a_file_and_refused_by_the_
 
 
 def test_every_reason_has_a_text():
-    texts = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "gateway/locales/en").glob("*.po"))
-    assert [reason for reason in REASONS if f'"automatic.reason.{reason}"' not in texts] == []
+    assert [reason for reason in REASONS if f"automatic.reason.{reason}" not in CATALOGUES["en"]] == []

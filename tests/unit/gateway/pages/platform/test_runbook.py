@@ -10,7 +10,7 @@ from gateway.pages.platform.monitoring.runbook import PATH, url_for_alert, url_f
 from tests.support.gateway.staff_admin import PAGE, at
 from tests.support.repository import ROOT, find_files
 
-(FINDINGS,) = find_files("chassis/diagnostics/locales/en", "findings.po")
+(FINDINGS,) = find_files("chassis/diagnostics/locales", "en.po")
 CODES = set(re.findall(r'^msgid "([\w-]+)\.what"', FINDINGS.read_text(), re.MULTILINE))
 DEPENDENCIES = {
     "broker": "brokerunreachable",
