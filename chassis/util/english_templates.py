@@ -5,10 +5,10 @@ from __future__ import annotations
 from functools import cache, cached_property
 from pathlib import Path
 
-from chassis.util.chinese_scripts import to_traditional
 from chassis.util.po_files import read_messages
+from chassis.util.traditional_texts import derive_traditional
 
-_to_traditional = cache(to_traditional)
+_derive_traditional = cache(derive_traditional)
 
 
 class TemplateCatalogue:
@@ -24,4 +24,4 @@ class TemplateCatalogue:
             return template
         if language == "zh-Hans":
             return self.chinese[template]
-        return _to_traditional(self.chinese[template])
+        return _derive_traditional(self.chinese[template])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from babel.messages.pofile import escape, read_po
 
 from chassis.util import traditional_texts
 from chassis.util.chinese_scripts import to_traditional
@@ -62,3 +63,16 @@ def test_no_exception_is_needless(exception_files):
             if key not in simplified or text == derive_traditional(simplified[key]):
                 needless.append(f"{path}: {key}")
     assert needless == [], "delete these exceptions"
+
+
+def test_no_exception_outlives_the_text_that_it_translates(exception_files):
+    outdated = []
+    for path in exception_files:
+        simplified = read_catalogue(path.parent, "zh-Hans")
+        with path.open("rb") as file:
+            messages = [message for message in read_po(file) if message.id]
+        for message in messages:
+            source = escape(simplified[message.id])[1:-1].strip()
+            if message.auto_comments != [source]:
+                outdated.append(f"{path}: {message.id}: #. {source}")
+    assert outdated == [], "delete each exception, or update it and give it this comment"
