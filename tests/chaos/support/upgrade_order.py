@@ -13,17 +13,20 @@ from deploy.check.kustomize import render
 MIGRATION = "migrate"
 
 
+def run_dry() -> str:
+    """Return the steps that the script prints, each followed by its command."""
+    command = ["sh", str(ROOT / "deploy" / "k8s" / "upgrade.sh"), "overlay", "--say"]
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+
 def steps() -> Iterator[list[str]]:
     """What each `kubectl apply` of the script changes: the names of Deployments, or `MIGRATION` alone."""
-    dry_run = subprocess.run(
-        ["sh", ROOT / "deploy" / "k8s" / "upgrade.sh", "overlay", "--say"], capture_output=True, text=True, check=True
-    )
     left = {
         document["metadata"]["name"]: document["metadata"]["labels"]
         for document in render(kubernetes.base_of(ROOT))
         if document["kind"] == "Deployment" or document["metadata"]["name"] == MIGRATION
     }
-    for line in dry_run.stdout.splitlines():
+    for line in run_dry().splitlines():
         command = shlex.split(line)
         if command[:2] == ["kubectl", "apply"]:
             selector = command[command.index("-l") + 1] if "-l" in command else ""
