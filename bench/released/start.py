@@ -1,4 +1,4 @@
-"""`make bench ARGS=start` compares how quickly the last commit and release 0.6 start, and what they need when idle.
+"""`make bench ARGS=start` compares the start and the idle platform of the last commit and the previous release.
 
 In each round, both are cloned and set up again with empty caches. The system's packages are not installed again.
 The first page is that of `make run`. All else is measured on new data of `make up`, which has no cases in any version.
@@ -16,7 +16,7 @@ from pathlib import Path
 from bench.released.compare import ROUNDS, format_value
 from bench.released.measurements import MEMORY, START, Measured, measure_start, wait_until_idle
 from bench.released.ratios import Quantity, Rounds
-from bench.released.versions import SET_UP_TIMEOUT, START_TIMEOUT, Version
+from bench.released.versions import RELEASED, SET_UP_TIMEOUT, START_TIMEOUT, Version
 from bench.startup_and_idle import SETTLING, measure_settled
 from bench.support.resource_usage import processes
 from bench.support.results_table import Result, Table
@@ -25,14 +25,15 @@ from cli.local.console import Failure, wait_until
 from cli.local.state import State
 
 LATEST = "HEAD"
-BASELINE = "c4746a0"
+BASELINE = RELEASED[-1]
 
 FIRST_PAGE = Quantity("from a fresh clone to the first page", "s")
 GATEWAY = Quantity("return of a killed gateway", "s")
 HELP = Quantity("onehall --help", "ms")
 IDLE_CPU = Quantity("CPU of the idle platform", "% of a core")
 NOTIFY_CPU = Quantity("of that: notify and its sender", "% of a core")
-AIMS = {FIRST_PAGE: 0.65, START: 0.80, GATEWAY: 0.60, MEMORY: 1.00, HELP: 0.15}
+AIMS = dict.fromkeys((FIRST_PAGE, START, GATEWAY, MEMORY, HELP), 1.00)
+"""None of these may be worse than in the previous release."""
 
 TURNS = 3
 """How often the versions restart in turn. A single restart can take twice as long as the next."""

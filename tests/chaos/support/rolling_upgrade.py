@@ -38,15 +38,15 @@ WITH_A_SERVICE = (*topology.SERVICES, "gateway")
 _DESCRIBE_RELEASE = """
 import json, sys
 from pathlib import Path
+from cli.local.platform import Platform
 from onehall.contracts.events import EVENTS
-from onehall.local.platform import Platform
 platform = Platform(Path(sys.argv[1]), int(sys.argv[2]))
 programs = {each.name: [each.command, each.ready, dict(each.environment)] for each in platform.programs if each.ready}
 events = [event.type for event in EVENTS]
 print(json.dumps({"environment": platform.environment, "programs": programs, "events": events}))
 """
 """It runs in the release's own checkout: what each of its processes is started with, and which events it knows.
-Only processes of ours have a readiness path. Release 0.6 has `cli.local` under the name `onehall.local`."""
+Only processes of ours have a readiness path."""
 
 
 @dataclass(frozen=True)
