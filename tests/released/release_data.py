@@ -139,7 +139,7 @@ def require_same_places(people: People, platform: Platform, folder: Path) -> Non
 
 def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[str] = ()) -> None:
     """Finish the upgrade. Check that only these feature gates were open before, and that all are open afterwards."""
-    gates = {"0.5", "0.6", VERSION}
+    gates = {"0.5", "0.6", "0.7", VERSION}
 
     def require_open(expected: Collection[str]) -> None:
         for service in GATED_SERVICES:

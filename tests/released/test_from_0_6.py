@@ -3,8 +3,6 @@ that wait for somebody, a sealed result, a draft, a message, a mandate, a sessio
 with rows, an editor's draft, a booking, and events that were queued or not sent yet. It also has document links, a
 document that was stated absent, a changed licence, an automatic approval, an offer, a successor, a township, and a case
 that is finished in person.
-
-This is the only upgrade in CI, so it starts only the processes that it needs.
 """
 
 from __future__ import annotations
@@ -16,7 +14,6 @@ import httpx2
 import pytest
 
 from onehall.contracts import topology
-from onehall.contracts.release import VERSION, commit
 from tests.released.release_data import (
     require_case_files,
     require_gates_open_at_finish,
@@ -29,7 +26,7 @@ from tests.support.factories.demo_users import APP
 from tests.support.factories.sample_files import picture
 from tests.support.servers.command_line import call_command, run_command
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 ASKED = "202612300000000097"
 APPROVED = "202612300000000105"
@@ -310,17 +307,6 @@ def test_work_goes_on_and_each_event_has_one_effect(people, platform):
     inbox = people.sign_in("citizen").get("/api/v1/inbox?limit=100").raise_for_status().json()["items"]
     events = [message["event"] for message in inbox if message["number"] == APPROVED]
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
-
-
-def test_the_operator_sees_which_release_runs(platform):
-    lines = json.loads(call_command(platform.environment, "doctor", "--json")[1])["lines"]
-    running = {line["what"]: (line["version"], line["commit"]) for line in lines if line["code"] == "process-runs"}
-    assert running == dict.fromkeys(PROCESSES, (VERSION, commit()))
-    (reminder,) = (line for line in lines if line["code"] == "upgrade-unfinished")
-    assert reminder["next"].endswith("onehall upgrade finish")
-    assert f"version {VERSION}, commit {commit()}" in next(
-        line["says"] for line in lines if line["what"] == "this command"
-    )
 
 
 def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform):
