@@ -1,30 +1,39 @@
-"""Sharding: divides the test files between pytest's workers.
+"""Sharding: divides the test files between pytest's workers, and orders them.
 
-Files that share a worker's servers or platform can see each other's rows. So their division and their order depend only
-on which tests were collected, never on timing, and a failure that another file causes comes in every run. The other
-files share no server: they go to whichever worker is free, which evens out the end of the run.
+Files that share a worker's servers or platform can see each other's rows. So their division depends only on which tests
+were collected and on `durations.json`, never on timing. The other files share no server: they go to whichever worker is
+free, the longest first, which evens out the end of the run. Changed and last failed files come before both.
 """
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping
-from pathlib import Path
+from collections.abc import Collection, Mapping
+from functools import cached_property
+from pathlib import PurePosixPath
 from typing import Any
 
 from xdist.scheduler import LoadScopeScheduling
 
-SECONDS_PER_TEST = {"integration": 0.28, "chaos": 30.0, "e2e": 2.8}
-"""The folders whose tests share servers, in the order in which they are divided, and what an average test takes there.
-Only the ratios matter. `.ci/run` prints the times."""
+from tests import checkout, durations
 
-SECONDS_PER_TEST_OF_FILE = {"tests/e2e/test_journeys.py": 4.0}
-"""Files whose tests take longer than the average of their folder. The journeys start a platform of their own."""
+SHARED_SERVERS = ("tests/integration/", "tests/e2e/")
+"""The folders whose files share servers, in the order in which they are divided."""
 
-WHOLE_FOLDER_THRESHOLD = 0.85
+JOURNEYS = "tests/e2e/test_journeys.py"
+OWN_PLATFORM = (
+    JOURNEYS,
+    "tests/e2e/test_demo_activity.py",
+    "tests/e2e/test_newcomer.py",
+    "tests/e2e/operations/test_your_city.py",
+)
+"""The files of those folders that share nothing."""
 
-CHAOS = "tests/chaos"
-"""This folder stays in one piece, because its tests count over the whole folder what was lost."""
+CHAOS = "tests/chaos/"
+ALERTS = "tests/chaos/test_alerts.py"
+"""These tests mostly wait, on a platform of their own, so they can run beside the other chaos tests."""
+
+DEPLOYMENT = ("tests/installed/", "tests/compose/", "tests/kubernetes/")
+"""These need the machine for themselves, so they follow the chaos tests on the same worker."""
 
 
 def number_of(worker: str) -> int:
@@ -32,42 +41,61 @@ def number_of(worker: str) -> int:
     return int(worker.removeprefix("gw"))
 
 
-def divide(counts: Mapping[str, int], workers: int) -> list[list[str]]:
-    """Return the files with shared servers that each worker runs, in order. `counts` has the number of tests by file.
+def get_group(test: str) -> str:
+    """Return the name of the tests that must run together with this one, which is usually its file.
 
-    Each worker gets consecutive files of about the same cost. A worker that gets most of a folder gets all of it,
-    because starting the folder's servers a second time costs more than a few files take.
+    The chaos tests are one group, because they count over the whole folder what was lost. Each half of the long
+    journeys is a group, so that two workers can share them.
     """
-    folders = [
-        {
-            file: counts[file] * SECONDS_PER_TEST_OF_FILE.get(file, seconds)
-            for file in sorted(counts)
-            if Path(file).parts[1:2] == (folder,)
-        }
-        for folder, seconds in SECONDS_PER_TEST.items()
-    ]
-    share, before = sum(sum(costs.values()) for costs in folders) / workers, 0.0
+    file = test.partition("::")[0]
+    if file.startswith(CHAOS) and file != ALERTS:
+        return CHAOS
+    if test.startswith(f"{JOURNEYS}::test_long_journey"):
+        return test.partition("[")[0]
+    return file
+
+
+def divide(seconds: Mapping[str, float], workers: int) -> list[list[str]]:
+    """Return the files with shared servers that each worker runs.
+
+    Each worker gets consecutive files of about the same duration, so that few workers start the servers of a folder.
+    """
+    files: list[str] = []
+    for folder in SHARED_SERVERS:
+        files += sorted(file for file in seconds if file.startswith(folder) and not file.startswith(OWN_PLATFORM))
+    share = sum(seconds[file] for file in files) / workers
     shards: list[list[str]] = [[] for _ in range(workers)]
-    for costs in filter(None, folders):
-        parts: defaultdict[int, dict[str, float]] = defaultdict(dict)
-        for file, cost in costs.items():
-            parts[int((before + cost / 2) / share)][file] = cost
-            before += cost
-        largest, main_worker = max((sum(part.values()), worker) for worker, part in parts.items())
-        is_whole = largest >= WHOLE_FOLDER_THRESHOLD * sum(costs.values())
-        for worker, part in parts.items():
-            shards[main_worker if is_whole else worker].extend(part)
+    before = 0.0
+    for file in files:
+        shards[int((before + seconds[file] / 2) / share)].append(file)
+        before += seconds[file]
     return shards
 
 
-class ShardScheduling(LoadScopeScheduling):  # type: ignore[misc]
-    """Gives each worker the files of its shard, and then files that belong to no shard."""
+def find_suspects(groups: Collection[str], changed: Collection[str], failed: Collection[str]) -> set[str]:
+    """Return the groups that have failed last time, have changed, or are named after a changed module."""
+    touched = {get_group(name) for name in (*changed, *failed)}
+    names = {f"test_{PurePosixPath(file).name}" for file in changed}
+    suspects = set()
+    for group in groups:
+        file = group.partition("::")[0]
+        if group in touched or file in touched or PurePosixPath(file).name in names:
+            suspects.add(group)
+    return suspects
 
-    _shards: dict[Any, list[str]] | None = None
+
+def plan(seconds: Mapping[str, float], suspects: Collection[str], workers: int) -> list[list[str]]:
+    """Return the groups that each worker may take, in order. A group that shares no server is in every list."""
+    shards = divide(seconds, workers)
+    free = sorted(set(seconds).difference(*shards), key=lambda group: (-seconds[group], group))
+    return [sorted([*shard, *free], key=lambda group: group not in suspects) for shard in shards]
+
+
+class ShardScheduling(LoadScopeScheduling):  # type: ignore[misc]
+    """Gives each worker the next group of its plan that no other has taken."""
 
     def _split_scope(self, nodeid: str) -> str:
-        file = nodeid.split("::")[0]
-        return CHAOS if file.startswith(f"{CHAOS}/") else file
+        return CHAOS if nodeid.startswith(DEPLOYMENT) else get_group(nodeid)
 
     def _assign_work_unit(self, node: Any) -> None:
         scope = self._next_scope(node)
@@ -82,12 +110,21 @@ class ShardScheduling(LoadScopeScheduling):  # type: ignore[misc]
         super()._assign_work_unit(node)
 
     def _next_scope(self, node: Any) -> str | None:
-        if self._shards is None:
-            nodes = sorted(self.nodes, key=lambda each: number_of(each.gateway.id))
-            counts = {scope: len(tests) for scope, tests in self.workqueue.items()}
-            self._shards = dict(zip(nodes, divide(counts, len(nodes)), strict=True))
-        # the shard of a worker that has crashed is free for the others
-        reserved = {scope for other in self.nodes for scope in self._shards.get(other, ())}
-        own = (scope for scope in self._shards.get(node, ()) if scope in self.workqueue)
-        free = (scope for scope in self.workqueue if scope not in reserved)
-        return next(own, None) or next(free, None)
+        for scope in self._plans.get(node, ()):
+            if scope in self.workqueue:
+                return scope
+        # what a crashed worker has left is free for the others
+        working = [other for other in self.nodes if not other.shutting_down]
+        reserved = {scope for other in working for scope in self._plans.get(other, ())}
+        return next((scope for scope in self.workqueue if scope not in reserved), None)
+
+    @cached_property
+    def _plans(self) -> dict[Any, list[str]]:
+        measured = durations.load()
+        seconds = {}
+        for scope, tests in self.workqueue.items():
+            seconds[scope] = sum(durations.estimate(test, measured) for test in tests)
+        failed = self.config.cache.get("cache/lastfailed", {}) if hasattr(self.config, "cache") else {}
+        suspects = find_suspects(seconds, checkout.list_changed_files(self.config.rootpath), failed)
+        nodes = sorted(self.nodes, key=lambda node: number_of(node.gateway.id))
+        return dict(zip(nodes, plan(seconds, suspects, len(nodes)), strict=True))

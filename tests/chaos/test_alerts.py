@@ -24,7 +24,7 @@ from onehall.contracts import topology
 from services.identity.demo import DEPARTMENTS
 from tests.chaos.support.alerting import AGE, GROUP_WAIT, LONGER, OF_THE_MACHINE, alerting_for
 from tests.chaos.support.faults import hold_for, leader_lock_held, locked_out_of_broker, stopped
-from tests.chaos.support.ports import OWN_PORT
+from tests.chaos.support.ports import ALERTS_PORT
 from tests.chaos.support.subscribers import listening, webhook_subscribed
 from tests.conftest import STATE
 from tests.support.factories.demo_users import People, department
@@ -70,7 +70,7 @@ def platform(endpoint, webhook_ca_file):
             settings.setenv("ONEHALL_WEBHOOK_CA_FILE", str(webhook_ca_file))
             # nothing else has a certificate whose end the gateway could report
             settings.setenv("ONEHALL_DEPARTMENTS_BROKER_URL", f"amqps://{urlsplit(endpoint.url).netloc}")
-            platform = stack.enter_context(fresh(STATE / "test-alerts", OWN_PORT, poll_scale=0.2))
+            platform = stack.enter_context(fresh(STATE / "test-alerts", ALERTS_PORT, poll_scale=0.2))
         platform.up()
         yield platform
 

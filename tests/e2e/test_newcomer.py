@@ -38,7 +38,7 @@ def platform() -> Iterator[Platform]:
     """A demo as `make run` starts it. On the shared platform, other tests publish services that have no translation."""
     with pytest.MonkeyPatch.context() as settings:
         settings.setenv("ONEHALL_NIGHT_HOURS", "never")
-        with fresh(STATE / "test-newcomer", PORT + 136, poll_scale=0.2) as platform:
+        with fresh(STATE / "test-newcomer", PORT + 84, poll_scale=0.2) as platform:
             platform.up()
             yield platform
 

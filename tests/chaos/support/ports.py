@@ -1,4 +1,4 @@
-"""The gateway ports of this package's platforms. All its tests run in one process, one after the other."""
+"""The gateway ports of this package's platforms. Except for the alerts, its tests run one after the other."""
 
 from tests.conftest import PORT
 
@@ -7,3 +7,5 @@ SHARED_PORT = PORT + 128
 
 OWN_PORT = PORT + 132
 """For a platform that a single test starts and stops."""
+
+ALERTS_PORT = PORT + 92

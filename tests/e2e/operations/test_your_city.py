@@ -40,7 +40,7 @@ CODES = re.compile(".{0,30}(?:public-security|civil-affairs|wen-wu-ju).{0,30}")
 
 @pytest.fixture(scope="module")
 def platform():
-    with fresh(STATE / "test-your-city", PORT + 132, poll_scale=0.2, demo=False) as platform:
+    with fresh(STATE / "test-your-city", PORT + 88, poll_scale=0.2, demo=False) as platform:
         platform.up()
         yield platform
 
