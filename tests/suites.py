@@ -20,6 +20,12 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="run only the quick tests, as `make test` does")
     parser.addoption("--not-quick", action="store_true", help="leave out the quick tests")
     parser.addoption("--journey", action="append", metavar="ID", help="run this journey instead of the usual ones")
+    parser.addoption(
+        "--further-journeys",
+        choices=("all", "1", "2", "3", "4", "5", "6"),
+        help="which sixth of the long journeys beyond the pairs to run; by default the commit selects one",
+    )
+    parser.addoption("--replicas", type=int, choices=(1, 2), default=1, help="of each service on the shared platform")
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

@@ -8,13 +8,14 @@ from contextlib import closing, suppress
 
 import pytest
 
+from tests.checkout import get_commit
 from tests.conftest import PORT, STATE
 from tests.journeys.browser import Browser, translate
 from tests.journeys.city import PASSWORD, SETTINGS, City, found_city
-from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run
+from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run, select_sixth
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
 from tests.journeys.leader_report import check_report
-from tests.journeys.model import Person
+from tests.journeys.model import Journey, Person
 from tests.journeys.personal_data import Audit
 from tests.journeys.second_site import CLIENT_PAGE, add_library
 from tests.journeys.story import travel
@@ -34,25 +35,36 @@ pytestmark = [pytest.mark.no_retry, pytest.mark.timeout(1_800)]
 def pytest_generate_tests(metafunc):
     if "combination" not in metafunc.fixturenames:
         return
-    if chosen := metafunc.config.getoption("journey"):
+    if metafunc.function is test_long_journey_of_first_half:
+        rows = list_long_journeys(metafunc.config)[0::2]
+    elif metafunc.function is test_long_journey_of_second_half:
+        rows = list_long_journeys(metafunc.config)[1::2]
+    elif chosen := metafunc.config.getoption("journey"):
         try:
             rows = [Combination.parse(journey_id) for journey_id in chosen]
         except ValueError as error:
             raise pytest.UsageError(str(error)) from None
     else:
-        rows = list(list_for_ci())
-        # Generating the triples takes seconds, which a run without them saves.
-        if metafunc.config.getoption("markexpr") != "not long":
-            rows += [pytest.param(row, marks=pytest.mark.long) for row in list_for_long_run()]
-    metafunc.parametrize("combination", rows, ids=lambda combination: combination.id)
+        rows = list_for_ci()
+    metafunc.parametrize("combination", rows, ids=[row.id for row in rows])
+
+
+def list_long_journeys(config: pytest.Config) -> list[Combination]:
+    # Generating the triples takes seconds, which a run without them saves.
+    if config.getoption("journey") or config.getoption("markexpr") == "not long":
+        return []
+    chosen = config.getoption("further_journeys")
+    if chosen == "all":
+        return list_for_long_run()
+    return list_for_long_run(int(chosen or select_sixth(get_commit(config.rootpath))))
 
 
 @pytest.fixture(scope="module")
-def platform():
+def platform(worker):
     with pytest.MonkeyPatch.context() as settings:
         for name, value in SETTINGS.items():
             settings.setenv(name, value)
-        with fresh(STATE / "test-journeys", PORT + 140, poll_scale=0.2, demo=False) as platform:
+        with fresh(STATE / f"test-journeys-{worker}", PORT + 30 + 4 * worker, poll_scale=0.2, demo=False) as platform:
             settings.undo()
             platform.up()
             yield platform
@@ -93,6 +105,21 @@ def journey(combination, city, subscribers, finished, request):
 
 
 def test_journey(journey):
+    judge(journey)
+
+
+# `tests/sharding.py` knows these two by their names, and gives each to the next free worker.
+@pytest.mark.long
+def test_long_journey_of_first_half(journey):
+    judge(journey)
+
+
+@pytest.mark.long
+def test_long_journey_of_second_half(journey):
+    judge(journey)
+
+
+def judge(journey: Journey) -> None:
     problems = [f"{check} fails {journey.violations[check]}" for check in list_unknown(journey)]
     problems += [f"{row.check} holds, but known_failures.py expects: {row.bug}" for row in list_fixed(journey)]
     if problems:

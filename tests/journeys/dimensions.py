@@ -131,7 +131,15 @@ def list_for_ci() -> list[Combination]:
     return cover(2)[:MAX_IN_CI]
 
 
-def list_for_long_run() -> list[Combination]:
-    """Return the pairs that CI has no time for, and the triples."""
-    in_ci = set(list_for_ci())
-    return [combination for combination in dict.fromkeys((*cover(2), *cover(3))) if combination not in in_ci]
+def select_sixth(commit: str | None) -> int:
+    """Return a number from 1 to 6. A tree without git gets the first sixth."""
+    return int(commit or "0", 16) % 6 + 1
+
+
+def list_for_long_run(sixth: int | None = None) -> list[Combination]:
+    """Return the pairs that CI has no time for, and the further journeys that complete the triples: all, or a sixth."""
+    for_pairs = set(cover(2))
+    further = [combination for combination in cover(3) if combination not in for_pairs]
+    if sixth is not None:
+        further = further[sixth - 1 :: 6]
+    return [*cover(2)[MAX_IN_CI:], *further]

@@ -19,6 +19,7 @@ from tests.journeys.dimensions import (
     list_for_ci,
     list_for_long_run,
     list_possible,
+    select_sixth,
 )
 from tests.journeys.known_failures import KNOWN_FAILURES, MECHANISMS, KnownFailure, list_fixed, list_unknown
 
@@ -49,10 +50,24 @@ def test_every_possible_pair_occurs():
     assert covered_by(cover(2), 2) == covered_by(list_possible(), 2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ci_and_the_long_run_together_have_every_possible_triple():
     assert covered_by([*list_for_ci(), *list_for_long_run()], 3) == covered_by(list_possible(), 3)
     assert set(list_for_ci()).isdisjoint(list_for_long_run())
+
+
+@pytest.mark.long
+def test_each_sixth_completes_the_pairs_and_the_six_together_have_all_journeys():
+    sixths = [list_for_long_run(sixth) for sixth in range(1, 7)]
+    for journeys in sixths:
+        assert covered_by([*list_for_ci(), *journeys], 2) == covered_by(list_possible(), 2)
+    further = [journey.id for journeys in sixths for journey in set(journeys) - set(cover(2))]
+    assert sorted(further) == sorted(journey.id for journey in set(list_for_long_run()) - set(cover(2)))
+
+
+def test_a_commit_can_select_each_sixth():
+    assert {select_sixth(f"c0ffee{digit}") for digit in "abcdef"} == {1, 2, 3, 4, 5, 6}
+    assert select_sixth(None) == 1
 
 
 def test_ci_begins_with_the_pinned_journeys_and_has_every_value():
