@@ -106,7 +106,7 @@ class Recorder:
             # the report of a worker's crash has no such attribute
             is_retryable = getattr(report, "is_retryable", False)
             after = [file for file in files if file != report.fspath]
-            self._failures[report.nodeid] = Failure(report.nodeid, _first_error(report), is_retryable, after)
+            self._failures[report.nodeid] = Failure(report.nodeid, first_error(report), is_retryable, after)
         files[report.fspath] = None
         self._passed += report.when == "call" and report.passed
         self._finished += report.when == "teardown"
@@ -117,7 +117,7 @@ class Recorder:
         self._file.write_text(json.dumps(asdict(Run(is_complete, self._passed, list(self._failures.values())))))
 
 
-def _first_error(report: pytest.TestReport) -> str:
+def first_error(report: pytest.TestReport) -> str:
     crash = getattr(report.longrepr, "reprcrash", None)
     return "\n".join(str(crash or report.longrepr).splitlines()[:10])
 

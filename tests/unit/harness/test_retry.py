@@ -45,7 +45,7 @@ class Project:
         return subprocess.run(command, cwd=self._folder, env=os.environ | own, capture_output=True, text=True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_test_that_passes_at_the_second_attempt_is_reported_with_its_first_error(tmp_path):
     retried = Project(tmp_path, FLAKY, "--numprocesses=1").retry()
     assert retried.returncode == 0
@@ -55,7 +55,7 @@ def test_a_test_that_passes_at_the_second_attempt_is_reported_with_its_first_err
     assert "the first error" in error
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("second", ["assert False", "pytest.skip()"])
 def test_a_test_that_does_not_pass_at_the_second_attempt_keeps_the_run_red(tmp_path, second):
     retried = Project(tmp_path, f"{FLAKY}    {second}\n").retry()
@@ -63,7 +63,7 @@ def test_a_test_that_does_not_pass_at_the_second_attempt_keeps_the_run_red(tmp_p
     assert not (tmp_path / "flaky.txt").exists()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_tests_of_delivery_races_and_access_rights_get_no_retry(tmp_path):
     source = """
 import pytest
@@ -84,13 +84,13 @@ def test_marked(): assert False
     assert [failure.test for failure in failures if failure.is_retryable] == ["test_it.py::test_ordinary"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_run_that_stopped_early_gets_no_retry(tmp_path):
     project = Project(tmp_path, f"{FLAKY}\ndef test_later():\n    assert False\n", "--exitfirst")
     assert project.retry().stderr == "no retry: the run did not reach the end of its tests\n"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_file_that_cannot_be_imported_gets_no_retry_beside_a_flaky_test(tmp_path):
     (tmp_path / "test_broken.py").write_text("import nothing_of_this_name")
     assert not Project(tmp_path, FLAKY, "--numprocesses=1").first.is_complete

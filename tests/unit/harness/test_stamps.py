@@ -73,14 +73,14 @@ def test_a_changed_input_makes_a_stamp_stale(stamp, file):
     assert not stamp.is_current()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("arguments", [(), ("-p", "xdist.plugin", "--numprocesses=2")], ids=["one process", "xdist"])
 def test_a_run_in_which_all_tests_pass_writes_the_stamp(stamp, arguments):
     assert "passed.stamp is updated" in run(stamp, *arguments)
     assert stamp.is_current()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("body", "arguments"),
     [
