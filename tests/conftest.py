@@ -26,7 +26,7 @@ from tests.support.servers.platforms import fresh
 # The examples are always the same. So the result of a property depends neither on how busy the machine is nor on the
 # day
 hypothesis.settings.register_profile("onehall", deadline=None, derandomize=True)
-# `make chaos` searches for new ones, and prints how to reproduce a failure
+# `make fuzz` searches for new ones, and prints how to reproduce a failure
 hypothesis.settings.register_profile("search", deadline=None, max_examples=1_000, print_blob=True)
 hypothesis.settings.load_profile("onehall")
 
@@ -121,9 +121,9 @@ def webhook_ca_file(webhook_ca: trustme.CA, tmp_path_factory: pytest.TempPathFac
 
 @pytest.fixture(scope="session")
 def platform(webhook_ca_file: Path, worker: int, pytestconfig: pytest.Config) -> Iterator[Platform]:
-    """The whole platform, with two replicas of each service. The quick tests get one, which starts sooner. When it
-    sends events to webhooks, it trusts the CA of the tests."""
-    folder, replicas = STATE / f"test-platform-{worker}", 1 if pytestconfig.getoption("quick") else 2
+    """The whole platform. When it sends events to webhooks, it trusts the CA of the tests."""
+    folder = STATE / f"test-platform-{worker}"
+    replicas = pytestconfig.getoption("replicas")
     with pytest.MonkeyPatch.context() as settings:
         for name, value in {"ONEHALL_WEBHOOK_CA_FILE": str(webhook_ca_file), **push_service.SETTINGS}.items():
             settings.setenv(name, value)

@@ -6,7 +6,7 @@ from __future__ import annotations
 import inspect
 import json
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import ExitStack, closing
 from functools import partial
 
 import httpx2
@@ -20,6 +20,7 @@ from tests.support.factories.demo_users import People
 from tests.support.factories.fresh_accounts import CITIZENS, replace_citizens
 from tests.support.servers.command_line import run_command
 from tests.support.servers.processes import SLOW
+from tests.support.servers.replicas import second_replica
 from tests.support.servers.third_party_clients import Person
 
 expect.set_options(timeout=SLOW * 1000)
@@ -55,6 +56,16 @@ def reset_rate_limits(platform: Platform) -> None:
         url = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
         with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
             cursor.execute("DELETE FROM rate_limits")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def second_replicas(platform: Platform, request: pytest.FixtureRequest) -> Iterator[None]:
+    """Run a second replica of each service that the module marks as `replicated`."""
+    with ExitStack() as stack:
+        if platform.replicas == 1:
+            for marker in request.node.iter_markers("replicated"):
+                stack.enter_context(second_replica(platform, *marker.args))
+        yield
 
 
 @pytest.fixture(autouse=True)

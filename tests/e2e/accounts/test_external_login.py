@@ -22,6 +22,8 @@ from tests.support.servers.processes import wait_until
 from tests.support.servers.third_party_clients import REDIRECT_URI, play
 from tests.variants import long
 
+pytestmark = pytest.mark.replicated("identity")
+
 LABELS = ("--label", "zh-Hans=省网", "--label", "zh-Hant=省網", "--label", "en=the province")
 
 

@@ -17,7 +17,7 @@ from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to
 from tests.support.servers.processes import wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.replicated("identity")]
 
 NAME, PHONE = "王小明", "+8613900001001"
 BUTTON = "Sign in with Zheliban"

@@ -17,6 +17,8 @@ import pytest
 from tests.support.e2e.problem_details import problem_of
 from tests.support.factories import sample_files
 
+pytestmark = pytest.mark.replicated("cases")
+
 ITEM = "residence-permit"
 CASES = "/api/v1/cases"
 

@@ -12,7 +12,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed
 from tests.support.servers.processes import SLOW
 
-pytestmark = [pytest.mark.long, pytest.mark.no_retry]
+pytestmark = [pytest.mark.long, pytest.mark.no_retry, pytest.mark.replicated("cases")]
 
 LINE = ("residence-permit", "civic-centre")
 

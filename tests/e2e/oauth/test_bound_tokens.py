@@ -23,6 +23,8 @@ from tests.support.factories.demo_users import APP, People
 from tests.support.factories.dpop_proofs import make_key, make_proof
 from tests.support.servers.processes import wait_until
 
+pytestmark = pytest.mark.replicated("identity")
+
 CASES = "/api/v1/cases"
 
 

@@ -12,7 +12,7 @@ from tests.support.gateway.item_editor import FOOD_QUESTIONS
 
 __all__ = ("base", "browser")
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.replicated("cases")]
 
 NEW = "办理类型 = 新办"
 SECTIONS = ("是否委托代理人 = 是", NEW, "办理类型 = 变更", "办理类型 = 补办")

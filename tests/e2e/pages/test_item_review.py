@@ -11,7 +11,7 @@ from tests.support.servers.processes import wait_until
 
 __all__ = ("base", "browser")
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.replicated("cases")]
 
 ITEM, NAME = "hall-rental", "活动室租用"
 LIST = f"/department/items?q={ITEM}"
