@@ -6,6 +6,7 @@
 #   ONEHALL_REPLICAS=2 make up     two processes of each service
 #   make run OBSERVE=1             Prometheus and Alertmanager beside it, if they are installed
 #   make test ARGS="-k inbox -x"   every test that these arguments choose, slow ones included
+#   make test-long RESUME=1        leave out the files that this command has passed on this commit
 
 PYTHON ?= python3
 ARGS ?=
@@ -13,11 +14,12 @@ ARGS ?=
 BIN := .venv/bin
 LOCAL := $(BIN)/python -m cli.local
 REQUIRE_SETUP := { test -e .venv/set-up-from || $(PYTHON) -m deploy.setup.require; }
-PYTEST := $(BIN)/python -m pytest --numprocesses=2 --dist=loadscope
+# an option and not PYTEST_ADDOPTS, which the tests that start pytest themselves would inherit
+PYTEST := $(BIN)/python -m pytest $(if $(RESUME),--resume)
+WORKERS := --numprocesses=2 --dist=loadscope
 # all tests that run in parallel; the chaos and deployment tests need the machine for themselves
 PARALLEL := tests/unit tests/contract tests/integration tests/e2e tests/released
-# runs after a failure, too, because it takes long and finds other bugs
-SEARCH := $(PYTEST) tests -m "hypothesis and not long" --hypothesis-profile=search
+SERIAL := tests/chaos tests/installed tests/compose tests/kubernetes
 LOCK := $(BIN)/pip-compile --quiet --generate-hashes --allow-unsafe --strip-extras --no-header --no-annotate \
 	--no-emit-index-url --no-emit-find-links --no-emit-trusted-host
 
@@ -29,11 +31,11 @@ endif
 unexport PYTHONDONTWRITEBYTECODE
 MAKEFLAGS += --no-print-directory
 .DEFAULT_GOAL := help
-.PHONY: help run up down status demo test test-long chaos check docs bench lock pin
+.PHONY: help run up down status demo test test-long chaos fuzz test-release durations check docs bench lock pin
 .PHONY: setup setup-run setup-check setup-tests setup-long setup-chaos setup-docs
 
 help: ## this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: setup-run ## start the platform in the foreground; Ctrl-C stops it (OBSERVE=1: with Prometheus and Alertmanager beside it)
 	@$(LOCAL) run
@@ -51,14 +53,27 @@ demo: setup ## play a story over the four channels, a joint case, a cross-region
 	@$(LOCAL) demo
 
 test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS passes to pytest (ARGS=tests: all that CI runs)
-	@$(PYTEST) $(or $(ARGS),--quick)
+	@$(PYTEST) $(WORKERS) $(or $(ARGS),--quick)
 
 test-long: setup-long ## run the variants that CI leaves out: other languages and widths, large sizes, alert rules, upgrades from older releases (ARGS: folders or files instead of all)
-	@$(PYTEST) -m long $(or $(ARGS),$(PARALLEL))
+	@$(PYTEST) $(WORKERS) --durations=30 --replicas=2 -m long $(or $(ARGS),$(PARALLEL))
 
-chaos: setup-chaos ## run the chaos and deployment tests: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes, and properties with new examples (ARGS goes to pytest, and leaves out the properties)
-	@$(BIN)/python -m pytest tests/chaos tests/installed tests/compose tests/kubernetes -m "long or not long" -v $(ARGS); \
-	code=$$?; $(if $(ARGS),,$(SEARCH) || code=$$?;) exit $$code
+chaos: setup-chaos ## run the chaos and deployment tests: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes (ARGS goes to pytest, which then runs in one process)
+	@$(PYTEST) $(SERIAL) --durations=30 -m "long or not long" -v $(or $(ARGS),$(WORKERS))
+
+fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files instead of all)
+	@$(PYTEST) $(WORKERS) -m "hypothesis and not long" --hypothesis-profile=search $(or $(ARGS),tests)
+
+test-release: ## run CI, the long tests and the chaos tests on one commit; a second call resumes where the first stopped
+	@test -z "$(ARGS)" || { echo "error: a release runs all tests, so it takes no ARGS" >&2; exit 1; }
+	@set -e; commit=$$(git rev-parse HEAD); export RESUME=1; \
+	test -z "$$(git status --porcelain)" || { echo "error: commit your changes first" >&2; exit 1; }; \
+	.ci/run; make test-long; make chaos; \
+	test "$$(git rev-parse HEAD)" = "$$commit" || { echo "error: the commit has changed during the run" >&2; exit 1; }; \
+	echo "== all suites have passed on $$commit"
+
+durations: setup ## update tests/durations.json, by which test files are sharded, from the last .ci/run (ARGS: another JUnit file)
+	@$(BIN)/python -m tests.durations $(or $(ARGS),$(or $(ONEHALL_STATE),var)/ci/other.xml)
 
 check: setup-check ## format, lint, types, import contracts, undeclared imports, stale names, version skew, templates, deployment files
 	@$(BIN)/ruff format --check .

@@ -162,7 +162,7 @@ def require_lone_officer_takes_nothing(holder, person, today):
 
 
 @settings(
-    # the usual run is quick, and `make chaos` tries many more
+    # the usual run is quick, and `make fuzz` tries many more
     max_examples=settings.default.max_examples // 5,
     suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
 )
