@@ -22,7 +22,6 @@ from gateway.api import PREFIX
 from gateway.api.schemas import MAX_LIMIT
 from gateway.api.specs import openapi
 from gateway.server.app import ROUTE_INDEX
-from gateway.settings import GatewaySettings
 
 MODULE: Final = Path("onehall", "departments", "api.py")
 COMMAND: Final = "python -m deploy.check.department_operations"
@@ -249,11 +248,8 @@ def _argument(name: str) -> str:
 
 
 def module() -> str:
-    app = FastAPI()
-    app.state.route_index = ROUTE_INDEX
     # the API's description contains the platform's URL, so there has to be one
-    app.state.settings = GatewaySettings.model_construct(base_url="https://hall.example")
-    description = openapi.describe(app)
+    description = openapi.describe(FastAPI(), ROUTE_INDEX, "https://hall.example")
     types = Types(description["components"]["schemas"])
     methods = [
         str(Method(types, path, verb, operation))

@@ -8,14 +8,15 @@ from typing import Annotated
 from fastapi import Depends, Request, Security
 from fastapi.security import OAuth2AuthorizationCodeBearer, SecurityScopes
 
-from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused, Tokens
+from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused
 from gateway.files.service import Files
 from gateway.http.head_requests import is_head
+from gateway.http.webhook_url_check import WebhookUrlChecker
 from gateway.rpc.catalogue_cache import Items
-from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc.client import Rpc
 from gateway.rpc.methods import identity
-from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web import action_metrics
+from gateway.web.state import get_state
 from onehall.contracts.actors import ARCHIVE_SCOPE, FILE_SCOPE, TICKETS_SCOPE, WORK_SCOPE, Actor
 from onehall.contracts.errors import SessionEnded
 from onehall.contracts.evidence import ANSWER_SCOPE
@@ -87,14 +88,14 @@ async def _actor_of(request: Request) -> Actor:
 
 
 async def _authenticate(request: Request, scheme: str, token: str) -> Actor:
-    tokens: Tokens = request.app.state.tokens
+    tokens = get_state(request).tokens
     if scheme == "bearer" and token:
         return await tokens.actor_of(token)
     if scheme == "dpop":
         # RFC 9449, section 4.3: "There is not more than one DPoP HTTP request header field". If there are two, the
         # joined text is not a valid proof
         proof = ",".join(request.headers.getlist("dpop"))
-        url = request.app.state.settings.base_url + request.url.path
+        url = get_state(request).settings.base_url + request.url.path
         method = "HEAD" if is_head() else request.method
         return await tokens.actor_of_proved(token, proof, method, url)
     raise TokenRefused
@@ -110,7 +111,7 @@ async def _require_presence(request: Request, actor: Actor, token: str) -> Actor
     if actor.act is None or actor.channel != "hall":
         return actor
     try:
-        await rpc_of(request).call(identity.get_subject, token)
+        await get_state(request).rpc.call(identity.get_subject, token)
     except SessionEnded as error:
         raise TokenRefused("the token is no longer valid") from error
     return actor
@@ -127,22 +128,19 @@ async def require_known_client(actor: CasesActor) -> Actor:
 
 
 async def get_rpc(request: Request) -> Rpc:
-    return rpc_of(request)
+    return get_state(request).rpc
 
 
 async def get_items(request: Request) -> Items:
-    items: Items = request.app.state.items
-    return items
+    return get_state(request).items
 
 
 async def get_files(request: Request) -> Files:
-    files: Files = request.app.state.files
-    return files
+    return get_state(request).files
 
 
 async def get_endpoints(request: Request) -> WebhookUrlChecker:
-    endpoints: WebhookUrlChecker = request.app.state.endpoints
-    return endpoints
+    return get_state(request).endpoints
 
 
 ActorOfKnownClient = Annotated[Actor, Depends(require_known_client)]

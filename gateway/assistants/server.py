@@ -26,6 +26,7 @@ from gateway.assistants.tool_call import ToolCall, ToolError
 from gateway.assistants.tools import TOOLS
 from gateway.i18n import CATALOGUES, DEFAULT, first_supported
 from gateway.web.problems import INTERNAL, detail_of, extensions_of, problem_of, translate_pydantic_error
+from gateway.web.state import get_state
 from onehall.contracts.errors import ServiceError
 from onehall.contracts.release import VERSION
 
@@ -108,7 +109,7 @@ async def serve(scope: Scope, receive: Receive, send: Send) -> None:
     request = Request(scope)
     # only `Origin` is checked: proxies rewrite `Host`, and an assistant in the same network uses an internal name
     security = TransportSecuritySettings(
-        allowed_hosts=[request.headers.get("host", "")], allowed_origins=[request.app.state.settings.base_url]
+        allowed_hosts=[request.headers.get("host", "")], allowed_origins=[get_state(request).settings.base_url]
     )
     manager = StreamableHTTPSessionManager(
         _SERVER, stateless=True, json_response=True, security_settings=security, max_request_body_size=MAX_BODY

@@ -8,10 +8,10 @@ from urllib.parse import urlencode
 
 from fastapi import Request
 
-from gateway.branding.current import branding_of
 from gateway.i18n import Catalogue
 from gateway.rpc.catalogue_cache import Items
-from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc.client import Rpc
+from gateway.web.state import get_state
 
 MAX_TEXT: Final = 1_000
 
@@ -27,21 +27,20 @@ class ToolCall:
 
     @property
     def rpc(self) -> Rpc:
-        return rpc_of(self.request)
+        return get_state(self.request).rpc
 
     @property
     def items(self) -> Items:
-        items: Items = self.request.app.state.items
-        return items
+        return get_state(self.request).items
 
     @property
     def hotline(self) -> str:
-        return branding_of(self.request).phone
+        return get_state(self.request).branding.get().phone
 
     def link(self, path: str, **query: str) -> str:
         """Return the URL of a page in the call's language. Chats are kept and forwarded, so give it no answers."""
         return (
-            f"{self.request.app.state.settings.base_url}{path}?{urlencode(query | {'lang': self.translate.language})}"
+            f"{get_state(self.request).settings.base_url}{path}?{urlencode(query | {'lang': self.translate.language})}"
         )
 
     def quote(self, text: dict[str, str] | str | None) -> str:

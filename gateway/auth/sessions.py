@@ -138,17 +138,6 @@ class Cookies:
         response.delete_cookie(self._prefix + name, path="/", secure=self._is_https, httponly=True, samesite="lax")
 
 
-def delete_session_cookies(request: Request, response: Response, *, but: str | None = None) -> None:
-    """Delete all cookies that belong to a session from the browser, `but` for one that the response sets anew."""
-    state = request.app.state
-    for name in SESSION_COOKIES:
-        value = state.cookies.read(request, name)
-        if value is not None and name != but:
-            state.web_sessions.forget(value)
-            state.visits.forget(value)
-            state.cookies.delete(response, name)
-
-
 def for_target(name: str, target: str) -> str:
     """Return the name of the cookie for a sign-in that leads to the page `target`. Each target has a cookie of its own,
     so that several browser tabs can sign in at the same time."""

@@ -7,8 +7,6 @@ import json
 import re
 from typing import Final
 
-from fastapi import Request
-
 from chassis.domain.site_colour import DEFAULT
 from gateway import city
 from gateway.branding.colours import main_colour, with_colour
@@ -78,13 +76,18 @@ class Branding:
         return f"{PICTURES}/{name}?v={self.pictures_version}"
 
 
-def branding_of(request: Request) -> Branding:
-    """Return the branding that is in force. It is made again only when the city has changed."""
-    state, site = request.app.state, city.current().site
-    branding: Branding | None = state.branding
-    if branding is None or branding.site is not site:
-        branding = state.branding = Branding(site, state.settings, state.place_picture)
-    return branding
+class BrandingCache:
+    def __init__(self, settings: GatewaySettings, picture: HomePicture | None) -> None:
+        self._settings = settings
+        self._picture = picture
+        self._branding: Branding | None = None
+
+    def get(self) -> Branding:
+        """Return the branding that is in force. It is made again only when the city has changed."""
+        site = city.current().site
+        if self._branding is None or self._branding.site is not site:
+            self._branding = Branding(site, self._settings, self._picture)
+        return self._branding
 
 
 def _hash(value: object) -> str:

@@ -1,4 +1,4 @@
-"""The file service: everything that the API and the pages do with files. It is available as `app.state.files`."""
+"""The file service: everything that the API and the pages do with files."""
 
 from __future__ import annotations
 

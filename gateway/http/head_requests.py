@@ -14,6 +14,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from gateway.http.routing import RouteIndex
 from onehall.contracts.calls import is_read
 
 _is_head: ContextVar[bool] = ContextVar("is_head", default=False)
@@ -55,11 +56,12 @@ class HeadRequestMiddleware:
     """Middleware that handles a HEAD by running the GET and dropping its body. Routes that have their own handler for
     HEAD, such as those of resumable uploads, keep it."""
 
-    def __init__(self, app: ASGIApp) -> None:
+    def __init__(self, app: ASGIApp, routes: RouteIndex) -> None:
         self._app = app
+        self._routes = routes
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        methods = scope["app"].state.route_index.methods_at(scope["path"]) if _is_head_request(scope) else ()
+        methods = self._routes.methods_at(scope["path"]) if _is_head_request(scope) else ()
         if "GET" not in methods or "HEAD" in methods:
             await self._app(scope, receive, send)
             return

@@ -9,7 +9,6 @@ from collections.abc import Sequence
 from typing import Any, Protocol
 
 from aio_pika.abc import AbstractChannel
-from starlette.requests import Request
 
 from chassis.runtime.rpc_spans import start_client_span
 from gateway import metrics
@@ -105,9 +104,3 @@ class Rpc(Calls):
             metrics.rpc_calls.labels(call.service, call.method, name, outcome).inc()
             metrics.rpc_seconds.labels(call.service, call.method, name).observe(time.perf_counter() - began)
         return result
-
-
-def rpc_of(request: Request) -> Rpc:
-    """Return the RPC client by which this gateway calls services."""
-    rpc: Rpc = request.app.state.rpc
-    return rpc

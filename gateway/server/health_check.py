@@ -8,7 +8,7 @@ from starlette.responses import JSONResponse, Response
 
 from chassis.observability import statusz
 from gateway.http.lazy_routes import Router
-from gateway.rpc.client import rpc_of
+from gateway.web.state import get_state
 
 router = Router(include_in_schema=False)
 
@@ -20,19 +20,19 @@ async def answer_alive() -> Response:
 
 @router.get("/readyz")
 async def answer_ready(request: Request) -> Response:
-    ready = await rpc_of(request).can_reach_services()
+    ready = await get_state(request).rpc.can_reach_services()
     return JSONResponse({"healthy": ready}, status_code=200 if ready else 503)
 
 
 @router.get("/metrics")
 async def answer_metrics(request: Request) -> Response:
-    if not request.app.state.settings.has_public_metrics:
+    if not get_state(request).settings.has_public_metrics:
         raise HTTPException(404)
     return Response(generate_latest(), media_type=CONTENT_TYPE_LATEST)
 
 
 @router.get(statusz.PATH)
 async def answer_status(request: Request) -> Response:
-    if not request.app.state.settings.has_public_metrics:
+    if not get_state(request).settings.has_public_metrics:
         raise HTTPException(404)
     return JSONResponse(statusz.snapshot())

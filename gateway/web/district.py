@@ -17,7 +17,8 @@ from starlette.responses import Response
 
 from gateway import city
 from gateway.auth.channels import KIOSK_CHANNEL, Channel
-from gateway.auth.sessions import DISTRICT, KIOSK_HALL, LANGUAGE_SECONDS, SESSION_DISTRICT, Cookies, Visitor
+from gateway.auth.sessions import DISTRICT, KIOSK_HALL, LANGUAGE_SECONDS, SESSION_DISTRICT, Visitor
+from gateway.web.state import get_state
 from onehall.contracts.regions import nearest
 
 ALL: Final = "all"
@@ -29,7 +30,7 @@ class District:
 
     def __init__(self, request: Request, channel: Channel, visitor: Visitor | None, mandated: str | None) -> None:
         self._request, self._channel, self._visitor, self._mandated = request, channel, visitor, mandated
-        self._cookies: Cookies = request.app.state.cookies
+        self._cookies = get_state(request).cookies
 
     @cached_property
     def code(self) -> str:

@@ -23,6 +23,7 @@ from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
 from gateway.http.user_agent import can_save
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.state import get_state
 
 router = Router(prefix="/download")
 
@@ -54,11 +55,11 @@ MayBeSaved: Final = Depends(_require_saving_for)
 
 async def on_cannot_save(request: Request, _: Exception) -> Response:
     """Redirect from a download to the page that explains how to save the file in another browser."""
-    cookies, channel = request.app.state.cookies, channel_for_path(request.url.path)
+    cookies, channel = get_state(request).cookies, channel_for_path(request.url.path)
     held = {name: value for name in (channel.cookie, ACTING) if (value := cookies.read(request, name))}
     target = [request.url.path, request.url.query]
     ticket = {"of": target, "held": held, "until": int(clock.timestamp()) + MINUTES * 60}
-    encrypted = request.app.state.download_cipher.close(ticket)
+    encrypted = get_state(request).ciphers.download.close(ticket)
     # no log contains queries. After a `#`, the ticket could be lost on the way to the other browser
     return RedirectResponse(f"/download?{urlencode({'ticket': encrypted})}", 303, {"Cache-Control": "no-store"})
 
@@ -88,7 +89,7 @@ def _page(page: Page, ticket: str) -> Response:
 
 
 def _decrypt_ticket(request: Request, encrypted: str) -> dict[str, Any] | None:
-    ticket: dict[str, Any] | None = request.app.state.download_cipher.open(encrypted)
+    ticket = get_state(request).ciphers.download.open(encrypted)
     return ticket if ticket and ticket["until"] > clock.timestamp() else None
 
 

@@ -36,6 +36,7 @@ from gateway.web.problems import (
     catalogue_for,
 )
 from gateway.web.redirects import came_from, local_path, page_of
+from gateway.web.state import get_state
 from onehall.contracts.errors import (
     VERIFIED_IDENTITY,
     InvalidInput,
@@ -130,7 +131,7 @@ async def _page_of_visitor(request: Request) -> Page | None:
     """Return the `Page` of the request with the name of its visitor, for the error page. Return `None` if nobody is
     signed in, or where people share the device."""
     channel = channel_for_path(request.url.path)
-    if not (wants_page(request) and channel.is_own_device and request.app.state.cookies.read(request, channel.cookie)):
+    if not (wants_page(request) and channel.is_own_device and get_state(request).cookies.read(request, channel.cookie)):
         return None
     if not hasattr(request.state, "page"):
         try:
@@ -217,9 +218,9 @@ async def _redirect_to_verification(request: Request) -> Response:
 
 async def _withdrawn(request: Request, code: str) -> Response | None:
     """Return the page that says that an item is closed or withdrawn and what to do, or None if it is open."""
-    request.app.state.items.forget(code)
+    get_state(request).items.forget(code)
     try:
-        item = await request.app.state.items.get(code)
+        item = await get_state(request).items.get(code)
     except (ServiceError, InternalError):
         return None
     if item.get("online", True) and not item.get("withdrawn"):
@@ -267,7 +268,7 @@ async def on_http_error(request: Request, error: Exception) -> Response:
         return RedirectResponse("/developers", 302)
     if error.status_code == 404 and (url := _corrected_url(request)):
         return RedirectResponse(url, 301, headers)
-    if error.status_code == 405 and (methods := request.app.state.route_index.methods_at(request.url.path)):
+    if error.status_code == 405 and (methods := get_state(request).route_index.methods_at(request.url.path)):
         # Starlette names only the methods of the first route that matches the path
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
@@ -285,7 +286,7 @@ def _corrected_url(request: Request) -> str | None:
     scope = request.scope
     if request.method not in ("GET", "HEAD") or "endpoint" in scope:
         return None
-    url = request.app.state.route_index.spelled(scope["path"])
+    url = get_state(request).route_index.spelled(scope["path"])
     query = scope["query_string"].decode("latin-1")
     return f"{url}?{query}" if url and query else url
 
@@ -376,9 +377,9 @@ async def on_mandate_changed(request: Request, error: Exception) -> Response:
     if channel.name not in ACTING_COOKIES:
         return RedirectResponse(f"{channel.base}/", 303)
     recovery_id = await form_recovery.store(request, page_of(request))
-    is_family = channel is WEB_CHANNEL and not request.app.state.cookies.read(request, CHOSE_COMPANY)
+    is_family = channel is WEB_CHANNEL and not get_state(request).cookies.read(request, CHOSE_COMPANY)
     path = "/account/mandates" if is_family else f"{channel.base}/account/companies"
     response = RedirectResponse(url_with_recovery(f"{path}?told={error.args[0]}", recovery_id), 303)
     if error.args[0] == "over":
-        request.app.state.cookies.delete(response, ACTING_COOKIES[channel.name])
+        get_state(request).cookies.delete(response, ACTING_COOKIES[channel.name])
     return response

@@ -22,9 +22,9 @@ from gateway.auth.sessions import Visitor
 from gateway.files.multipart import FileForm
 from gateway.i18n import is_language
 from gateway.rpc.calls import InternalError
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import identity
 from gateway.web.form_refill import Typed, fill_in, leftover
+from gateway.web.state import get_state
 from gateway.web.text_size import requested_size
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceError
@@ -97,7 +97,7 @@ def opener_of(actor: Actor) -> list[str | None]:
 
 def with_opener(html: str, request: Request, visitor: Visitor) -> str:
     """Return the HTML of a page with a hidden field in each form that says, encrypted, who has opened the page."""
-    opener = request.app.state.opener_cipher.close({"of": opener_of(visitor.actor)})
+    opener = get_state(request).ciphers.opener.close({"of": opener_of(visitor.actor)})
     html = _BEFORE_FILE.sub(lambda found: found[0] + _hidden(OPENER, opener, found[1]), html)
     field = _hidden(OPENER, opener)
     return POST_FORM.sub(lambda found: found[0] + field, html)
@@ -128,7 +128,7 @@ def opener_in(request: Request, posted: FormData) -> list[Any] | None:
     encrypted = str(posted.get(OPENER, ""))
     if not encrypted:
         return None
-    opened = request.app.state.opener_cipher.open(encrypted)
+    opened = get_state(request).ciphers.opener.open(encrypted)
     return opened["of"] if opened else UNKNOWN
 
 
@@ -151,7 +151,7 @@ async def store(request: Request, page: str) -> str | None:
     }
     try:
         subject, clerk = opener
-        form_id = await rpc_of(request).call(identity.keep_unsent_form, subject, clerk, form)
+        form_id = await get_state(request).rpc.call(identity.keep_unsent_form, subject, clerk, form)
     except (NotFound, InvalidInput, InternalError) as error:
         log.warning(
             "somebody sent a form after their session had ended, and it could not be saved for them: %s",
@@ -232,7 +232,7 @@ async def find(request: Request, actor: Actor) -> UnsentForm | None:
 async def get(request: Request, named: str, actor: Actor) -> UnsentForm:
     """Return the stored form with the id `named`. Raise `NotFound` if it no longer exists, and `NotPermitted` if it
     belongs to somebody else."""
-    form: dict[str, Any] = await rpc_of(request).by(actor).call(identity.get_unsent_form, named)
+    form = await get_state(request).rpc.by(actor).call(identity.get_unsent_form, named)
     typed = [(str(name), str(value)) for name, value in form.get("typed", ())]
     page, sent_to, acting = (str(form.get(name, "")) for name in ("page", "sent_to", "acting"))
     return UnsentForm(named, page, sent_to, typed, acting, has_files=bool(form.get("has_files")))
@@ -244,7 +244,7 @@ async def discard(request: Request, posted: FormData, actor: Actor) -> None:
     named = str(posted.get(AGAIN, ""))[:64]
     if named:
         with suppress(ServiceError, InternalError):
-            await rpc_of(request).by(actor).call(identity.discard_unsent_form, named)
+            await get_state(request).rpc.by(actor).call(identity.discard_unsent_form, named)
 
 
 def back_button_context(request: Request, page: str, *, is_for_anybody: bool = False) -> dict[str, Any]:

@@ -18,9 +18,10 @@ from fastapi import Request
 from gateway.auth.channels import Channel
 from gateway.auth.sessions import CHOSEN, LANGUAGE, Visitor
 from gateway.i18n import is_language
-from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc.client import Rpc
 from gateway.rpc.methods import identity, notify
 from gateway.web.pending_preferences import SAVE_TIMEOUT_SECONDS, add_pending
+from gateway.web.state import get_state
 from onehall.contracts.actors import Actor
 
 log = logging.getLogger(__name__)
@@ -34,9 +35,9 @@ async def save_chosen_language(request: Request, channel: Channel, visitor: Visi
     is_known = requested is None and chosen == visitor.locale and visitor.has_chosen_language
     if chosen is None or is_known or visitor.actor.act is not None:
         return
-    state = request.app.state
+    state = get_state(request)
     # `identity` comes last: while it has another language, the next page saves the choice again
-    if await save_language(rpc_of(request), visitor.actor, chosen, notify.choose_language, identity.choose_language):
+    if await save_language(state.rpc, visitor.actor, chosen, notify.choose_language, identity.choose_language):
         state.web_sessions.forget(visitor.secret)
     else:
         add_pending(request, CHOSEN, chosen)
@@ -66,6 +67,6 @@ def _from_cookie(request: Request, channel: Channel, visitor: Visitor) -> str | 
     if not channel.is_own_device:
         # the cookie of a kiosk may be from the person before
         return None
-    read = request.app.state.cookies.read
+    read = get_state(request).cookies.read
     stored = read(request, CHOSEN) or (None if visitor.has_chosen_language else read(request, LANGUAGE))
     return stored if is_language(stored) else None

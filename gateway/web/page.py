@@ -8,7 +8,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Annotated, Any
 from urllib.parse import parse_qsl, urlencode
-from zoneinfo import ZoneInfo
 
 from fastapi import Depends, HTTPException, Request
 from jinja2 import Template
@@ -34,18 +33,13 @@ from gateway.auth.sessions import (
     TICKET_NUMBER,
     WORK_COUNTS,
     ActiveMandate,
-    Cookies,
     Visitor,
     WebSessions,
 )
-from gateway.branding.current import branding_of
 from gateway.http import user_agent
 from gateway.http.user_agent import can_save
 from gateway.i18n import CATALOGUES, LANGUAGES, UNTRANSLATED, first_supported, is_language, preferred
 from gateway.rpc.calls import Method, P, Result
-from gateway.rpc.catalogue_cache import Items
-from gateway.rpc.client import rpc_of
-from gateway.settings import GatewaySettings
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout
 from gateway.web.district import District
 from gateway.web.form_recovery import OpenedByAnother, UnsentForm
@@ -59,6 +53,7 @@ from gateway.web.masking import mask_name
 from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import PhoneCode, code_for
 from gateway.web.redirects import page_of
+from gateway.web.state import get_state
 from gateway.web.templates import TEMPLATES
 from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
@@ -100,13 +95,14 @@ class FreshSignInNeeded(SignInNeeded):
 class Page:
     def __init__(self, request: Request, visitor: Visitor | None, acting: ActiveMandate | None = None) -> None:
         self.request = request
+        self.state = get_state(request)
         self.visitor = visitor
         self.channel = channel_for_path(request.url.path)
         self.acting = acting
         self.district = District(request, self.channel, visitor, acting.item if acting else None)
-        self.rpc = rpc_of(request)
-        self.items: Items = request.app.state.items
-        self.cookies: Cookies = request.app.state.cookies
+        self.rpc = self.state.rpc
+        self.items = self.state.items
+        self.cookies = self.state.cookies
         self.translate = CATALOGUES[self._language()]
         UNTRANSLATED.set(set())
         self.unread: int | None = None
@@ -240,12 +236,12 @@ class Page:
         `posted` has fields of the request that must not be in a URL, such as a code. The links to other languages post
         them again. Use pairs if a name occurs more than once.
         """
-        zone: ZoneInfo = self.request.app.state.zone
-        settings: GatewaySettings = self.request.app.state.settings
+        zone = self.state.zone
+        settings = self.state.settings
         to_check = mail_to_check(self.cookies, self.request, self.channel, self.visitor) if status == 200 else None
         idle = 0 if headers and "Refresh" in headers else self._idle_seconds(status)
         large = is_large(self.request, self.channel, self.visitor)
-        branding = branding_of(self.request)
+        branding = self.state.branding.get()
         work = self.work_links
         link_start = self._start_link()
         html = self._template(template).render(
@@ -303,7 +299,7 @@ class Page:
             return ()
         actor = self.visitor.actor
         has_queue = find_queue_hall(actor) is not None
-        return work_of(frozenset(actor.roles), has_hall=self.request.app.state.settings.has_hall, has_queue=has_queue)
+        return work_of(frozenset(actor.roles), has_hall=self.state.settings.has_hall, has_queue=has_queue)
 
     def _phone_code(self, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
         return code_for(self.request, self.signed_in.secret, target, documents)
@@ -452,13 +448,13 @@ async def get_polling_page(request: Request) -> Page:
 
 
 async def _get_page(request: Request, *, is_idle: bool = False) -> Page:
-    state, channel = request.app.state, channel_for_path(request.url.path)
+    state, channel = get_state(request), channel_for_path(request.url.path)
     secret = state.cookies.read(request, channel.cookie)
     if not secret:
         return Page(request, None)
     if channel is VISIT_CHANNEL:
         return Page(request, await state.visits.visitor(secret))
-    sessions: WebSessions = state.web_sessions.of_open_pages if is_idle else state.web_sessions
+    sessions = state.web_sessions.of_open_pages if is_idle else state.web_sessions
     visitor = await sessions.visitor(secret, channel.client)
     if visitor and channel is KIOSK_CHANNEL:
         # other people at the hall can see the screen
@@ -480,7 +476,7 @@ async def _acting(request: Request, sessions: WebSessions, visitor: Visitor, man
     try:
         acting = await sessions.acting(visitor.secret, mandate)
         if acting.item is not None:
-            item = await request.app.state.items.get(acting.item)
+            item = await get_state(request).items.get(acting.item)
             acting = replace(acting, item_name=item["name"])
     except (NotFound, SessionEnded):
         raise MandateChanged("over") from None

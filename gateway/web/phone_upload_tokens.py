@@ -16,6 +16,7 @@ from starlette.requests import Request
 
 from gateway.auth.sessions import CookieCipher
 from gateway.web.qr_codes import inline_svg
+from gateway.web.state import get_state
 from onehall.contracts.errors import SessionEnded
 
 _TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint", "answer": "answer"}
@@ -75,8 +76,8 @@ def code_for(
     if kind == "draft" and len(document_codes) > _MAX_NAMED:
         document_codes = ()
     ticket = UploadTicket(session, {_TARGETS[kind]: name}, document_codes)
-    state = request.app.state
-    encrypted = ticket.encrypt(state.ticket_cipher)
+    state = get_state(request)
+    encrypted = ticket.encrypt(state.ciphers.ticket)
     # browsers never send the fragment of a URL
     qr = inline_svg(f"{state.settings.base_url}/bring#{encrypted}")
     return PhoneCode(qr, encrypted, checksum_of(documents, ticket))

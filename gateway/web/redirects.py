@@ -5,6 +5,8 @@ from __future__ import annotations
 
 from fastapi import Request
 
+from gateway.web.state import get_state
+
 MAX_URL_LENGTH = 8_000
 
 LOCAL_PATHS = (
@@ -54,6 +56,6 @@ def page_of(request: Request) -> str:
 
 def came_from(request: Request) -> str | None:
     """Return the page of ours that the browser names in the header `Referer`, or `None` if it names none."""
-    base_url: str = request.app.state.settings.base_url
+    base_url = get_state(request).settings.base_url
     page = request.headers.get("referer", "")
     return page.removeprefix(base_url) if page.startswith(f"{base_url}/") else None

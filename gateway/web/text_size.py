@@ -13,9 +13,9 @@ from fastapi import Request
 
 from gateway.auth.channels import KIOSK_CHANNEL, Channel
 from gateway.auth.sessions import CHOSEN_TEXT_SIZE, NEW_TEXT_SIZE, TEXT_SIZE, Visitor
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import identity
 from gateway.web.pending_preferences import SAVE_TIMEOUT_SECONDS, add_pending
+from gateway.web.state import get_state
 
 log = logging.getLogger(__name__)
 
@@ -59,10 +59,10 @@ async def save_text_size(request: Request, channel: Channel, visitor: Visitor) -
     is_known = requested is None and (chosen == LARGE) == visitor.large_text
     if chosen is None or is_known or not channel.is_own_device or visitor.actor.act is not None:
         return
-    state = request.app.state
+    state = get_state(request)
     try:
         async with asyncio.timeout(SAVE_TIMEOUT_SECONDS):
-            await rpc_of(request).by(visitor.actor).call(identity.choose_text_size, chosen == LARGE)
+            await state.rpc.by(visitor.actor).call(identity.choose_text_size, chosen == LARGE)
     except Exception as error:
         log.warning("the text size that somebody has chosen could not be saved: %s", type(error).__name__)
         add_pending(request, CHOSEN_TEXT_SIZE, chosen)
@@ -71,5 +71,5 @@ async def save_text_size(request: Request, channel: Channel, visitor: Visitor) -
 
 
 def _from_cookie(request: Request, cookie: str) -> str | None:
-    stored = request.app.state.cookies.read(request, cookie)
+    stored = get_state(request).cookies.read(request, cookie)
     return stored if stored in SIZES else None

@@ -27,7 +27,7 @@ CHANNEL_PREFIXES = (VISIT_CHANNEL.base, APP_CHANNEL.base, KIOSK_CHANNEL.base)
 def paths_of(app: FastAPI) -> MethodsByPath:
     """Return the paths of the API, with the few that its OpenAPI document leaves out, and those of all pages."""
     paths: defaultdict[str, set[str]] = defaultdict(set)
-    for route in app.state.route_index.routes:
+    for route in app.state.gateway.route_index.routes:
         paths[route.path_format] |= route.methods - {"OPTIONS"}
     return paths
 
@@ -36,7 +36,7 @@ def paths_naming_objects(app: FastAPI) -> MethodsByPath:
     """Return those paths of the gateway that name an object in the path, in the query or in a JSON body. The fields of
     forms are not declared, so they cannot be found."""
     paths: defaultdict[str, set[str]] = defaultdict(set)
-    for route in app.state.route_index.routes:
+    for route in app.state.gateway.route_index.routes:
         if "{" in route.path or any(map(NAMING.fullmatch, _fields(route))):
             paths[route.path_format] |= route.methods - {"OPTIONS"}
     return paths

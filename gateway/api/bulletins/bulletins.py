@@ -13,6 +13,7 @@ from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
+from gateway.web.state import get_state
 
 router = make_router("bulletins", "/bulletins")
 
@@ -49,4 +50,4 @@ async def get_bulletin(
 
 
 def _bulletins_url(request: Request) -> str:
-    return f"{request.app.state.settings.base_url}/bulletins"
+    return f"{get_state(request).settings.base_url}/bulletins"

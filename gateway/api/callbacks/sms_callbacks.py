@@ -17,9 +17,10 @@ from fastapi import HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc.client import Rpc
 from gateway.rpc.methods import notify
 from gateway.usecases.rating_by_reply import Reply, rate
+from gateway.web.state import get_state
 from onehall.contracts.errors import InvalidInput
 
 router = Router(prefix="/callbacks", include_in_schema=False)
@@ -129,7 +130,7 @@ async def take_sms_receipts(request: Request, provider: str, secret: str) -> Res
     adapter = _require_provider(request, provider, secret)
     receipts = [receipt for receipt in map(adapter.read, _results(await request.body())) if receipt]
     if receipts:
-        await settle(rpc_of(request), provider, secret, receipts)
+        await settle(get_state(request).rpc, provider, secret, receipts)
     return JSONResponse(adapter.acknowledgement)
 
 
@@ -146,12 +147,12 @@ async def take_sms_replies(request: Request, provider: str, secret: str) -> Resp
     for payload in _results(b"[%b]" % body if body.startswith(b"{") else body):
         reply = adapter.read_reply(payload)
         if reply is not None:
-            await rate(rpc_of(request), reply)
+            await rate(get_state(request).rpc, reply)
     return JSONResponse(adapter.acknowledgement)
 
 
 def _require_provider(request: Request, provider: str, secret: str) -> Provider:
-    expected = request.app.state.settings.sms_callback_secret.get_secret_value()
+    expected = get_state(request).settings.sms_callback_secret.get_secret_value()
     if provider not in PROVIDERS or not expected or not hmac.compare_digest(secret.encode(), expected.encode()):
         raise HTTPException(404)
     return PROVIDERS[provider]

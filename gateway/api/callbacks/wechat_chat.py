@@ -21,13 +21,13 @@ from starlette.responses import PlainTextResponse, Response
 from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
 from gateway.api.callbacks.sms_callbacks import Receipt, settle
-from gateway.auth.sessions import CookieCipher
 from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, Catalogue
-from gateway.rpc.client import Rpc, rpc_of
+from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
 from gateway.usecases.rating_by_reply import NOT_INVITED, RATED, RATED_BEFORE, Reply, rate
 from gateway.web.dates import expected_on
+from gateway.web.state import get_state
 from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
 from onehall.contracts.responses.tasks import QUESTION
@@ -89,7 +89,7 @@ async def answer_message(
         return PlainTextResponse("success")
     # all messages come from WeChat's servers, so the rate limit counts by user and not by IP address
     request_context.client_ip.set(f"wechat {message.get('FromUserName', '')}"[:100])
-    rpc, translate = rpc_of(request), CATALOGUES[LANGUAGE]
+    rpc, translate = get_state(request).rpc, CATALOGUES[LANGUAGE]
     text = (
         _link(request, message)
         or await _rate(rpc, translate, message)
@@ -104,8 +104,8 @@ async def _settle(request: Request, message: Mapping[str, str]) -> None:
     status = message.get("Status", "")
     reason = None if status == "success" else re.sub("[^a-z]+", "-", status.lower()).strip("-")[:40] or "unknown"
     receipt: Receipt = {"delivery": None, "reference": message.get("MsgID", "")[:40], "reason": reason}
-    token = request.app.state.settings.wechat_token.get_secret_value()
-    await settle(rpc_of(request), "wechat", token, [receipt])
+    token = get_state(request).settings.wechat_token.get_secret_value()
+    await settle(get_state(request).rpc, "wechat", token, [receipt])
 
 
 def _link(request: Request, message: Mapping[str, str]) -> str | None:
@@ -113,9 +113,11 @@ def _link(request: Request, message: Mapping[str, str]) -> str | None:
     minutes. Return `None` if the message says something else."""
     if message.get("Content", "").strip().lower() not in LINKING:
         return None
-    cipher: CookieCipher = request.app.state.wechat_cipher
+    cipher = get_state(request).ciphers.wechat
     encrypted = cipher.close({"openid": message.get("FromUserName", ""), "until": clock.timestamp() + FRESH_SECONDS})
-    return CATALOGUES[LANGUAGE]("wechat.link", link=f"{request.app.state.settings.base_url}/account/wechat/{encrypted}")
+    return CATALOGUES[LANGUAGE](
+        "wechat.link", link=f"{get_state(request).settings.base_url}/account/wechat/{encrypted}"
+    )
 
 
 async def _rate(rpc: Rpc, translate: Catalogue, message: Mapping[str, str]) -> str | None:
@@ -134,7 +136,7 @@ async def _rate(rpc: Rpc, translate: Catalogue, message: Mapping[str, str]) -> s
 
 
 def _require_signed(request: Request, signature: str, timestamp: str, nonce: str) -> None:
-    token = request.app.state.settings.wechat_token.get_secret_value()
+    token = get_state(request).settings.wechat_token.get_secret_value()
     if not token:
         raise HTTPException(404)
     signed = hashlib.sha1("".join(sorted((token, timestamp, nonce))).encode()).hexdigest()  # noqa: S324 WeChat's own way

@@ -8,12 +8,12 @@ from typing import Annotated, Any, Final
 
 from fastapi import Depends, Request
 
-from chassis.util.ttl_cache import TimedCache
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.official_schemas import Official
 from gateway.auth.tokens import InsufficientScope
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import cases, identity
+from gateway.web.state import get_state
 from onehall.contracts.actors import WORK_SCOPE, Actor
 from onehall.contracts.errors import ServiceError
 
@@ -37,7 +37,7 @@ async def get_colleague(request: Request, services: Services, actor: CasesActor)
     """Return the actor. If it is an officer, first send their name to `cases`. `cases` usually learns the name from our
     pages, but an officer who works with another client never opens them."""
     if actor.has_role("officer") and not actor.is_for_another:
-        reported: TimedCache[None] = request.app.state.reported_names
+        reported = get_state(request).reported_names
         # colleagues then read only the role, which is no reason to refuse the act
         with suppress(ServiceError, InternalError):
             await reported.get(actor.subject, lambda: _report_name(services.by(actor)))

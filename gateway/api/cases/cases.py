@@ -43,6 +43,7 @@ from gateway.usecases.filing_context import (
     with_consent_explanations,
 )
 from gateway.web.problems import catalogue_for
+from gateway.web.state import get_state
 from onehall.contracts import typed
 from onehall.contracts.access import STAFF_PURPOSES
 from onehall.contracts.actors import Actor
@@ -112,7 +113,7 @@ async def _submit_for_applicant(request: Request, services: Services, actor: Act
     supplied = filing.model_dump(exclude=_NOT_OPTIONS) | {"reference": reference}
     case = await file_for(services, actor, identified, filing.item, filing.form, supplied)
     link = case.pop("progress_link")
-    progress = f"{request.app.state.settings.base_url}/progress#{link}" if link else None
+    progress = f"{get_state(request).settings.base_url}/progress#{link}" if link else None
     return JSONResponse(case | {"progress_page": progress}, status_code=201, headers=etags.etag(case))
 
 
@@ -192,7 +193,7 @@ async def export_cases(
     computed as formulas.
     """
     end = (await services.by(actor).call(cases.get_end_of_case_rows, dict(asked), cursor))["next"]
-    zone = request.app.state.zone
+    zone = get_state(request).zone
     headers = {"Cache-Control": "no-store", "Content-Disposition": dated_attachment("cases", zone, "csv")}
     if end is not None:
         following = urlencode({**asked, "cursor": end}, doseq=True)

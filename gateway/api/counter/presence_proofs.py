@@ -18,6 +18,7 @@ from gateway.api.counter.presence_schemas import (
 from gateway.api.person_id_schemas import number_of
 from gateway.api.router_factory import make_router
 from gateway.rpc.methods import identity
+from gateway.web.state import get_state
 
 router = make_router("presence")
 
@@ -50,7 +51,7 @@ async def register_at_counter(request: Request, services: Services, actor: Cases
     """Open an account for a person without one. Only for a clerk at the hall, who has seen their card. Nobody can sign
     in to the new account until the person gets a code for it at a counter."""
     number = number_of(person.id_number, person.document)
-    proof = await request.app.state.upstreams.with_register(
+    proof = await get_state(request).upstreams.with_register(
         lambda registry_result: services.by(actor).call(
             identity.register_at_counter, number, person.name, registry_result
         )

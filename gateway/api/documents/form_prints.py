@@ -11,9 +11,10 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Id
-from gateway.printing.forms.printer import PDF, get_printer
+from gateway.printing.forms.printer import PDF
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
+from gateway.web.state import get_state
 
 router = make_router("documents")
 
@@ -25,7 +26,8 @@ async def print_draft_form(
     request: Request, services: Services, actor: CasesActor, draft: Id, document: Id
 ) -> Response:
     """Download a document that is `filled_online`, with the answers of a draft. It can be signed on paper."""
-    return await get_printer(request).download(await services.by(actor).call(cases.get_draft_print, draft, document))
+    form = await services.by(actor).call(cases.get_draft_print, draft, document)
+    return await get_state(request).form_printer.download(form)
 
 
 @router.get("/cases/{number:code}/forms/{document:code}/print", response_class=Response, responses=_RESPONSES)
@@ -36,4 +38,4 @@ async def print_case_form(
     by whom and when."""
     account = await account_of(services, actor) if actor.is_company else None
     form = await services.by(actor).call(cases.get_case_print, number, document, purpose, account)
-    return await get_printer(request).download(form)
+    return await get_state(request).form_printer.download(form)

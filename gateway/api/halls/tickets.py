@@ -13,6 +13,7 @@ from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import DAY_FORMAT, Text
 from gateway.rpc.methods import cases
+from gateway.web.state import get_state
 from onehall.contracts.actors import TICKETS_SCOPE, Actor
 from onehall.contracts.responses import hall_board
 from onehall.contracts.responses.queue_tickets import TicketView
@@ -149,4 +150,4 @@ async def list_booked_times(
 
 
 def _view(request: Request, ticket: TicketView) -> Ticket:
-    return Ticket.model_validate({**ticket, "url": f"{request.app.state.settings.base_url}/tickets/{ticket['id']}"})
+    return Ticket.model_validate({**ticket, "url": f"{get_state(request).settings.base_url}/tickets/{ticket['id']}"})

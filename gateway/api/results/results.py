@@ -21,6 +21,7 @@ from gateway.files.multipart import FileForm
 from gateway.i18n import preferred
 from gateway.printing.certificates.download import download, download_sealed, unprinted_in
 from gateway.rpc.methods import cases
+from gateway.web.state import get_state
 from onehall.contracts.files import RESULT_DOCUMENT
 
 router = make_router("results")
@@ -54,8 +55,8 @@ async def download_result(
     photo is damaged.
     """
     language = lang or preferred(request.headers.get("accept-language", ""))
-    base_url = request.app.state.settings.base_url
-    store = request.app.state.files.store
+    base_url = get_state(request).settings.base_url
+    store = get_state(request).files.store
     return await download(services, store, actor, number, language, base_url, purpose=purpose)
 
 
@@ -78,7 +79,7 @@ async def download_sealed_result(
     The response is 404 if there is no result, or if this city has no seal service. It is 409 for a result that was
     revoked or superseded, and while the seal is on its way: try again some minutes later.
     """
-    return await download_sealed(services, request.app.state.files.store, actor, number, purpose=purpose)
+    return await download_sealed(services, get_state(request).files.store, actor, number, purpose=purpose)
 
 
 @router.post("/cases/{number:code}/result/file", status_code=201, response_model=File, openapi_extra=FILE_FORM)

@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse
 
 from gateway.http.lazy_routes import Router
+from gateway.web.state import get_state
 from onehall.contracts import asyncapi
 from onehall.contracts.release import VERSION
 
@@ -18,7 +19,7 @@ router = Router(include_in_schema=False)
 
 @router.get("/api/asyncapi.json")
 async def answer_events(request: Request) -> JSONResponse:
-    return JSONResponse(_events(request.app.state.settings.base_url))
+    return JSONResponse(_events(get_state(request).settings.base_url))
 
 
 @cache

@@ -15,6 +15,7 @@ from gateway.api import PREFIX
 from gateway.api.ratings.rating_schemas import RatingGiving
 from gateway.api.schemas import Problem, WrongPlace
 from gateway.api.specs.openapi_examples import add_examples
+from gateway.http.routing import RouteIndex
 
 _EXTRA_MODELS = (Problem, WrongPlace, RatingGiving)
 """Models that must be added to the OpenAPI document by hand. FastAPI does not find them, since they are not the type of
@@ -35,24 +36,24 @@ _TOKEN_SCHEMES = {
 async def show(request: Request) -> Response:
     """Respond with the OpenAPI document. Making it takes a second or more, so a thread does it, and other requests do
     not wait."""
-    return JSONResponse(await run_in_threadpool(describe, request.app))
+    return JSONResponse(await run_in_threadpool(request.app.openapi))
 
 
-def describe(app: FastAPI) -> dict[str, Any]:
+def describe(app: FastAPI, index: RouteIndex, base_url: str) -> dict[str, Any]:
     if app.openapi_schema is None:
-        app.openapi_schema = _document(app)
+        app.openapi_schema = _document(app, index, base_url)
     return app.openapi_schema
 
 
-def _document(app: FastAPI) -> dict[str, Any]:
-    routes = [route for route in app.state.route_index.routes if route.path.startswith(PREFIX)]
+def _document(app: FastAPI, index: RouteIndex, base_url: str) -> dict[str, Any]:
+    routes = [route for route in index.routes if route.path.startswith(PREFIX)]
     document = get_openapi(
         title=app.title,
         version=app.version,
         description=app.description,
         routes=routes,
         license_info={"name": "Apache License 2.0", "identifier": "Apache-2.0"},
-        servers=[{"url": app.state.settings.base_url}],
+        servers=[{"url": base_url}],
     )
     for operations in document["paths"].values():
         for operation in operations.values():

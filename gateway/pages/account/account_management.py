@@ -14,9 +14,10 @@ from fastapi import Query
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import channel_for_path
-from gateway.auth.sessions import SESSION, delete_session_cookies
+from gateway.auth.sessions import SESSION
 from gateway.http.lazy_routes import Router
 from gateway.pages.account import personal_data_export
+from gateway.pages.auth.sign_out_cleanup import delete_session_cookies
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.cases import company_todos, todo_links
 from gateway.rpc.methods import cases, identity
@@ -59,7 +60,7 @@ async def check_registry(page: ThisPage, level: Level = None, next: Next = None,
     entered = {name: text_in(posted, name)[:_MAX_INPUT_LENGTH] for name in ("id_number", "name") if name in posted}
     number, name = entered.get("id_number") or None, entered.get("name")
     try:
-        checked = await page.request.app.state.upstreams.with_register(
+        checked = await page.state.upstreams.with_register(
             lambda registry_check: page.call_as_oneself(identity.check_registry, number, registry_check, name)
         )
     except InvalidInput as error:
@@ -141,7 +142,7 @@ async def show_data(page: ThisPage) -> Response:
 @router.get("/data.json", dependencies=[MayBeSaved])
 async def download_data(page: ThisPage) -> Response:
     data = await personal_data_export.gather(page.rpc.by(page.signed_in.actor))
-    base_url = page.request.app.state.settings.base_url
+    base_url = page.state.settings.base_url
     links = {
         "cases": f"{base_url}/api/v1/cases",
         "messages": f"{base_url}/api/v1/inbox",
@@ -217,9 +218,9 @@ async def close_account(page: ThisPage) -> Response:
         return await _closing(page, page.translate("close.wrong-password"))
     except (SignInTooOld, SessionEnded):
         raise FreshSignInNeeded("/account/close") from None
-    await page.request.app.state.web_sessions.end(page.signed_in.secret)
+    await page.state.web_sessions.end(page.signed_in.secret)
     response = RedirectResponse("/account-closed", 303)
-    delete_session_cookies(page.request, response)
+    delete_session_cookies(page, response)
     return response
 
 

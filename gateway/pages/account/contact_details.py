@@ -71,7 +71,7 @@ def _code_page(page: Page, way: str, next_url: str | None, challenge: str, error
         way=way,
         challenge=challenge,
         is_test_email=next_url == "/operator/checklist",
-        is_local=not page.request.app.state.settings.is_production,
+        is_local=not page.state.settings.is_production,
         fault=error,
         back=_form_url(way, next_url),
         action=with_next(f"{HERE}/address/{way}/code", next_url),

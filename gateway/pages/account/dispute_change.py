@@ -79,7 +79,7 @@ async def show_own(page: ThisPage, notice: str) -> Response:
 @router.post("/account/security/not-me/{notice:code}")
 async def refuse_own(page: ThisPage, notice: str) -> Response:
     refused = await Owner(page, page.request.url.path).call(identity.refuse_own_change, notice)
-    page.request.app.state.web_sessions.forget(page.signed_in.secret)
+    page.state.web_sessions.forget(page.signed_in.secret)
     if not refused["stops_only"]:
         # the person is now signed out in this browser, too
         page.visitor = None

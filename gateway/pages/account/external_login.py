@@ -77,7 +77,7 @@ async def _leave(page: Page, begun: dict[str, Any], name: str) -> Response:
     comes back."""
     how = (page.translate.language, begun["fresh"] or "is_another" in begun, begun["look"], "is_asked" in begun)
     agent = page.request.headers.get("user-agent", "")
-    result = await page.request.app.state.upstreams.ask("leave", name, *how, agent=agent)
+    result = await page.state.upstreams.ask("leave", name, *how, agent=agent)
     if "failure" in result:
         return _show_trial(page, name, result)
     return _redirect_to_upstream(page, begun, name, result)
@@ -91,7 +91,7 @@ def _redirect_to_upstream(page: Page, begun: dict[str, Any], name: str, result: 
         response = RedirectResponse(result["address"], 303)
     else:
         return _back_to_sign_in(page, begun["next"], name, result["outcome"])
-    encrypted = page.request.app.state.sign_in_cipher.close(begun | {"name": name, "locale": page.translate.language})
+    encrypted = page.state.ciphers.sign_in.close(begun | {"name": name, "locale": page.translate.language})
     page.cookies.set(response, for_target(GONE, result["state"]), encrypted, GONE_SECONDS)
     return response
 
@@ -132,7 +132,7 @@ async def come_back(page: ThisPage, name: Name) -> Response:
     cookie, begun = _begun(page, name, params)
     target = begun["next"]
     how = {"locale": begun["locale"], "is_fresh": begun["fresh"], "is_known": cookie is not None, "look": begun["look"]}
-    result = await page.request.app.state.upstreams.ask("come_back", name, params, **how)
+    result = await page.state.upstreams.ask("come_back", name, params, **how)
     if "consent" in result:
         # staff need a refresh token, which this upstream gives only after it has asked them
         response = _redirect_to_upstream(page, begun, name, result["consent"])
@@ -167,7 +167,7 @@ def _begun(page: Page, name: str, params: dict[str, str]) -> tuple[str | None, d
     in it. If we have not sent this browser there, return `None` and a default state."""
     for value in params.values():
         cookie = for_target(GONE, value)
-        begun = page.request.app.state.sign_in_cipher.open(page.cookies.read(page.request, cookie))
+        begun = page.state.ciphers.sign_in.open(page.cookies.read(page.request, cookie))
         if begun is not None and begun.get("name") == name:
             return cookie, begun
     return None, {"next": "/", "fresh": False, "look": None, "locale": page.translate.language}

@@ -119,7 +119,7 @@ async def show_requests(page: ThisPage, agreed: Annotated[str, Query(max_length=
         live=live,
         agreed=next((each for each in live if each["id"] == agreed), None),
         names=await page.items.names_in([*known["asked"], *live]),
-        last_day=partial(last_day, zone=page.request.app.state.zone),
+        last_day=partial(last_day, zone=page.state.zone),
     )
 
 
@@ -153,7 +153,7 @@ def _forget_family(page: Page) -> None:
     """Drop the visitor's session from the cache. Otherwise the home page would show a new or withdrawn request only
     after half a minute."""
     if page.visitor is not None:
-        page.request.app.state.web_sessions.forget(page.visitor.secret)
+        page.state.web_sessions.forget(page.visitor.secret)
 
 
 @router.post(VISIT_CHANNEL.base + "/family/{request:code}")
@@ -164,5 +164,5 @@ async def confirm(page: ThisPage, request: str) -> Response:
         await page.call(identity.confirm_mandate_request, request)
     except NotFound:
         return RedirectResponse(f"{VISIT_CHANNEL.base}/", 303)
-    page.request.app.state.visits.forget(page.signed_in.secret)
+    page.state.visits.forget(page.signed_in.secret)
     return RedirectResponse(f"{VISIT_CHANNEL.base}/?done=family", 303)

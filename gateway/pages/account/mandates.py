@@ -40,7 +40,7 @@ async def show_mandates(page: ThisPage, told: Annotated[str, Query(max_length=20
         mandates=mandates,
         names=names,
         flash=told if told in FLASH_CODES else "",
-        last_day=partial(last_day, zone=page.request.app.state.zone),
+        last_day=partial(last_day, zone=page.state.zone),
     )
 
 
@@ -131,7 +131,7 @@ async def end_mandate(page: ThisPage, mandate: str) -> Response:
 async def begin_acting(page: ThisPage, mandate: str) -> Response:
     """Begin to act for another person: the pages then show this person's cases. Redirect to the page that the parameter
     `next` names, or else to the item or case for which the mandate was given."""
-    sessions = page.request.app.state.web_sessions
+    sessions = page.state.web_sessions
     try:
         acting = await sessions.acting(page.signed_in.secret, mandate)
     except NotFound:

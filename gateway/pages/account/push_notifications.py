@@ -44,7 +44,7 @@ class NotificationTargets:
 
 def are_offered(page: Page) -> bool:
     """Return whether notifications in browsers or in chats are set up."""
-    settings = page.request.app.state.settings
+    settings = page.state.settings
     return bool(settings.push_public_key or settings.wechat_token.get_secret_value())
 
 
@@ -54,7 +54,7 @@ async def show_targets(page: ThisPage) -> Response:
 
 
 async def _find_targets(page: Page) -> NotificationTargets:
-    key: str = page.request.app.state.settings.push_public_key
+    key = page.state.settings.push_public_key
     endpoints = await page.call(identity.list_endpoints)
     browsers = [each for each in endpoints if each["channel"] == "push"] if key else []
     this = page.cookies.read(page.request, PUSH)
@@ -70,9 +70,7 @@ async def add_browser(page: ThisPage) -> Response:
     posted = await page.form()
     subscription = _read(text_in(posted, "subscription"))
     url = subscription.get("endpoint")
-    await page.request.app.state.push_services.require_allowed(
-        url if isinstance(url, str) else "", page.signed_in.actor.subject
-    )
+    await page.state.push_services.require_allowed(url if isinstance(url, str) else "", page.signed_in.actor.subject)
     endpoint = await Owner(page, page.channel.base + NOTICES).call(
         identity.add_endpoint, "push", subscription, page.browser
     )

@@ -64,7 +64,7 @@ async def show_addresses(page: ThisPage, next: Next = None, over: bool = False) 
 def _possible(page: Page) -> Fields:
     """Return the fields for a phone number and an email address, of which people must fill in one. If the platform
     cannot send text messages, there is only the field for the email address."""
-    has_sms = page.request.app.state.settings.has_sms
+    has_sms = page.state.settings.has_sms
     return ADDRESSES if has_sms else {"email": ADDRESSES["email"]}
 
 

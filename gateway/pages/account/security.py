@@ -101,7 +101,7 @@ async def change_password(page: ThisPage) -> Response:
     except TooManyAttempts as error:
         return await _password_page(page, {"old": page.translate("second.wait", seconds=error.args[0])}, 429)
     # changing the password has also ended this session. The browser gets a new one when it goes back
-    page.request.app.state.web_sessions.forget(page.signed_in.secret)
+    page.state.web_sessions.forget(page.signed_in.secret)
     return _done()
 
 

@@ -58,7 +58,7 @@ async def end(page: ThisPage) -> Response:
         case _:
             return RedirectResponse(PAGE, 303)
     # drop the cached sessions of this person, since one that was ended may be in use in another browser
-    page.request.app.state.web_sessions.forget_of(page.signed_in.actor.subject)
+    page.state.web_sessions.forget_of(page.signed_in.actor.subject)
     return RedirectResponse(f"{PAGE}?told={what}", 303)
 
 

@@ -45,7 +45,7 @@ async def connect(page: ThisPage, sealed: str) -> Response:
 
 
 def _openid(page: Page, sealed: str) -> str:
-    link = page.request.app.state.wechat_cipher.open(sealed)
+    link = page.state.ciphers.wechat.open(sealed)
     if link is None or link["until"] < clock.timestamp():
         raise NotFound("link", "")
     return str(link["openid"])

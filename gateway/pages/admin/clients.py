@@ -187,7 +187,7 @@ def _render(page: Page, template: str, status: int = 200, **context: Any) -> Res
     departments = {
         entry["code"]: page.translate.pick(entry["name"]) for entry in city.current().directory["departments"]
     }
-    issuer = page.request.app.state.settings.base_url
+    issuer = page.state.settings.base_url
     return page.render(template, status, departments=departments, issuer=issuer, **context)
 
 

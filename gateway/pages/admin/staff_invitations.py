@@ -54,9 +54,8 @@ async def _print(page: Page, back: str, department: str | None, subject: str | N
     slips = await Owner(page, back).call(identity.print_invitations, department, subject, offset)
     if not slips:
         return RedirectResponse(back, 303)
-    state = page.request.app.state
-    data = template_context.template_data(slips, page.translate, state.settings.base_url, state.zone)
-    headers = printer.HEADERS | {"Content-Disposition": dated_attachment("invitations", state.zone, "pdf")}
+    data = template_context.template_data(slips, page.translate, page.state.settings.base_url, page.state.zone)
+    headers = printer.HEADERS | {"Content-Disposition": dated_attachment("invitations", page.state.zone, "pdf")}
     return Response(
         await printer.render(data, templates.INVITATION_SLIPS), media_type="application/pdf", headers=headers
     )
@@ -81,7 +80,7 @@ async def invited_page(
     return page.render(
         "admin/staff_added.html",
         title=page.translate(title, username=shown["username"]),
-        link=f"{page.request.app.state.settings.base_url}/join/{code}",
+        link=f"{page.state.settings.base_url}/join/{code}",
         subject=subject,
         office_hint=office_hint(page, shown),
     )

@@ -20,10 +20,11 @@ from gateway.pages.home import index
 from gateway.web.csrf_and_security_headers import WITH_CAMERA
 from gateway.web.page import ThisPage
 from gateway.web.redirects import MAX_URL_LENGTH
+from gateway.web.state import get_state
 
 
 async def require_open(request: Request) -> None:
-    if not request.app.state.settings.has_app:
+    if not get_state(request).settings.has_app:
         raise HTTPException(404)
 
 

@@ -10,10 +10,11 @@ from fastapi import HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
 from gateway.auth.channels import APP_CHANNEL
-from gateway.branding.current import Branding, branding_of
+from gateway.branding.current import Branding
 from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.pages.app.offline import OFFLINE
+from gateway.web.state import get_state
 from gateway.web.static_files import CACHE_FOR_A_DAY, NO_CACHE
 from gateway.web.templates import STATIC, built, static_url, style
 
@@ -29,7 +30,7 @@ async def show_manifest(request: Request, language: str) -> Response:
     own, and its URL names the language. Browsers request it without cookies."""
     if language not in CATALOGUES:
         raise HTTPException(404)
-    branding = branding_of(request)
+    branding = get_state(request).branding.get()
     is_current = request.query_params.get("v", "") == branding.version
     return JSONResponse(
         manifest(CATALOGUES[language], branding),
@@ -73,7 +74,9 @@ def manifest(translate: Catalogue, branding: Branding) -> dict[str, object]:
 async def show_worker(request: Request) -> Response:
     """Return the script of the app's service worker. It contains a hash of the files that the worker caches, so it
     changes with each of them, and browsers install it again."""
-    return Response(_worker(branding_of(request)), media_type="text/javascript", headers={"Cache-Control": "no-cache"})
+    return Response(
+        _worker(get_state(request).branding.get()), media_type="text/javascript", headers={"Cache-Control": "no-cache"}
+    )
 
 
 @lru_cache(maxsize=1)

@@ -55,5 +55,5 @@ async def show_who(page: ThisPage) -> Response:
     """Return two strings for the app's scripts: an id of the account, and an encrypted token that names the person. The
     app must send this token with everything that was typed for this account."""
     visitor = page.signed_in
-    opener = page.request.app.state.opener_cipher.close({"of": opener_of(visitor.actor)})
+    opener = page.state.ciphers.opener.close({"of": opener_of(visitor.actor)})
     return JSONResponse({"account": visitor.account, "opener": opener})

@@ -46,7 +46,7 @@ ACCOUNTS: Final = (
 
 def list_demo_accounts(page: Page, target: str) -> list[DemoAccount]:
     """Return the accounts to offer for the sign-in that leads to `target`. Only the demo has any."""
-    if not page.request.app.state.settings.is_demo:
+    if not page.state.settings.is_demo:
         return []
     if parse_qs(target.partition("?")[2]).get("client_id") == [HALL_CLIENT.client]:
         return [account for account in ACCOUNTS if account.role == "clerk"]

@@ -10,8 +10,9 @@ from fastapi import HTTPException
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from gateway.auth.sessions import SESSION, delete_session_cookies
+from gateway.auth.sessions import SESSION
 from gateway.http.content_security_policy import policy_for_redirect
+from gateway.pages.auth.sign_out_cleanup import delete_session_cookies
 from gateway.pages.auth.signed_out import sign_out_via_upstream
 from gateway.rpc.methods import identity
 from gateway.web.csrf_and_security_headers import is_cross_site
@@ -31,7 +32,7 @@ async def sign_out_by_post(page: ThisPage) -> Response:
     """Sign the person out, or ask them first. Both clients and our own confirmation page post to this URL."""
     form = await page.form()
     parameters = _parameters(form)
-    if is_cross_site(page.request, page.request.app.state.settings.base_url):
+    if is_cross_site(page.request, page.state.settings.base_url):
         return await _post_again(page, parameters)
     decision = str(form.get("decision", ""))
     return await _respond(page, urlencode(parameters), decision if decision in DECISIONS else None)
@@ -81,7 +82,7 @@ async def _respond(page: Page, parameters: str, decision: str | None) -> Respons
             response = response or page.render(
                 "shared/auth/signed_out.html", back=destination[0], client=destination[1]
             )
-    delete_session_cookies(page.request, response)
+    delete_session_cookies(page, response)
     return response
 
 

@@ -22,6 +22,7 @@ from gateway.web import form_recovery
 from gateway.web.layout.navigation import start_of
 from gateway.web.page import Page
 from gateway.web.redirects import local_path
+from gateway.web.state import get_state
 from onehall.contracts.errors import NotFound, NotPermitted
 
 SCOPE = "openid profile cases offline_access"
@@ -69,7 +70,7 @@ def begin(
     The `state` of a sign-in contains its target, so each browser tab ends on the page for which it was opened. All tabs
     share the cookie, which proves that this browser has begun their sign-ins.
     """
-    cookies, cipher = request.app.state.cookies, request.app.state.sign_in_cipher
+    cookies, cipher = get_state(request).cookies, get_state(request).ciphers.sign_in
     cookie = cookies.read(request, SIGN_IN) or ""
     browser, verifier = cookie if BROWSER.fullmatch(cookie) else secrets.token_urlsafe(24), secrets.token_urlsafe(48)
     begun = {
@@ -105,14 +106,13 @@ def _short(target: str) -> str:
 
 
 def _redirect_uri(request: Request, oauth_client: ChannelClient) -> str:
-    return f"{request.app.state.settings.base_url}{oauth_client.callback}"
+    return f"{get_state(request).settings.base_url}{oauth_client.callback}"
 
 
 async def finish(page: Page, oauth_client: ChannelClient, *, code: str, state: str, error: str, iss: str) -> Response:
-    app_state = page.request.app.state
-    begun = app_state.sign_in_cipher.open(state) or {}
+    begun = page.state.ciphers.sign_in.open(state) or {}
     # RFC 9207, section 2.4: a response that names another issuer, or none, does not belong to our request
-    is_ours = begun.get("client") == oauth_client.client and iss == app_state.settings.base_url
+    is_ours = begun.get("client") == oauth_client.client and iss == page.state.settings.base_url
     if error or not code or not is_ours:
         return page.render("auth/sign_in_failed.html", status=400)
     # login CSRF: with the response for another browser, this one would be signed in to somebody else's account
@@ -130,7 +130,7 @@ async def finish(page: Page, oauth_client: ChannelClient, *, code: str, state: s
         again = f"{oauth_client.start}?next={quote(begun['next'], safe='')}"
         return page.render("auth/sign_in_failed.html", status=400, again=again)
     previous = page.cookies.read(page.request, oauth_client.cookie)
-    secret = await app_state.web_sessions.begin(oauth_client.client, tokens, previous)
+    secret = await page.state.web_sessions.begin(oauth_client.client, tokens, previous)
     response = await _redirect_after_sign_in(page.request, oauth_client, secret, local_path(begun["next"]))
     page.cookies.set(response, oauth_client.cookie, secret)
     return response
@@ -142,16 +142,16 @@ async def _redirect_after_sign_in(request: Request, oauth_client: ChannelClient,
 
     If the page would show a form that another person has typed, redirect to the home page instead.
     """
-    is_acting = bool(request.app.state.cookies.read(request, ACTING))
+    is_acting = bool(get_state(request).cookies.read(request, ACTING))
     recovery_id, has_none = (
         form_recovery.form_id_in(target),
         oauth_client is WEB_CLIENT and target == oauth_client.home and not is_acting,
     )
     visitor = (
-        await request.app.state.web_sessions.visitor(secret, oauth_client.client) if recovery_id or has_none else None
+        await get_state(request).web_sessions.visitor(secret, oauth_client.client) if recovery_id or has_none else None
     )
     if visitor and has_none:
-        return RedirectResponse(start_of(visitor.actor, has_hall=request.app.state.settings.has_hall), 303)
+        return RedirectResponse(start_of(visitor.actor, has_hall=get_state(request).settings.has_hall), 303)
     if recovery_id is None or visitor is None:
         return RedirectResponse(target, 303)
     try:
@@ -164,12 +164,12 @@ async def _redirect_after_sign_in(request: Request, oauth_client: ChannelClient,
     if found.acting:
         # signing out has deleted this cookie. A form that was typed for somebody else must be sent for them, or not at
         # all
-        request.app.state.cookies.set(response, ACTING, found.acting)
+        get_state(request).cookies.set(response, ACTING, found.acting)
     return response
 
 
 async def _redeem(page: Page, oauth_client: ChannelClient, code: str, verifier: str) -> dict[str, Any] | None:
-    settings = page.request.app.state.settings
+    settings = page.state.settings
     fields = {
         "grant_type": "authorization_code",
         "code": code,

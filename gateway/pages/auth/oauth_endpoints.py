@@ -15,13 +15,13 @@ from gateway.http.head_requests import is_head
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth import end_session
 from gateway.pages.auth.scope_descriptions import describe_scopes
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import identity
 from gateway.web.csrf_and_security_headers import is_cross_site
 from gateway.web.error_handlers import error_response
 from gateway.web.page import Page, ThisPage
 from gateway.web.problems import CROSS_SITE
 from gateway.web.redirects import MAX_URL_LENGTH
+from gateway.web.state import get_state
 
 router = Router(include_in_schema=False)
 router.add_api_route(end_session.PATH, end_session.ask_to_sign_out, methods=["GET"])
@@ -41,7 +41,7 @@ DECISIONS = ("allow", "deny", "skip")
 def external_url(request: Request) -> str:
     """Return the public URL of the request, with the query exactly as it was sent."""
     query = request.scope["query_string"].decode("latin-1")
-    base = request.app.state.settings.base_url + request.url.path
+    base = get_state(request).settings.base_url + request.url.path
     return f"{base}?{query}" if query else base
 
 
@@ -54,7 +54,7 @@ async def forward(request: Request, endpoint: str) -> Response:
     except UnicodeDecodeError:
         # RFC 6749, appendix B: "encoded using the UTF-8 character encoding scheme"
         return JSONResponse({"error": "invalid_request", "error_description": "The body must be in UTF-8."}, 400)
-    result = await rpc_of(request).call(
+    result = await get_state(request).rpc.call(
         identity.answer_protocol, endpoint, request.method, external_url(request), headers, body
     )
     return _response(result)
@@ -82,9 +82,9 @@ async def jwks_endpoint(request: Request) -> Response:
 async def _published(request: Request, endpoint: str) -> Response:
     """Return a response of `identity` that is the same for everybody. Others may cache it for five minutes
     (`Cache-Control`), but the gateway caches it for `TTL_SECONDS` only."""
-    url = request.app.state.settings.base_url + request.url.path
-    result = await request.app.state.published.get(
-        endpoint, lambda: rpc_of(request).call(identity.answer_protocol, endpoint, "GET", url, {}, "")
+    url = get_state(request).settings.base_url + request.url.path
+    result = await get_state(request).published.get(
+        endpoint, lambda: get_state(request).rpc.call(identity.answer_protocol, endpoint, "GET", url, {}, "")
     )
     return _response(result)
 
@@ -146,7 +146,7 @@ async def decide(page: ThisPage) -> Response:
         if len(request_as_query) > MAX_URL_LENGTH:
             raise HTTPException(414)
         return RedirectResponse(f"/oauth/authorize?{request_as_query}", 303)
-    if is_cross_site(page.request, page.request.app.state.settings.base_url):
+    if is_cross_site(page.request, page.state.settings.base_url):
         return error_response(page.request, CROSS_SITE)
     decision = form["decision"]
     return await _authorize(page, str(decision) if decision in DECISIONS else None)

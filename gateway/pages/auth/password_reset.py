@@ -45,7 +45,7 @@ async def show_begin(page: ThisPage, over: bool = False) -> Response:
 def _begin_page(
     page: Page, status: int = 200, error: str = "", *, username: str = "", way: str = "mail", is_over: bool = False
 ) -> Response:
-    ways = ("mail", "sms") if page.request.app.state.settings.has_sms else ("mail",)
+    ways = ("mail", "sms") if page.state.settings.has_sms else ("mail",)
     return _render(
         page, "auth/password_reset.html", status, fault=error, entered=username, way=way, ways=ways, is_over=is_over
     )

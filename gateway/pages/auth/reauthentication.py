@@ -18,7 +18,7 @@ def reauthentication_target(page: Page, request: str) -> str:
     parameters = parse_qs(request.partition("?")[2])
     if "login" not in parameters.get("prompt", ()):
         return ""
-    begun = page.request.app.state.sign_in_cipher.open(parameters.get("state", [""])[0]) or {}
+    begun = page.state.ciphers.sign_in.open(parameters.get("state", [""])[0]) or {}
     return str(begun.get("next", ""))
 
 

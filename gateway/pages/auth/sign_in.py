@@ -159,7 +159,7 @@ def _sign_in_page(
         status=error[0],
         headers={"Content-Security-Policy": policy_for_redirect(authorization.get("redirect_uri"))},
         next=quote(target, safe=""),
-        passkeys=has_host_name(page.request.app.state.settings.base_url),
+        passkeys=has_host_name(page.state.settings.base_url),
         username=username or authorization.get("login_hint", ""),
         fault=error[1],
         upstreams=[
@@ -168,7 +168,7 @@ def _sign_in_page(
             if each["name"] != not_fresh
         ],
         upstream_notice=notice,
-        has_codes=page.request.app.state.settings.has_sms and _takes_codes(target),
+        has_codes=page.state.settings.has_sms and _takes_codes(target),
         demo_accounts=list_demo_accounts(page, target),
         owner=owner,
         add_phone=add_phone,
@@ -221,7 +221,7 @@ async def client_request(page: Page, target: str, session: str | None = None) ->
 async def _check_authorization(page: Page, target: str, session: str | None) -> dict[str, Any]:
     if not target.startswith(AUTHORIZATION):
         return {"page": "login"}
-    url = page.request.app.state.settings.base_url + target
+    url = page.state.settings.base_url + target
     outcome: dict[str, Any] = await page.rpc.call(identity.answer_authorization, url, session, None)
     return outcome
 

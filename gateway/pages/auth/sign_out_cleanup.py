@@ -6,7 +6,7 @@ import logging
 
 from starlette.responses import RedirectResponse, Response
 
-from gateway.auth.sessions import SESSION, TICKET, delete_session_cookies
+from gateway.auth.sessions import SESSION, SESSION_COOKIES, TICKET
 from gateway.pages.auth.push_cookie import forget_browser
 from gateway.rpc.calls import InternalError
 from gateway.rpc.methods import cases, identity
@@ -23,11 +23,11 @@ async def sign_out_of(page: Page, leads_to: str) -> Response:
     response = RedirectResponse(leads_to, 303)
     own, session = (page.cookies.read(page.request, name) for name in (page.channel.cookie, SESSION))
     if own:
-        await page.request.app.state.web_sessions.end(own)
+        await page.state.web_sessions.end(own)
     if session:
         await page.rpc.call(identity.sign_out, session)
     await forget_browser(page, response)
-    delete_session_cookies(page.request, response)
+    delete_session_cookies(page, response)
     return response
 
 
@@ -39,3 +39,13 @@ async def close_counter(page: Page) -> None:
         await page.call_as_oneself(cases.set_counter_state, "closed")
     except (ServiceError, ServiceUnavailable, InternalError):
         log.info("`cases` has closed no counter; the clerk is signed out anyway")
+
+
+def delete_session_cookies(page: Page, response: Response, *, but: str | None = None) -> None:
+    """Delete all cookies that belong to a session from the browser, `but` for one that the response sets anew."""
+    for name in SESSION_COOKIES:
+        value = page.cookies.read(page.request, name)
+        if value is not None and name != but:
+            page.state.web_sessions.forget(value)
+            page.state.visits.forget(value)
+            page.cookies.delete(response, name)

@@ -42,7 +42,7 @@ def sign_out_via_upstream(
         return None
     response = RedirectResponse(HERE, 303)
     destination = {"location": location, "client": client, "is_redirect": is_redirect}
-    page.cookies.set(response, BACK, page.request.app.state.sign_in_cipher.close(destination), BACK_SECONDS)
+    page.cookies.set(response, BACK, page.state.ciphers.sign_in.close(destination), BACK_SECONDS)
     return response
 
 
@@ -53,14 +53,14 @@ def show_end(page: Page, template: str, there: str, **values: Any) -> Response:
         return page.render(template, is_still_there=there == "still", **values)
     response = page.render(template, headers={"Refresh": f"1; url={THERE}"}, there=THERE, **values)
     destination = {"location": page.request.url.path, "client": None, "is_redirect": True, "is_ours": True}
-    page.cookies.set(response, BACK, page.request.app.state.sign_in_cipher.close(destination), BACK_SECONDS)
+    page.cookies.set(response, BACK, page.state.ciphers.sign_in.close(destination), BACK_SECONDS)
     return response
 
 
 @router.get(HERE)
 async def show_signed_out(page: ThisPage, there: str = "") -> Response:
     goes_there = bool(page.cookies.read(page.request, UPSTREAM_SESSION))
-    destination = page.request.app.state.sign_in_cipher.open(page.cookies.read(page.request, BACK)) or {}
+    destination = page.state.ciphers.sign_in.open(page.cookies.read(page.request, BACK)) or {}
     if destination.get("is_redirect") and not goes_there:
         warning = "?there=still" if there == "still" and destination.get("is_ours") else ""
         response: Response = RedirectResponse(destination["location"] + warning, 303)
@@ -83,8 +83,8 @@ async def sign_out_there(page: ThisPage) -> Response:
     if is_head():
         return only_headers()
     name, _, session = (page.cookies.read(page.request, UPSTREAM_SESSION) or "").partition(".")
-    back = page.request.app.state.settings.base_url + HERE
-    result = await page.request.app.state.upstreams.ask("sign_out", name, session or None, back) if name else {}
+    back = page.state.settings.base_url + HERE
+    result = await page.state.upstreams.ask("sign_out", name, session or None, back) if name else {}
     response = RedirectResponse(result.get("address", f"{HERE}?there=still" if name else HERE), 303)
     page.cookies.delete(response, UPSTREAM_SESSION)
     return response

@@ -158,7 +158,7 @@ async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = 
         action=f"/login/second/set-up?next={target}",
         passkey=f"/login/second/set-up/passkey?next={target}",
         passkey_options=f"/login/second/set-up/passkey/options?next={target}",
-        can_have_passkeys=has_host_name(page.request.app.state.settings.base_url),
+        can_have_passkeys=has_host_name(page.state.settings.base_url),
         fault=error,
         at=at,
         is_required=True,

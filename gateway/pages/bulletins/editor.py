@@ -123,7 +123,7 @@ async def show_form(page: ThisPage, bulletin: UUID) -> Response:
         return await _empty_page(page, str(bulletin))
     if "save" not in shown["actions"]:
         return RedirectResponse(f"{HERE}/{bulletin}", 303)
-    typed = form.typed_of(shown, page.request.app.state.zone)
+    typed = form.typed_of(shown, page.state.zone)
     picker = ItemPicker(read_saved_names(page, shown))
     return _form_page(
         page,
@@ -143,7 +143,7 @@ async def save(page: ThisPage, bulletin: UUID) -> Response:
     # Enter in the search field presses the button that saves
     if "_search" in posted or text_in(posted, "find"):
         return await _show_again(page, bulletin, posted)
-    fields = form.fields_of(typed, page.request.app.state.zone)
+    fields = form.fields_of(typed, page.state.zone)
     try:
         await page.call_as_oneself(notify.save_bulletin, str(bulletin), revision, fields)
     except InvalidInput as invalid:
@@ -172,7 +172,7 @@ async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], poste
     changed texts, do not save it, but show what was typed beside what they have saved. If they have changed only files,
     save it."""
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
-    zone = page.request.app.state.zone
+    zone = page.state.zone
     now = form.typed_of(shown, zone)
     merged = merge(typed, now, posted)
     if merged.changed:

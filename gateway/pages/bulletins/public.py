@@ -18,12 +18,12 @@ from gateway.i18n import choose_language
 from gateway.pages.bulletins.feed import feed, structured_data
 from gateway.pages.documents.attachments import size
 from gateway.pages.home.index import Part
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import notify
 from gateway.usecases.bulletin_files import with_urls
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
 from gateway.web.search_params import SearchText
+from gateway.web.state import get_state
 from onehall.contracts.errors import NotFound
 
 router = Router()
@@ -91,7 +91,7 @@ async def show_feed(page: ThisPage, filters: Filters) -> Response:
     """Respond with the Atom feed of bulletins. Feed readers poll every few minutes, and usually nothing is new. Then
     they get 304 without a body (RFC 9110, section 13.1.2)."""
     found = await page.rpc.call(notify.list_bulletins, limit=FEED_SIZE, **filters.params)
-    base_url = page.request.app.state.settings.base_url
+    base_url = page.state.settings.base_url
     entries = [with_urls(each, f"{base_url}/bulletins") for each in found["items"]]
     xml = feed(entries, page.translate, base_url, filters.address)
     etag = f'"{hashlib.sha256(xml).hexdigest()[:32]}"'
@@ -116,7 +116,7 @@ async def show_bulletin(
     shown = await page.rpc.call(notify.get_bulletin, str(bulletin), version)
     if shown["status"] == "withdrawn":
         return page.render("bulletins/bulletin_withdrawn.html", 410, bulletin=shown)
-    base_url = page.request.app.state.settings.base_url
+    base_url = page.state.settings.base_url
     described = structured_data(with_urls(shown, f"{base_url}/bulletins"), page.translate, base_url)
     values: dict[str, Any] = {
         "language": choose_language(shown["texts"], page.translate),
@@ -130,11 +130,11 @@ async def show_bulletin(
 async def show_file(request: Request, bulletin: UUID, file: UUID) -> Response:
     """Respond with a file of a published bulletin. Browsers may cache it, but have to revalidate each time that it is
     still public. Pages of other sites may embed it."""
-    found = await rpc_of(request).call(notify.get_bulletin_file, str(bulletin), str(file))
+    found = await get_state(request).rpc.call(notify.get_bulletin_file, str(bulletin), str(file))
     if not found["media_type"].startswith(INLINE_TYPES):
         require_saving(request)
     headers = {"Cache-Control": "public, no-cache", "Cross-Origin-Resource-Policy": "cross-origin"}
-    return await show(request.app.state.files.store, found, request, headers)
+    return await show(get_state(request).files.store, found, request, headers)
 
 
 async def _name_of(page: Page, item: str) -> Any:

@@ -60,7 +60,7 @@ async def _take(page: Page, form: FileForm, actor: Actor, bulletin: str, descrip
     """Add the form's current file to the bulletin. Return what is wrong with the file, by the ids of the form's fields;
     empty if it was accepted."""
     try:
-        await bulletin_files.save_upload(page.rpc, page.request.app.state.files, form, actor, bulletin, description)
+        await bulletin_files.save_upload(page.rpc, page.state.files, form, actor, bulletin, description)
     except InvalidInput as invalid:
         return bulletin_form.errors_by_field(invalid.faults, {}, page.translate)
     return {}
@@ -69,7 +69,7 @@ async def _take(page: Page, form: FileForm, actor: Actor, bulletin: str, descrip
 @router.get("/{file:uuid}")
 async def show_file(page: ThisPage, bulletin: UUID, file: UUID) -> Response:
     found = await page.call_as_oneself(notify.get_department_bulletin_file, str(bulletin), str(file))
-    return await show(page.request.app.state.files.store, found, page.request, {})
+    return await show(page.state.files.store, found, page.request, {})
 
 
 @router.post("/{file:uuid}")

@@ -222,7 +222,7 @@ async def _export(
     extension: str,
 ) -> Response:
     end = (await page.call(cases.get_end_of_case_rows, dict(filters), cursor))["next"]
-    zone = page.request.app.state.zone
+    zone = page.state.zone
     headers = {"Cache-Control": "no-store", "Content-Disposition": dated_attachment("cases", zone, extension)}
     content = stream(page.rpc, page.actor, filters, page.translate, zone, cursor, end)
     return StreamingResponse(content, media_type=media_type, headers=headers)

@@ -65,7 +65,7 @@ def describe_for_staff(file: CaseFile, page: Page) -> list[Row]:
         return person["name"] or t("archive.account", account=person["account"])
 
     def moment(iso: str) -> str:
-        return t.moment(iso, page.request.app.state.zone)
+        return t.moment(iso, page.state.zone)
 
     rows = describe_grounds(result["grounds"], result["decision"], t, name, moment)
     return [*rows, *describe_internal_warnings(result["internal_warnings"], t)]

@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
-from gateway.web.live_updates.listeners import Listeners, TooManyListeners
+from gateway.web.live_updates.listeners import TooManyListeners
 from gateway.web.live_updates.streams import MEDIA_TYPE, SESSION_ENDED, EventStream, event_stream
 from gateway.web.page import MandateChanged, Page, PollingPage, get_polling_page
 from onehall.contracts.errors import ServiceError
@@ -36,7 +36,7 @@ async def stream_updates(
     known = int(last) if last.isascii() and last.isdecimal() and len(last) < 10 else seen
     if page.visitor is None:
         return Response(SESSION_ENDED, media_type=MEDIA_TYPE)
-    listeners: Listeners = page.request.app.state.listeners
+    listeners = page.state.listeners
     try:
         listener = listeners.add(number, page.visitor.secret, known, is_for_another=not page.actor.speaks_for_applicant)
     except TooManyListeners:

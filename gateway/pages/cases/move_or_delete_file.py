@@ -9,7 +9,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from chassis.formats.errors import FileRefused
-from gateway.files.service import Files, refusal
+from gateway.files.service import refusal
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.action_forms import REASON, without_request_for
 from gateway.pages.cases.detail import show_page
@@ -35,7 +35,7 @@ async def change_files(page: Page, posted: FormData) -> str:
         await page.call(cases.delete_attachment, text_in(posted, "_remove")[:64])
         return ""
     file, _, document = text_in(posted, MOVE)[:_MAX_LENGTH].partition(" ")
-    files: Files = page.request.app.state.files
+    files = page.state.files
     try:
         await move(page.rpc, files.store, files.checker, page.actor, file, document)
     except FileRefused as error:

@@ -106,7 +106,7 @@ def url_of(base_url: str, code: str | None) -> str:
 
 def code_of(page: Page, case: CaseView) -> dict[str, Any]:
     """Return the progress code of a case and the URL where people enter it, as the page of the case shows them."""
-    base = page.request.app.state.settings.base_url
+    base = page.state.settings.base_url
     return {"progress_code": case.get("progress_code"), "progress_page": f"{base}/progress"}
 
 
@@ -117,14 +117,14 @@ async def show_progress_qr(page: ThisPage, number: str) -> Response:
     The page of the case hides it at first, and drawing it takes longer than making the whole page. So browsers request
     it only when somebody opens this part or prints the page.
     """
-    return _drawn(url_of(page.request.app.state.settings.base_url, await _own_code(page, number)))
+    return _drawn(url_of(page.state.settings.base_url, await _own_code(page, number)))
 
 
 @codes.get("/{number:code}/rating.svg")
 async def show_rating_qr(page: ThisPage, number: str) -> Response:
     """Respond with the QR code that leads to the rating of the case. Anybody who has the code in it can rate."""
     code = await _own_code(page, number)
-    return _drawn(rate_by_code.url_of(page.request.app.state.settings.base_url, number, code))
+    return _drawn(rate_by_code.url_of(page.state.settings.base_url, number, code))
 
 
 async def _own_code(page: Page, number: str) -> str:

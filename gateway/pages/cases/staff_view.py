@@ -278,7 +278,7 @@ def _explain_waivers(file: CaseFile, waived: set[str], page: Page) -> list[tuple
                 and "filed_by" in file
                 and (verified := file["filed_by"].get("company_verification"))
             ):
-                day = page.translate.date_of(verified["at"], page.request.app.state.zone)
+                day = page.translate.date_of(verified["at"], page.state.zone)
                 reason = page.translate(f"own-licence.verified-{verified['method']}", day=day)
             explained.append((page.translate.pick(document.name), reason))
     return explained

@@ -16,7 +16,6 @@ from pydantic import Field, TypeAdapter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.util.ttl_cache import TimedCache
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases import approval_fields, just_decided
 from gateway.pages.cases.action_forms import find_form
@@ -82,7 +81,7 @@ async def _page(page: Page, query: WorklistQuery, status: int = 200) -> Response
     sort = FILED if query.sort == FILED else LIMIT
     assigned = query.assigned
     work, others = await asyncio.gather(_list(page, chosen, query.cursor, assigned, sort), _other_work(page))
-    known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.request.app.state.zone
+    known, counts, zone = work.get("colleagues", []), work.get("counts", {}), page.state.zone
     page.work_counts = work_badges.from_worklist(counts | (others or {}))
     is_open, filters = chosen not in NOT_ASSIGNED, {"shown": chosen} | ({"assigned": assigned} if assigned else {})
     return page.render(
@@ -170,7 +169,7 @@ async def _other_work(page: Page) -> dict[str, int] | None:
     """Return how many messages and bad ratings wait for the department. `rating` is asked at most once in
     `COUNTS_SECONDS`, however many officers look. If it does not respond, return None, and the page shows the cases
     and says that these numbers are unknown."""
-    cache: TimedCache[dict[str, int]] = page.request.app.state.work_counts
+    cache = page.state.work_counts
     try:
         return await cache.get((page.actor.department, area_of(page.actor)), lambda: page.call(rating.get_work_counts))
     except (ServiceUnavailable, InternalError):

@@ -32,7 +32,7 @@ class Row(NamedTuple):
 
 def rows_of(page: Page, cases: list[CaseRow], *, is_open: bool) -> list[Row]:
     """Return the rows. Only lists of open cases have the cells of `Progress`."""
-    t, zone = page.translate, page.request.app.state.zone
+    t, zone = page.translate, page.state.zone
     return [
         Row(
             case,

@@ -84,7 +84,7 @@ class Checklist:
 @router.get("/")
 async def go_to_start(page: ThisPage) -> Response:
     """Redirect to the checklist while something on it is open. The demo needs none of it."""
-    if page.request.app.state.settings.is_demo or not page.signed_in.actor.has_role("operator"):
+    if page.state.settings.is_demo or not page.signed_in.actor.has_role("operator"):
         return RedirectResponse(PLATFORM, 303)
     try:
         is_ready = (await _load(page)).is_ready
@@ -109,7 +109,7 @@ async def choose_identity(page: ThisPage) -> Response:
 
 
 async def _render(page: Page, status: int = 200, fault: str = "") -> Response:
-    is_local = not page.request.app.state.settings.is_production
+    is_local = not page.state.settings.is_production
     return page.render("city/checklist.html", status, checklist=await _load(page), is_local=is_local, fault=fault)
 
 
@@ -117,7 +117,7 @@ async def _load(page: Page) -> Checklist:
     catalogue, staff = await asyncio.gather(
         page.call_as_oneself(cases.get_catalogue_readiness), page.call_as_oneself(identity.get_staff_readiness)
     )
-    settings = page.request.app.state.settings
+    settings = page.state.settings
     # only the sender needs these settings, so the gateway may not have been given them
     knows_sms = settings.sms_templates is not None or settings.sms_providers
     return Checklist(city.current(), catalogue, staff, settings.has_sms if knows_sms else None)

@@ -15,7 +15,7 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain import site_colour
 from chassis.formats.errors import FileRefused
 from gateway import city
-from gateway.branding.current import branding_of, overrides
+from gateway.branding.current import overrides
 from gateway.files.multipart import FileForm
 from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.http.lazy_routes import Router
@@ -110,7 +110,7 @@ async def _read(page: Page) -> tuple[FormData, dict[str, bytes]]:
 
 
 async def _check_pictures(page: Page, draft: Draft, files: dict[str, bytes]) -> None:
-    _, scanner = page.request.app.state.file_parts
+    scanner = page.state.scanner
     for name in picture_uploads.CLEANERS:
         content = files.get(name)
         if content is None and name not in draft.removed:
@@ -157,7 +157,7 @@ async def _show_draft(page: Page, source: CitySource, draft: Draft, status: int)
 
 
 def _saved_logo(page: Page, draft: Draft) -> LogoPreview | None:
-    branding = branding_of(page.request)
+    branding = page.state.branding.get()
     if not branding.logo or "logo" in draft.removed:
         return None
     return LogoPreview(branding.logo, branding.compact_logo, branding.app_icon(192), branding.colour)
@@ -185,6 +185,6 @@ def _render(page: Page, source: CitySource, draft: Draft | None = None, status: 
         hidden={"revision": source["revision"], CHECKSUMS_FIELD: checksums_of(now)},
         link_rows=site_form.LINKS[: max(map(site_form.LINKS.index, used), default=-1) + 3],
         colours=site_form.SUGGESTED_COLOURS,
-        overrides=overrides(page.request.app.state.settings),
+        overrides=overrides(page.state.settings),
         done="done" in page.request.query_params and status == 200,
     )

@@ -30,6 +30,7 @@ from gateway.pages.tables.upload import HELD, hold, read_upload
 from gateway.rpc.methods import cases, identity
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
+from gateway.web.state import get_state
 from onehall.contracts.city import ChangeResult, CitySource, DirectoryChange, InUse, empty_directory
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable, TextChanged
 from onehall.contracts.responses.staff_import import StaffImportResult, StaffRow
@@ -80,7 +81,7 @@ async def download_filled(page: ThisPage) -> Response:
     _require_operator(page)
     staff = await Owner(page, HERE).call(identity.list_staff_for_sheet)
     source = await page.call(cases.get_city_source)
-    name = page.translate("workbook.filled-file") + f"-{clock.now().astimezone(page.request.app.state.zone).date()}"
+    name = page.translate("workbook.filled-file") + f"-{clock.now().astimezone(page.state.zone).date()}"
     return _download(await sandbox_tasks.workbook_of(source["directory"], staff), name, "city")
 
 
@@ -194,11 +195,11 @@ def _seal(page: Page, content: bytes, reviewed: Review) -> str:
         "by": page.signed_in.actor.subject,
         "until": clock.timestamp() + PREVIEW_SECONDS,
     }
-    return str(page.request.app.state.workbook_cipher.close(shown))
+    return page.state.ciphers.workbook.close(shown)
 
 
 def _open(request: Request, sealed: str) -> dict[str, Any] | None:
-    shown: dict[str, Any] | None = request.app.state.workbook_cipher.open(sealed)
+    shown = get_state(request).ciphers.workbook.open(sealed)
     if shown is None or shown["until"] < clock.timestamp():
         return None
     return shown | {"content": zlib.decompress(base64.b64decode(shown["content"]))}

@@ -31,7 +31,7 @@ def errors_of(page: Page, invalid: InvalidInput) -> dict[str, str]:
 
 def after_change(page: Page, path: str = "") -> Response:
     """Redirect to a page below `PATH`. The cached session lists the visitor's companies, so it is dropped."""
-    page.request.app.state.web_sessions.forget(page.signed_in.secret)
+    page.state.web_sessions.forget(page.signed_in.secret)
     return RedirectResponse(f"{page.channel.base}{PATH}{path}", 303)
 
 
@@ -67,7 +67,7 @@ async def _show(page: Page, errors: dict[str, str] | None = None, code: str = ""
 async def claim_company(page: ThisPage) -> Response:
     code = text_in(await page.form(), "credit_code")
     try:
-        claimed = await page.request.app.state.upstreams.with_register(
+        claimed = await page.state.upstreams.with_register(
             lambda round_trip: page.call(identity.claim_company, code, round_trip)
         )
     except InvalidInput as invalid:
@@ -97,7 +97,7 @@ async def act_for_company(page: ThisPage, membership: str) -> Response:
     if (await page.call(identity.get_company, membership))["own"]["needs_review"]:
         return RedirectResponse(f"{base}{PATH}/{membership}", 303)
     try:
-        await page.request.app.state.web_sessions.acting(visitor.secret, membership)
+        await page.state.web_sessions.acting(visitor.secret, membership)
     except NotFound:
         return after_change(page, "?told=over")
     response = RedirectResponse(local_path(page.request.query_params.get("next") or f"{base}/"), 303)

@@ -43,5 +43,5 @@ async def _recover(page: Page, number: str) -> Response:
         return _page(page, 404, page.translate("hall-recovery.unknown"))
     except TooManyAttempts:
         return _page(page, 429, page.translate("hall-recovery.limited"))
-    url = f"{page.request.app.state.settings.base_url}/recover/link"
+    url = f"{page.state.settings.base_url}/recover/link"
     return page.render("counter/account_recovery.html", fault="", handed=handed, url=url)

@@ -6,7 +6,7 @@ from typing import Any
 
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import HALL_CHANNEL
-from gateway.auth.sessions import CLERK, Visitor, WebSessions
+from gateway.auth.sessions import CLERK, Visitor
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, SignInNeeded
 from gateway.web.redirects import page_of
@@ -15,7 +15,7 @@ from gateway.web.redirects import page_of
 async def clerk_of(page: Page) -> Visitor:
     """Return the clerk who serves the citizen in this visit. Raise `SignInNeeded` if the clerk's session has ended, or
     if another clerk has signed in."""
-    sessions: WebSessions = page.request.app.state.web_sessions
+    sessions = page.state.web_sessions
     secret = page.cookies.read(page.request, CLERK)
     clerk = await sessions.visitor(secret, HALL_CHANNEL.client) if secret else None
     if clerk is None or clerk.actor.subject != page.signed_in.actor.act:

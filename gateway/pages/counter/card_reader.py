@@ -10,6 +10,7 @@ from fastapi import Request
 
 from chassis.util import clock
 from gateway.auth.sessions import Visitor
+from gateway.web.state import get_state
 from onehall.contracts import identity_documents, typed
 from onehall.contracts.id_numbers import as_typed, is_id_number
 
@@ -46,13 +47,12 @@ def encrypt_card(request: Request, card: Card, clerk: Visitor) -> str:
     be read only once. Only this clerk can use the field, and only for a short time."""
     until = int(clock.timestamp()) + _VALID_SECONDS
     content = {**card._asdict(), "clerk": clerk.actor.subject, "until": until}
-    encrypted: str = request.app.state.card_cipher.close(content)
-    return encrypted
+    return get_state(request).ciphers.card.close(content)
 
 
 def decrypt_card(request: Request, text: str, clerk: Visitor) -> Card:
     """Decrypt a card that `encrypt_card` has encrypted. Return one without a number if it was encrypted for another
     clerk, or too long ago."""
-    found = request.app.state.card_cipher.open(text) or {}
+    found = get_state(request).ciphers.card.open(text) or {}
     is_good = found.get("clerk") == clerk.actor.subject and found.get("until", 0) > clock.timestamp()
     return Card(str(found["number"]), str(found.get("former", ""))) if is_good else Card()

@@ -40,7 +40,7 @@ async def confirm_company(page: ThisPage) -> Response:
         return await _show(page, filled, errors_of(page, invalid))
     except NotPermitted:
         return await _show(page, filled, {"seen": page.translate("companies.not-this-clerk")})
-    page.request.app.state.visits.forget(page.signed_in.secret)
+    page.state.visits.forget(page.signed_in.secret)
     if changes := confirmed["changes"]:
         # after a redirect, the previous values would be gone
         return await _show(page, filled, {}, changes)

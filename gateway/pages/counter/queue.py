@@ -53,7 +53,7 @@ async def begin_serving(page: Page, secret: str) -> str | None:
     if page.cookies.read(page.request, TICKET) is None and not (hall and hall.get("machine_calls")):
         return None
     try:
-        citizen = await page.request.app.state.visits.visitor(secret)
+        citizen = await page.state.visits.visitor(secret)
         start = await page.rpc.by(citizen.actor).call(cases.begin_visit) if citizen else None
     except (ServiceError, ServiceUnavailable, InternalError):
         log.warning("`cases` could not record that a ticket is being served; the visit opens anyway")
@@ -144,7 +144,7 @@ async def _issue(page: Page, posted: FormData) -> Response:
     ticket = await page.call(
         cases.take_ticket, hall, line, key and key + line, "priority" in posted, "despite" in posted
     )
-    url = f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}"
+    url = f"{page.state.settings.base_url}/tickets/{ticket['id']}"
     return page.render(
         "counter/queue_ticket.html",
         hall=find_hall(hall),

@@ -46,7 +46,7 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
         department=status_text.department_of(file, page.translate),
         office=contacts["office"],
         halls=contacts["halls"][:1],
-        qr=inline_svg(url_of(page.request.app.state.settings.base_url, code["progress_code"])),
+        qr=inline_svg(url_of(page.state.settings.base_url, code["progress_code"])),
         **code,
     )
 

@@ -11,10 +11,10 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.auth.channels import VISIT_CHANNEL
-from gateway.auth.sessions import CLERK, MESSENGER, SESSION, TICKET, VISIT, Visitor, delete_session_cookies
+from gateway.auth.sessions import CLERK, MESSENGER, SESSION, TICKET, VISIT, Visitor
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, begin, finish
-from gateway.pages.auth.sign_out_cleanup import close_counter
+from gateway.pages.auth.sign_out_cleanup import close_counter, delete_session_cookies
 from gateway.pages.cases import search
 from gateway.pages.counter import card_reader, queue
 from gateway.pages.counter.card_reader import Card
@@ -56,7 +56,7 @@ SAVING_SECONDS = 10
 
 @router.get("/login")
 async def start_sign_in(page: ThisPage, next: Next = TARGET) -> Response:  # noqa: A002 the address's own word
-    if not page.request.app.state.settings.has_hall:
+    if not page.state.settings.has_hall:
         raise HTTPException(404)
     return begin(page.request, HALL_CLIENT, next if next.startswith(TARGET) else TARGET)
 
@@ -66,7 +66,7 @@ async def finish_sign_in(page: ThisPage, code: str = "", state: str = "", error:
     response = await finish(page, HALL_CLIENT, code=code, state=state, error=error, iss=iss)
     secret = page.cookies.read(page.request, VISIT)
     if secret:
-        visits = page.request.app.state.visits
+        visits = page.state.visits
         visits.forget(secret)
         if await visits.visitor(secret) is None:
             # the visit belongs to the previous clerk at this counter, and has ended with their session
@@ -152,7 +152,7 @@ async def _begin_by_card(page: Page, number: str, name: str | None, encrypted_ca
         if name is None:
             proof = await page.call(identity.prove_presence, number)
         else:
-            proof = await page.request.app.state.upstreams.with_register(
+            proof = await page.state.upstreams.with_register(
                 lambda registry_check: page.call(identity.register_at_counter, number, name, registry_check)
             )
     except InvalidInput as error:
@@ -254,7 +254,9 @@ async def _open(page: Page, presence_token: str, awaited: str) -> Response:
 async def _page_of(page: Page, secret: str, awaited: str) -> str:
     """Return the URL of the page on which a visit begins. If a form that was typed for this citizen in their last visit
     was not sent, it is the page of this form. Otherwise it is the first page of a visit."""
-    citizen = await page.request.app.state.visits.visitor(secret)
+    citizen = await page.state.visits.visitor(secret)
+    if citizen is None:
+        return "/hall/visit/"
     try:
         found = await form_recovery.get(page.request, awaited, citizen.actor)
     except (NotFound, NotPermitted):
@@ -291,16 +293,15 @@ async def end_visit(page: ThisPage) -> Response:
 async def sign_out(page: ThisPage) -> Response:
     """Sign the clerk out, and end the visit of the citizen for whom they act."""
     await close_counter(page)
-    state = page.request.app.state
     visiting, clerk, session = (page.cookies.read(page.request, name) for name in (VISIT, CLERK, SESSION))
     if visiting:
-        await state.visits.end(visiting)
+        await page.state.visits.end(visiting)
     if clerk:
-        await state.web_sessions.end(clerk)
+        await page.state.web_sessions.end(clerk)
     if session:
         await page.rpc.call(identity.sign_out, session)
     response = RedirectResponse("/signed-out", 303)
-    delete_session_cookies(page.request, response)
+    delete_session_cookies(page, response)
     return response
 
 

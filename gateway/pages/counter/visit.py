@@ -71,9 +71,11 @@ async def end_previous_visit(page: Page, previous: str | None = None) -> None:
     `previous` is the secret of that visit, if it is no longer in a cookie. If `identity` cannot be reached, the visit
     expires by itself. The caller deletes its cookies (`without_visit`).
     """
-    for secret in {*(page.cookies.read(page.request, name) for name in (VISIT, MESSENGER)), previous} - {None, ""}:
+    for secret in {*(page.cookies.read(page.request, name) for name in (VISIT, MESSENGER)), previous}:
+        if not secret:
+            continue
         try:
-            await page.request.app.state.visits.end(secret)
+            await page.state.visits.end(secret)
         except (ServiceUnavailable, InternalError):
             log.warning("`identity` could not end a visit at the counter; the browser has forgotten it")
 
@@ -107,7 +109,7 @@ async def _suggested_services(page: Page) -> list[dict[str, Any]]:
 async def match_offers(page: Page, secret: str) -> None:
     """Find the offers on lists that are older than the visitor's account, so that the visit's first page has them."""
     with suppress(ServiceUnavailable):
-        citizen = await page.request.app.state.visits.visitor(secret)
+        citizen = await page.state.visits.visitor(secret)
         if citizen and (account := await account_of(page.rpc, citizen.actor)):
             await page.rpc.by(citizen.actor).call(cases.get_offers, account)
 

@@ -56,7 +56,7 @@ async def act_for_absent(page: ThisPage) -> Response:
     except TooManyAttempts:
         return _show(page, 429, {"id_number": page.word("hall-fault", "limited")}, name)
     if page.signed_in.actor.is_absent:
-        await page.request.app.state.visits.end(page.signed_in.secret)
+        await page.state.visits.end(page.signed_in.secret)
     response = RedirectResponse(await queue.begin_serving(page, secret) or START, 303)
     page.cookies.set(response, VISIT, secret)
     page.cookies.set(response, MESSENGER, messenger_visit)

@@ -61,11 +61,11 @@ async def print_batch(page: ThisPage, batch: UUID) -> Response:
         printed = await page.call(notify.print_letter_batch, str(batch))
     except NotFound:
         return RedirectResponse(f"{HERE}?done=gone", 303)
-    today = clock.now().astimezone(page.request.app.state.zone).date()
+    today = clock.now().astimezone(page.state.zone).date()
     document = await printer.render(
         template_context.template_data(printed["items"], page.translate, today), templates.LETTERS
     )
-    headers = {"Content-Disposition": dated_attachment("letters", page.request.app.state.zone, "pdf")}
+    headers = {"Content-Disposition": dated_attachment("letters", page.state.zone, "pdf")}
     return Response(document, media_type="application/pdf", headers=printer.HEADERS | headers)
 
 

@@ -44,7 +44,7 @@ async def show_findings(
         found, topics = await _load(page, None, department or None)
     shown = found["month"]
     findings = top_findings(_findings(page, found, topics))
-    next_one, now = add_months(shown, 1), datetime.fromisoformat(found["as_of"]).astimezone(page.request.app.state.zone)
+    next_one, now = add_months(shown, 1), datetime.fromisoformat(found["as_of"]).astimezone(page.state.zone)
     return page.render(
         "department/monthly_findings.html",
         422 if error_text else 200,

@@ -207,7 +207,7 @@ async def show_staff_guide(page: ThisPage) -> Response:
 def _groups_for(page: Page) -> list[Group]:
     """Return the groups of situations for the visitor's roles. Return all groups if none fits, or if nobody is signed
     in."""
-    has_hall = page.request.app.state.settings.has_hall
+    has_hall = page.state.settings.has_hall
     possible = [group for group in GROUPS if has_hall or group.roles != _CLERK]
     roles = page.visitor.actor.roles if page.visitor else ()
     return [group for group in possible if not group.roles.isdisjoint(roles)] or possible

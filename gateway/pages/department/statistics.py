@@ -47,7 +47,7 @@ async def show_statistics(
         }
         stats = await page.call(cases.get_case_statistics, *args, None, None, region or None)
     period_params = {"from": since or stats["from"], "until": until or stats["until"]}
-    now = datetime.fromisoformat(stats["as_of"]).astimezone(page.request.app.state.zone)
+    now = datetime.fromisoformat(stats["as_of"]).astimezone(page.state.zone)
     is_partial = stats["until"] >= f"{now:%Y-%m}"
     return page.render(
         "department/statistics.html",

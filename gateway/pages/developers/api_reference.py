@@ -10,7 +10,6 @@ from fastapi import FastAPI
 from starlette.concurrency import run_in_threadpool
 from starlette.responses import Response
 
-from gateway.api.specs import openapi
 from gateway.http.content_security_policy import API_REFERENCE_POLICY
 from gateway.http.lazy_routes import Router
 from gateway.i18n import LANGUAGES, Catalogue
@@ -43,4 +42,4 @@ async def show_document(page: ThisPage) -> Response:
 
 @lru_cache(maxsize=len(LANGUAGES))
 def _compress_document(app: FastAPI, translate: Catalogue) -> bytes:
-    return gzip.compress(json.dumps(group_by_task(openapi.describe(app), translate), ensure_ascii=False).encode())
+    return gzip.compress(json.dumps(group_by_task(app.openapi(), translate), ensure_ascii=False).encode())

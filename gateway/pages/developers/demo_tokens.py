@@ -69,7 +69,7 @@ async def open_session(page: Page, username: str) -> DemoSession:
 
 async def request_access_token(page: Page, session: DemoSession, client: ChannelClient = WEB_CLIENT) -> dict[str, Any]:
     """Go through the authorization code flow, as the pages of the client's channel do."""
-    base_url = page.request.app.state.settings.base_url
+    base_url = page.state.settings.base_url
     redirect_uri, verifier = base_url + client.callback, secrets.token_urlsafe(48)
     query = {
         "response_type": "code",
@@ -89,7 +89,7 @@ async def request_access_token(page: Page, session: DemoSession, client: Channel
 
 
 async def _request_token(page: Page, client: str, **grant: str) -> dict[str, Any]:
-    url = f"{page.request.app.state.settings.base_url}/oauth/token"
+    url = f"{page.state.settings.base_url}/oauth/token"
     body = urlencode(grant | {"client_id": client, "client_secret": demo_mode.CLIENT_SECRET})
     headers = {"Content-Type": "application/x-www-form-urlencoded"}
     response = await page.rpc.call(identity.answer_protocol, "token", "POST", url, headers, body)

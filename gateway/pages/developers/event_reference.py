@@ -44,7 +44,7 @@ async def show_event_reference(page: ThisPage) -> Response:
         "developers/events.html",
         groups=list_event_groups(page.translate),
         outside_wildcard=list_outside_wildcard(page.translate),
-        messages=_read_messages(page.request.app.state.settings.base_url),
+        messages=_read_messages(page.state.settings.base_url),
         members=(*ENVELOPE, *(f"data.{name}" for name in SHARED_DATA)),
         highlight=highlight,
         mark_code=mark_code,

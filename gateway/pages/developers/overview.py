@@ -15,7 +15,7 @@ router = Router()
 
 @router.get("/developers")
 async def show_developers(page: ThisPage) -> Response:
-    settings = page.request.app.state.settings
+    settings = page.state.settings
     return page.render(
         "developers/overview.html",
         base_url=settings.base_url,

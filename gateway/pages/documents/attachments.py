@@ -17,7 +17,6 @@ from chassis.domain.responses.documents import AttachmentView, DocumentsView, Do
 from chassis.domain.responses.drafts import DraftFile
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
-from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
 from gateway.pages.documents import absences, online_forms, thumbnails
@@ -261,9 +260,8 @@ def require_same_opener(page: Page, form: FileForm) -> None:
 
 
 async def _save_upload(page: Page, form: FileForm, target: dict[str, str], document: str) -> dict[str, str]:
-    files: Files = page.request.app.state.files
     try:
-        await files.take_form(page.request, form, page.actor, target, document, is_from_page=True)
+        await page.state.files.take_form(page.request, form, page.actor, target, document, is_from_page=True)
     except InvalidInput as error:
         return {"document": document, **refusal_result(error)}
     except (ActionNotAllowed, NotPermitted):
@@ -281,7 +279,7 @@ async def earlier_files(page: Page, target: dict[str, str], found: DocumentsView
     if not page.channel.is_own_device or all(each["files"] for each in found["asked"]):
         return {}
     earlier: dict[str, list[dict[str, Any]]] = await page.call(cases.list_earlier_files, target)
-    zone = page.request.app.state.zone
+    zone = page.state.zone
     for file in (file for files in earlier.values() for file in files):
         file["day"] = datetime.fromisoformat(file["created_at"]).astimezone(zone).date().isoformat()
     return earlier
@@ -290,7 +288,7 @@ async def earlier_files(page: Page, target: dict[str, str], found: DocumentsView
 async def hand_in_earlier(page: Page, target: dict[str, str], document: str) -> None:
     """Copy files of an earlier case to this document: those that the person handed in for the same document the last
     time."""
-    files: Files = page.request.app.state.files
+    files = page.state.files
     found, there = await asyncio.gather(
         page.call(cases.list_earlier_files, target), page.call(cases.list_documents, target)
     )
@@ -377,8 +375,7 @@ async def return_to_correction(page: ThisPage, number: str, document: str) -> Re
 
 @router.get("/documents/{file:code}", dependencies=[MayBeSaved])
 async def read_document(page: ThisPage, file: str) -> Response:
-    files: Files = page.request.app.state.files
-    return await files.download(await page.call(cases.get_attachment, file))
+    return await page.state.files.download(await page.call(cases.get_attachment, file))
 
 
 def document_names(item: dict[str, Any], translate: Catalogue) -> dict[str, str]:

@@ -13,11 +13,11 @@ from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
 from gateway.http.lazy_routes import Router
 from gateway.rpc.calls import UnknownMethod
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import cases
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
+from gateway.web.state import get_state
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from onehall.contracts.files import MAX_BYTES, accepted
 
@@ -26,10 +26,10 @@ router = Router()
 
 @router.get("/items/{code:code}/forms/{document:code}/{kind:code}")
 async def download_form(request: Request, code: str, document: str, kind: str) -> Response:
-    found = await rpc_of(request).call(cases.get_blank_form, code, document, kind)
+    found = await get_state(request).rpc.call(cases.get_blank_form, code, document, kind)
     if not found["media_type"].startswith(INLINE_TYPES):
         require_saving(request)
-    return await show(request.app.state.files.store, dict(found), request, {"Cache-Control": "public, no-cache"})
+    return await show(get_state(request).files.store, dict(found), request, {"Cache-Control": "public, no-cache"})
 
 
 @router.get("/department/items/{code:code}/forms")
@@ -59,7 +59,7 @@ async def _upload(page: Page, code: str) -> Response:
         return await _page(page, code, f"{kind}-{document}", page.translate("document.nothing-chosen"))
     try:
         begun = await page.call_as_oneself(cases.begin_blank_form, code, document, kind, name_of(form.file_name, kind))
-        stored = await receive_published(page.request.app.state.files, form, dict(begun), strip_metadata)
+        stored = await receive_published(page.state.files, form, dict(begun), strip_metadata)
     except InvalidInput as error:
         # browsers only show the response when they have sent everything
         await form.read_rest()

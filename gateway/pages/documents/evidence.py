@@ -260,7 +260,7 @@ def source_of(evidence: Mapping[str, Any], translate: Catalogue) -> str:
 
 
 def due_on(evidence: dict[str, Any], page: Page) -> str | None:
-    return last_day(evidence["due_at"], page.request.app.state.zone) if evidence["due_at"] else None
+    return last_day(evidence["due_at"], page.state.zone) if evidence["due_at"] else None
 
 
 def key_label(name: str, labels: dict[str, Any], translate: Catalogue) -> str:
@@ -402,7 +402,7 @@ async def show_own_evidence(
 def _until(evidence: dict[str, Any], page: Page) -> str | None:
     """Return the last whole day on which a consent is valid. Return `None` if the consent can no longer be
     withdrawn."""
-    return last_day(evidence["consented_until"], page.request.app.state.zone) if "withdraw" in evidence["may"] else None
+    return last_day(evidence["consented_until"], page.state.zone) if "withdraw" in evidence["may"] else None
 
 
 @own.post("/{number:code}/{document:code}")

@@ -5,7 +5,6 @@ from __future__ import annotations
 from starlette.responses import Response
 
 from gateway.http.lazy_routes import Router
-from gateway.printing.forms.printer import get_printer
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.download_fallback import MayBeSaved
@@ -16,11 +15,11 @@ router = Router()
 
 @router.get("/drafts/{draft:code}/forms/{document:code}/print", dependencies=[MayBeSaved])
 async def download_draft_form(page: ThisPage, draft: str, document: str) -> Response:
-    return await get_printer(page.request).download(await page.call(cases.get_draft_print, draft, document))
+    return await page.state.form_printer.download(await page.call(cases.get_draft_print, draft, document))
 
 
 @router.get("/cases/{number:code}/forms/{document:code}/print", dependencies=[MayBeSaved])
 async def download_case_form(page: ThisPage, number: str, document: str) -> Response:
     account = await account_of(page.rpc, page.actor) if page.actor.is_company else None
     form = await page.call(cases.get_case_print, number, document, account=account)
-    return await get_printer(page.request).download(form)
+    return await page.state.form_printer.download(form)

@@ -16,7 +16,6 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
-from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, described, document_names
 from gateway.pages.documents.correction_documents import views_of
@@ -62,13 +61,14 @@ async def take_answer_photo(page: ThisPage) -> Response:
 async def take_picture(page: ThisPage, document: str) -> Response:
     form = FileForm(page.request)
     await form.begin()
-    ticket = UploadTicket.decrypt(page.request.app.state.ticket_cipher, str(form.fields.get(TICKET, "")))
+    ticket = UploadTicket.decrypt(page.state.ciphers.ticket, str(form.fields.get(TICKET, "")))
     if not ticket.covers(document):
         raise NotFound("document", document)
     actor = await _actor_of(page, ticket)
-    files: Files = page.request.app.state.files
     try:
-        await files.take_form(page.request, form, actor, ticket.target, document, PICTURES, is_from_page=True)
+        await page.state.files.take_form(
+            page.request, form, actor, ticket.target, document, PICTURES, is_from_page=True
+        )
     except InvalidInput as error:
         return await _documents_fragment(
             page, ticket, actor, {document: describe_error(error.faults[0], page.translate)}, 422
@@ -81,7 +81,7 @@ async def poll_uploads(page: ThisPage) -> Response:
     """Return a string that changes when the phone has uploaded a picture. The kiosk's page polls it. This does not
     prolong the session, since nobody has done anything."""
     ticket = await _ticket_of(page)
-    visitor = await page.request.app.state.web_sessions.of_open_pages.visitor(ticket.session, KIOSK_CHANNEL.client)
+    visitor = await page.state.web_sessions.of_open_pages.visitor(ticket.session, KIOSK_CHANNEL.client)
     if visitor is None:
         raise SessionEnded
     found = await page.rpc.by(visitor.actor).call(cases.list_documents, ticket.target)
@@ -90,13 +90,13 @@ async def poll_uploads(page: ThisPage) -> Response:
 
 async def _ticket_of(page: Page) -> UploadTicket:
     posted = await page.request.form(max_files=0, max_fields=1)
-    return UploadTicket.decrypt(page.request.app.state.ticket_cipher, str(posted.get(TICKET, "")))
+    return UploadTicket.decrypt(page.state.ciphers.ticket, str(posted.get(TICKET, "")))
 
 
 async def _actor_of(page: Page, ticket: UploadTicket) -> Actor:
     """Return who is signed in at the kiosk that has shown the ticket. `identity` is asked each time, so that the ticket
     ends together with the session."""
-    sessions = page.request.app.state.web_sessions
+    sessions = page.state.web_sessions
     sessions.forget(ticket.session)
     visitor = await sessions.visitor(ticket.session, KIOSK_CHANNEL.client)
     if visitor is None:

@@ -11,10 +11,8 @@ from chassis.formats.errors import FileRefused
 from gateway.files import download
 from gateway.files.certificate_photo import report_damage
 from gateway.files.service import refusal
-from gateway.files.store import FileStore
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents import thumbnails
-from gateway.pages.documents.preview_cache import PreviewCache
 from gateway.printing import pdf_page_images
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
@@ -42,7 +40,7 @@ async def show_pages(page: ThisPage, file: str) -> Response:
     pages = [1]
     if found["media_type"] == MEDIA_TYPES[PDF]:
         try:
-            pages = await pdf_page_images.page_numbers(_store_of(page), found)
+            pages = await pdf_page_images.page_numbers(page.state.files.store, found)
         except FileRefused as error:
             raise refusal(error) from error
     return page.render(
@@ -56,7 +54,7 @@ async def show_one_page(page: ThisPage, file: str, sheet: int) -> Response:
     if found["media_type"] in _PICTURES:
         if sheet != 1:
             raise NotFound("page", str(sheet))
-        return await download.show(_store_of(page), found, page.request, _NO_STORE)
+        return await download.show(page.state.files.store, found, page.request, _NO_STORE)
     return await _rendered(page, found, sheet, WIDTH)
 
 
@@ -68,8 +66,8 @@ async def show_thumbnail(page: ThisPage, file: str) -> Response:
 async def _rendered(page: Page, found: dict[str, Any], sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
     """Respond with a picture that is rendered from a file: the page `sheet` of a PDF, or a thumbnail if `sheet` is
     0."""
-    store = _store_of(page)
-    cache: PreviewCache = page.request.app.state.made_pictures
+    store = page.state.files.store
+    cache = page.state.previews
 
     async def draw() -> bytes | None:
         if sheet:
@@ -90,8 +88,3 @@ async def _shown(page: Page, file: str) -> dict[str, Any]:
     if found["media_type"] not in (*_PICTURES, MEDIA_TYPES[PDF]):
         raise NotFound("page", file)
     return found
-
-
-def _store_of(page: Page) -> FileStore:
-    store: FileStore = page.request.app.state.files.store
-    return store

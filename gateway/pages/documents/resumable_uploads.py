@@ -9,7 +9,6 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.documents import resumable_uploads
 from gateway.api.documents.resumable_uploads import Tus
-from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
@@ -39,7 +38,7 @@ async def get_offset(page: ThisPage, upload: str, _: Tus) -> Response:
 
 @router.patch("/{upload:code}")
 async def add_bytes(page: ThisPage, upload: str, _: Tus) -> Response:
-    taken = (page.rpc, _actor_of(page), _files_of(page), page.request, upload)
+    taken = (page.rpc, _actor_of(page), page.state.files, page.request, upload)
     return await resumable_uploads.take_bytes(*taken, is_from_page=True)
 
 
@@ -63,8 +62,3 @@ def _actor_of(page: Page) -> Actor:
     if page.visitor is None:
         raise SessionEnded
     return page.actor
-
-
-def _files_of(page: Page) -> Files:
-    files: Files = page.request.app.state.files
-    return files

@@ -98,7 +98,7 @@ async def download_rows(page: ThisPage, filters: Filters) -> Response:
     statistics = await load(page.rpc, filters.params)
     if statistics.counted["faults"]:
         return _refused(page, filters, statistics)
-    disposition = dated_attachment("ratings", page.request.app.state.zone, "csv")
+    disposition = dated_attachment("ratings", page.state.zone, "csv")
     return _file(ratings_csv.to_csv(statistics, page.translate), MEDIA_TYPE, disposition, page)
 
 
@@ -108,7 +108,7 @@ async def download_workbook(page: ThisPage, filters: Filters) -> Response:
     statistics = await load(page.rpc, filters.params)
     if statistics.counted["faults"]:
         return _refused(page, filters, statistics)
-    disposition = dated_attachment("ratings", page.request.app.state.zone, "xlsx")
+    disposition = dated_attachment("ratings", page.state.zone, "xlsx")
     return _file(await ratings_xlsx.to_xlsx(statistics, page.translate), workbooks.MEDIA_TYPE, disposition, page)
 
 

@@ -89,7 +89,7 @@ async def show_poster(page: ThisPage, place: str) -> Response:
     """Show the poster for the wall of a venue. It has a QR code for the rating, and the same URL as text."""
     _ = page.signed_in
     shown = await page.rpc.call(rating.get_place, place)
-    url = f"{page.request.app.state.settings.base_url}/rate/places/{place}"
+    url = f"{page.state.settings.base_url}/rate/places/{place}"
     return page.render("feedback/rated_venue_poster.html", rated=shown, url=url, qr=inline_svg(url))
 
 

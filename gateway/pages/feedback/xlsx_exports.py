@@ -87,7 +87,7 @@ async def download_messages(page: ThisPage, shown: Filter = "") -> Response:
         [
             each["id"],
             translate.word("message-kind", each["kind"]),
-            datetime.fromisoformat(each["created_at"]).astimezone(page.request.app.state.zone),
+            datetime.fromisoformat(each["created_at"]).astimezone(page.state.zone),
             each["case"],
             translate.word("message-status", each["status"]),
             *_work(translate, each),
@@ -146,7 +146,7 @@ async def _file(page: Page, stem: str, rows: list[Row], is_all: bool) -> Respons
     headings = [page.translate(f"opinion-column.{name}") for name in COLUMNS[stem]]
     made = await workbook(Sheet(headings, rows, page.translate(f"sheet-name.{stem}")))
     headers = {
-        "Content-Disposition": dated_attachment(stem, page.request.app.state.zone, "xlsx"),
+        "Content-Disposition": dated_attachment(stem, page.state.zone, "xlsx"),
         "Cache-Control": "no-store",
     }
     return Response(made, media_type=MEDIA_TYPE, headers=headers)

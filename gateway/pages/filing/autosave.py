@@ -194,6 +194,6 @@ def _autosave_payload(page: Page, form: FilledForm, saved: SavedDraft, changes: 
         for name, value in saved["changed"].items()
         if changes.get(name, _NONE) != value
     }
-    zone = page.request.app.state.zone
+    zone = page.state.zone
     message = page.translate("draft.saved-at", at=page.translate.moment(saved["updated_at"], zone=zone))
     return {"revision": saved["revision"], "said": message, "conflicts": conflicts, "changed": changed}

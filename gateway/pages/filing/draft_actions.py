@@ -87,5 +87,5 @@ async def show_qr(page: ThisPage, draft: str) -> Response:
     await page.form()
     offered = await page.call(cases.hand_over_draft, draft)
     # the token is in the query, since no log contains queries
-    link = f"{page.request.app.state.settings.base_url}/drafts/go-on?token={offered['token']}"
+    link = f"{page.state.settings.base_url}/drafts/go-on?token={offered['token']}"
     return page.render("filing/draft_qr.html", draft=draft, qr=inline_svg(link), until=offered["expires_at"])

@@ -13,6 +13,6 @@ router = Router()
 
 @router.get("/components")
 async def show_components(page: ThisPage) -> Response:
-    if page.request.app.state.settings.is_production:
+    if page.state.settings.is_production:
         raise NotFound("page", "components")
     return page.render("gallery/components.html")

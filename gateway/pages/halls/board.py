@@ -21,7 +21,7 @@ router = Router()
 @router.get("/halls/{hall}/board")
 async def show_board(page: PollingPage, hall: str) -> Response:
     found = find_hall(hall)
-    board = await page.request.app.state.boards.get(hall, lambda: page.rpc.call(cases.get_board, hall))
+    board = await page.state.boards.get(hall, lambda: page.rpc.call(cases.get_board, hall))
     return page.render("halls/board.html", hall=found, board=board, time=f"{clock.now().astimezone(LOCAL):%H:%M}")
 
 

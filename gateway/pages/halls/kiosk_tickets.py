@@ -90,7 +90,7 @@ async def take_number(page: ThisPage) -> Response:
     except NotPermitted:
         return _unpair(page)
     paper = _known_paper(page.cookies.read(page.request, KIOSK_PAPER))
-    qr = inline_svg(f"{page.request.app.state.settings.base_url}/tickets/{ticket['id']}")
+    qr = inline_svg(f"{page.state.settings.base_url}/tickets/{ticket['id']}")
     return page.render(
         "halls/kiosk_ticket.html",
         hall=find_hall(hall),
@@ -114,7 +114,7 @@ def _unpair(page: Page) -> Response:
 def _reason(page: Page, error: ServiceError) -> str:
     if isinstance(error, InvalidInput) and error.faults[0]["rule"] == "elsewhere":
         booked: Any = error.faults[0]["value"]
-        at = page.translate.moment(booked["starts_at"], zone=page.request.app.state.zone)
+        at = page.translate.moment(booked["starts_at"], zone=page.state.zone)
         return page.translate("board.elsewhere", hall=page.translate.pick(find_hall(booked["hall"])["name"]), at=at)
     if "day-full" in error.args:
         return page.translate("board.day-full")
@@ -142,9 +142,9 @@ def paired_kiosk(page: Page) -> Actor | None:
 
 def _encrypt(page: Page, kind: str, pairing: list[str]) -> str:
     until = int(clock.now().timestamp()) + _SECONDS[kind]
-    return str(page.request.app.state.pairing_cipher.close({kind: pairing, "until": until}))
+    return page.state.ciphers.pairing.close({kind: pairing, "until": until})
 
 
 def _decrypt(page: Page, kind: str, text: str | None) -> list[str] | None:
-    content: dict[str, Any] | None = page.request.app.state.pairing_cipher.open(text)
+    content = page.state.ciphers.pairing.open(text)
     return content.get(kind) if content and content["until"] > clock.now().timestamp() else None

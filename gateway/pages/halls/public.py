@@ -10,7 +10,6 @@ from starlette.responses import Response
 from chassis.domain.opening_hours import format_clauses
 from chassis.domain.places import Places
 from chassis.domain.working_days import day_of
-from chassis.util.ttl_cache import TimedCache
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.halls.hours_text import days_text, status_text
@@ -101,7 +100,7 @@ def _closed_days(hall: Hall, page: Page, today: date) -> list[str]:
 
 
 async def _waits(page: Page, hall: str) -> HallWaits | None:
-    cache: TimedCache[HallWaits] = page.request.app.state.hall_waits
+    cache = page.state.hall_waits
     try:
         return await cache.get(hall, lambda: page.rpc.call(cases.get_hall_waits, hall))
     except ServiceUnavailable:

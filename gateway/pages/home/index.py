@@ -24,6 +24,7 @@ from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
 from gateway.web.query_strings import validate_query
 from gateway.web.search_params import SearchText
+from gateway.web.state import get_state
 from gateway.web.static_files import CACHE_FOR_A_YEAR
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.typed import case_number, is_case_number
@@ -184,7 +185,7 @@ async def _sections(page: Page) -> CachedSections:
 
 @router.get("/place-picture")
 async def show_home_picture(request: Request) -> Response:
-    picture = request.app.state.place_picture
+    picture = get_state(request).place_picture
     if picture is None:
         raise HTTPException(404)
     return Response(picture.content, media_type=picture.media_type, headers={"Cache-Control": CACHE_FOR_A_YEAR})

@@ -29,7 +29,7 @@ async def render_item(page: Page, item: dict[str, Any]) -> Response:
     # the standard steps of a generated item describe filing here, and not the department's own counter
     procedure = None if item.get("generated") and not item["online"] else draw(item, page.translate)
     situation = ChosenSituation.of(item, page.request.query_params)
-    url = f"{page.request.app.state.settings.base_url}/items/{item['code']}{situation.query}"
+    url = f"{page.state.settings.base_url}/items/{item['code']}{situation.query}"
     return page.render(
         "home/item.html",
         item=item,

@@ -76,7 +76,7 @@ async def show_preview(page: ThisPage, code: str, view: str, region: str = "") -
     sheets, rows = [], []
     if "printed" in preview:
         photo = _PHOTO if "photo" in item["result"] else None
-        data = template_data(preview["printed"], page.translate, page.request.app.state.settings.base_url, photo)
+        data = template_data(preview["printed"], page.translate, page.state.settings.base_url, photo)
         data["title"] = page.translate("preview.specimen", title=data["title"])
         sheets = [base64.b64encode(each).decode() for each in await printer.render_page_images(data, templates.RESULT)]
         rows = [(data["department"], data["title"]), *data["rows"]]

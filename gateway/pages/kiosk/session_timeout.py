@@ -18,6 +18,7 @@ from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FIRST_PAGE
 from gateway.web.kiosk_redirects import Next, page_at_kiosk
 from gateway.web.page import ThisPage
 from gateway.web.problems import CROSS_SITE
+from gateway.web.state import get_state
 from onehall.contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
@@ -64,7 +65,7 @@ async def end_by_itself(request: Request) -> Response:
     This only works from the kiosk's own pages, so a link on another site signs nobody out. If a script measures the
     time, its request has the parameter `counted`, and requests without it have no effect.
     """
-    if is_cross_site(request, request.app.state.settings.base_url):
+    if is_cross_site(request, get_state(request).settings.base_url):
         return error_response(request, CROSS_SITE)
     if _is_counted(request) and "counted" not in request.query_params:
         return Response(status_code=204)
@@ -78,7 +79,7 @@ async def end(request: Request) -> Response:
     The gateway does not ask `identity` first who it is. So the browser forgets the session even while `identity` is
     down.
     """
-    state = request.app.state
+    state = get_state(request)
     response = RedirectResponse(FIRST_PAGE, 303, {"Clear-Site-Data": '"storage"'})
     secret = state.cookies.read(request, KIOSK)
     if secret:

@@ -111,12 +111,10 @@ def _restart(page: Page, waiting: dict[str, Any], why: str) -> Response:
 
 
 def _waiting(page: Page) -> dict[str, Any] | None:
-    waiting: dict[str, Any] | None = page.request.app.state.sign_in_cipher.open(
-        page.cookies.read(page.request, KIOSK_CODE)
-    )
+    waiting = page.state.ciphers.sign_in.open(page.cookies.read(page.request, KIOSK_CODE))
     # other cookies are encrypted with the same key
     return waiting if waiting and "challenge" in waiting else None
 
 
 def _store_in_cookie(page: Page, response: Response, waiting: dict[str, Any]) -> None:
-    page.cookies.set(response, KIOSK_CODE, page.request.app.state.sign_in_cipher.close(waiting), SECONDS)
+    page.cookies.set(response, KIOSK_CODE, page.state.ciphers.sign_in.close(waiting), SECONDS)

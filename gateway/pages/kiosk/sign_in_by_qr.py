@@ -56,7 +56,7 @@ async def wait(page: ThisPage) -> Response:
     """Show the QR code while the kiosk waits for the phone, and sign the person in as soon as they have allowed it
     there. The page reloads itself every few seconds, so it needs no scripts. Each time, the provider is polled for the
     result."""
-    waiting = page.request.app.state.sign_in_cipher.open(page.cookies.read(page.request, KIOSK_WAIT))
+    waiting = page.state.ciphers.sign_in.open(page.cookies.read(page.request, KIOSK_WAIT))
     if waiting is None:
         return RedirectResponse(FIRST_PAGE, 303)
     tokens = await _call_provider(page, "token", {"grant_type": GRANT, "device_code": waiting["device_code"]})
@@ -88,8 +88,7 @@ def _over(page: Page, error: str, waiting: dict[str, Any]) -> Response:
 
 
 async def _sign_in(page: Page, tokens: dict[str, Any], waiting: dict[str, Any]) -> Response:
-    state = page.request.app.state
-    secret = await state.web_sessions.begin(CLIENT, tokens, page.cookies.read(page.request, KIOSK))
+    secret = await page.state.web_sessions.begin(CLIENT, tokens, page.cookies.read(page.request, KIOSK))
     response = RedirectResponse(_onward(waiting), 303)
     page.cookies.set(response, KIOSK, secret)
     page.cookies.delete(response, KIOSK_WAIT)
@@ -105,7 +104,7 @@ def _onward(waiting: dict[str, Any]) -> str:
 async def _call_provider(page: Page, endpoint: str, form: dict[str, str]) -> dict[str, Any] | None:
     """Send a request to an endpoint of the OAuth provider as the client `kiosk`. Return its response, or `None` if that
     is not JSON."""
-    url = f"{page.request.app.state.settings.base_url}/oauth/{endpoint}"
+    url = f"{page.state.settings.base_url}/oauth/{endpoint}"
     headers = {"Content-Type": "application/x-www-form-urlencoded"}
     body = urlencode(form | {"client_id": CLIENT})
     response = await page.rpc.call(identity.answer_protocol, endpoint, "POST", url, headers, body)
@@ -117,4 +116,4 @@ async def _call_provider(page: Page, endpoint: str, form: dict[str, str]) -> dic
 
 
 def _store_in_cookie(page: Page, response: Response, waiting: dict[str, Any]) -> None:
-    page.cookies.set(response, KIOSK_WAIT, page.request.app.state.sign_in_cipher.close(waiting), waiting["seconds"])
+    page.cookies.set(response, KIOSK_WAIT, page.state.ciphers.sign_in.close(waiting), waiting["seconds"])

@@ -68,6 +68,6 @@ class Table:
 
 
 async def send_workbook(page: Page, *sheets: workbooks.Sheet) -> Response:
-    name = dated_attachment("offers", page.request.app.state.zone, "xlsx")
+    name = dated_attachment("offers", page.state.zone, "xlsx")
     headers = {"Cache-Control": "no-store", "Content-Disposition": name}
     return Response(await workbooks.workbook(*sheets), media_type=workbooks.MEDIA_TYPE, headers=headers)

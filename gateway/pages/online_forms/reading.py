@@ -36,7 +36,7 @@ async def _load_content(page: Page, form: PaperFormRow | PaperFormView) -> bytes
     stored = await page.call_as_oneself(cases.get_blank_form, service["item"], service["document"], "blank")
     if stored["sha256"] != form["file"]:
         raise NotFound("file")
-    chunks = page.request.app.state.files.store.chunks(stored["id"], stored["parts"])
+    chunks = page.state.files.store.chunks(stored["id"], stored["parts"])
     with translate_store_errors():
         try:
             return await in_thread(b"".join, chunks)

@@ -16,7 +16,6 @@ from gateway.pages.online_forms.cards import list_part_cards
 from gateway.pages.online_forms.file_list import PATH
 from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.pages.online_forms.reading import read_form
-from gateway.printing.forms.printer import get_printer
 from gateway.printing.forms.sample import describe_sample
 from gateway.rpc.methods import cases
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
@@ -43,7 +42,7 @@ async def read_online_form(page: ThisPage, file: str) -> Response:
 @router.get("/sample", dependencies=[MayBeSaved])
 async def print_online_form_sample(page: ThisPage, file: str) -> Response:
     sample = await page.call_as_oneself(cases.get_paper_form_sample, file)
-    return await get_printer(page.request).download(describe_sample(sample))
+    return await page.state.form_printer.download(describe_sample(sample))
 
 
 @router.get("/review")
@@ -155,5 +154,5 @@ async def _draw_sample(page: Page, view: PaperFormView) -> list[str]:
     if any(not problem["is_warning"] for problem in view["problems"]):
         return []
     sample = await page.call_as_oneself(cases.get_paper_form_sample, view["file"])
-    pictures = await get_printer(page.request).draw_pages(describe_sample(sample))
+    pictures = await page.state.form_printer.draw_pages(describe_sample(sample))
     return [f"data:image/png;base64,{b64encode(picture).decode()}" for picture in pictures]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from chassis.diagnostics.process_status import ProcessStatus
-from gateway.pages.platform.monitoring.poller import Poller
 from gateway.pages.platform.monitoring.snapshot import Snapshot
 from gateway.web.page import Page
 from onehall.contracts.errors import NotPermitted
@@ -17,11 +16,9 @@ def require_operator(page: Page) -> None:
 
 async def get_snapshot(page: Page) -> Snapshot:
     require_operator(page)
-    poller: Poller = page.request.app.state.poller
-    return await poller.get(page.signed_in.actor)
+    return await page.state.poller.get(page.signed_in.actor)
 
 
 async def get_statuses(page: Page) -> list[ProcessStatus]:
     require_operator(page)
-    poller: Poller = page.request.app.state.poller
-    return await poller.get_statuses()
+    return await page.state.poller.get_statuses()

@@ -57,7 +57,7 @@ async def follow_case(page: ThisPage, number: CaseNumberQuery = "") -> Response:
     asked_about, _, progress = (page.cookies.read(page.request, _RATING_COOKIE) or "").partition("-")
     is_asked = asked_about == number
     replies = Replies(events, messages, _parse_progress(progress) if is_asked else None, is_asked, counts)
-    trace = TraceView(replies, page.translate, page.request.app.state.zone)
+    trace = TraceView(replies, page.translate, page.state.zone)
     response = page.render(_TEMPLATE, number=number, error="", trace=trace)
     if is_asked:
         # a reload asks again

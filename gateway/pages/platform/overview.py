@@ -9,7 +9,6 @@ from contextlib import suppress
 from datetime import datetime
 from functools import partial
 from typing import Final
-from zoneinfo import ZoneInfo
 
 from markupsafe import Markup
 from starlette.responses import Response
@@ -62,7 +61,7 @@ async def _snapshot_events(page: Page) -> AsyncIterator[bytes]:
         while not session.done():
             html = _render(page, await get_snapshot(page))
             yield f"data: {json.dumps(html, ensure_ascii=False)}\n\n".encode()
-            await page.request.app.state.poller.wait_until_due()
+            await page.state.poller.wait_until_due()
         yield session.result()
     finally:
         session.cancel()
@@ -87,7 +86,7 @@ async def _watch_session(page: Page) -> bytes:
 
 def _render(page: Page, snapshot: Snapshot) -> str:
     """Render the part of the page that changes. It is the same for all operators, so the template gets no visitor."""
-    translate, zone = page.translate, page.request.app.state.zone
+    translate, zone = page.translate, page.state.zone
     if translate.language not in snapshot.html:
         template = TEMPLATES[translate.language].get_template("platform/snapshot.html")
         snapshot.html[translate.language] = template.render(
@@ -101,7 +100,7 @@ def _render(page: Page, snapshot: Snapshot) -> str:
 
 
 def _format_time(page: Page, now: datetime, at: datetime) -> str:
-    zone: ZoneInfo = page.request.app.state.zone
+    zone = page.state.zone
     if at.astimezone(zone).date() != now.astimezone(zone).date():
         return page.translate.moment(at.isoformat(), zone)
     return f"{at.astimezone(zone):%H:%M:%S}"

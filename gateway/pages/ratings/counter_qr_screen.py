@@ -28,6 +28,6 @@ async def show_screen(page: ThisPage, number: str) -> Response:
     code = None if page.signed_in.actor.is_absent else case.get("progress_code")
     if code is None:
         return unavailable_page(page, "rating.no-code", f"{page.channel.base}/cases/{number}")
-    qr = inline_svg(url_of(page.request.app.state.settings.base_url, number, code))
+    qr = inline_svg(url_of(page.state.settings.base_url, number, code))
     headers = {"Refresh": f"{SECONDS}; url=/rate/over"}
     return page.render("ratings/rating_screen.html", headers=headers, qr=qr, title=case["item_name"])

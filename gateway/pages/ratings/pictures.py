@@ -69,7 +69,7 @@ async def _save_upload(page: Page, form: FileForm, actor: Actor | None, found: l
     if len(found) >= MAX_PICTURES:
         return describe_error(Fault(pointer="/pictures", rule="picture", value="too-many"), page.translate)
     try:
-        found.append(await feedback_pictures.save_upload(page.rpc, page.request.app.state.files, form, actor))
+        found.append(await feedback_pictures.save_upload(page.rpc, page.state.files, form, actor))
     except InvalidInput as error:
         return describe_error(error.faults[0], page.translate)
     except TooManyAttempts as error:
@@ -85,4 +85,4 @@ def _uploaded_ids(posted: FormData) -> list[str]:
 async def show_picture(page: ThisPage, matter: str, picture: UUID) -> Response:
     """Respond with a picture. Whoever may read the rating or message that it belongs to may also see the picture."""
     found: dict[str, Any] = await page.call(rating.get_picture, matter, str(picture))
-    return await show(page.request.app.state.files.store, found, page.request, {})
+    return await show(page.state.files.store, found, page.request, {})

@@ -139,7 +139,7 @@ async def show_answer(page: ThisPage) -> Response:
             given = await page.rpc.call(rating.get_anonymous_rating, code)
     except NotFound:
         return page.render("ratings/rating_answer.html", 404, rating=None, fault=page.translate("rating.code-unknown"))
-    store = page.request.app.state.files.store
+    store = page.state.files.store
     pictures = [await data_url(store, each) for each in given.get("pictures", ())]
     return page.render("ratings/rating_answer.html", rating=given, pictures=pictures, fault="", posted={"code": code})
 

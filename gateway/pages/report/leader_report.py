@@ -45,7 +45,7 @@ async def show_report(page: ThisPage, month: SearchText = "", region: Region = "
         "report/leader_report.html",
         422 if faults else 200,
         report=report,
-        content=write_content(report, page.request.app.state.zone),
+        content=write_content(report, page.state.zone),
         faults=faults,
         month=month if faults else report.month,
         region=region,
@@ -80,7 +80,7 @@ async def _download(
         "Content-Disposition": attachment(name, f"report-{report.month}.{extension}"),
         "Cache-Control": "no-store",
     }
-    content = await make(report, page.request.app.state.zone)
+    content = await make(report, page.state.zone)
     return Response(content, media_type=_MEDIA_TYPES[extension], headers=headers)
 
 
@@ -88,7 +88,7 @@ async def _load(page: Page, month: str, region: str) -> Report:
     """Raise `InvalidInput` only for the month, because nobody types a region."""
     rpc = page.rpc.by(page.actor)
     try:
-        return await load_report(rpc, month.strip(), region, page.translate, page.request.app.state.zone)
+        return await load_report(rpc, month.strip(), region, page.translate, page.state.zone)
     except InvalidInput as error:
         if error.faults[0]["pointer"] == "/region":
             raise NotFound("region") from None

@@ -9,7 +9,6 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.files.service import Files
 from gateway.http.lazy_routes import Router
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
@@ -41,7 +40,7 @@ async def _show(
     result."""
     result = await page.call(cases.get_result, number)
     waiting = _find_waiting_case(page)
-    base_url = page.request.app.state.settings.base_url
+    base_url = page.state.settings.base_url
     # nobody can save a file at a kiosk, so its QR code opens the result's page on the citizen's phone
     path = f"/cases/{number}/result" if page.channel is KIOSK_CHANNEL else f"/verify/{result['code']}"
     can_be_shown = result["form"] == "certificate" and result["code"] and result["status"] in ("valid", "expired")
@@ -102,8 +101,9 @@ async def download_result(page: ThisPage, number: str, language: Annotated[str, 
     chosen = language if is_language(language) else page.translate.language
     _ = page.signed_in
     try:
-        state = page.request.app.state
-        return await download(page.rpc, state.files.store, page.actor, number, chosen, state.settings.base_url)
+        return await download(
+            page.rpc, page.state.files.store, page.actor, number, chosen, page.state.settings.base_url
+        )
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 
@@ -116,7 +116,7 @@ async def download_sealed_result(page: ThisPage, number: str) -> Response:
         return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
     _ = page.signed_in
     try:
-        return await download_sealed(page.rpc, page.request.app.state.files.store, page.actor, number)
+        return await download_sealed(page.rpc, page.state.files.store, page.actor, number)
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 
@@ -126,9 +126,8 @@ async def download_result_file(page: ThisPage, number: str) -> Response:
     if not _may_download(page):
         return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
     _ = page.signed_in
-    files: Files = page.request.app.state.files
     try:
-        return await files.download_result(page.actor, number)
+        return await page.state.files.download_result(page.actor, number)
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 

@@ -74,7 +74,7 @@ async def show_certificate(page: ThisPage, number: str) -> Response:
 
 async def _show(page: Page, number: str, status: int = 200, error: str = "") -> Response:
     found = await page.rpc.by(page.holder).call(cases.get_certificate, number)
-    verify_url = f"{page.request.app.state.settings.base_url}/verify/{found['code']}"
+    verify_url = f"{page.state.settings.base_url}/verify/{found['code']}"
     is_shown = found["code"] and found["status"] in ("valid", "expired")
     qr = inline_svg(verify_url) if is_shown else ""
     now = clock.now().isoformat()
@@ -131,10 +131,11 @@ async def _open_draft(page: Page, number: str, call: Awaitable[LicenceDraft], re
         return await _show(page, number, 409, page.translate(closed))
     except TooManyDrafts:
         return await _show(page, number, 409, page.translate("draft.too-many"))
-    for file in begun["files"]:
-        # if a file cannot be copied, the last page asks for it
-        with suppress(ServiceError):
-            await page.request.app.state.files.hand_in_again(file, {"draft": begun["draft"]}, page.holder)
+    if draft := begun["draft"]:
+        for file in begun["files"]:
+            # if a file cannot be copied, the last page asks for it
+            with suppress(ServiceError):
+                await page.state.files.hand_in_again(file, {"draft": draft}, page.holder)
     leads_to = f"cases/{begun['case']}" if begun["case"] else f"drafts/{begun['draft']}/check?{RENEWAL}=1"
     return RedirectResponse(f"{page.channel.base}/{leads_to}", 303)
 

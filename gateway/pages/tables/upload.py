@@ -14,7 +14,6 @@ from typing import Final
 from starlette.datastructures import FormData
 
 from chassis.util import clock
-from gateway.auth.sessions import CookieCipher
 from gateway.files.multipart import MAX_TEXT_BYTES, FileForm
 from gateway.pages.documents.attachments import require_same_opener
 from gateway.web.page import Page, text_in
@@ -67,11 +66,11 @@ async def hold(page: Page, content: bytes) -> str:
     """Return the value of the hidden field. It opens only for the same person, at the same path, for an hour."""
     packed = await asyncio.to_thread(zlib.compress, content, 1)
     held = {"content": base64.b64encode(packed).decode(), "for": _name_holder(page), "at": clock.timestamp()}
-    return await asyncio.to_thread(_get_cipher(page).close, held)
+    return await asyncio.to_thread(page.state.ciphers.table.close, held)
 
 
 async def _open_held(page: Page, posted: FormData) -> Upload:
-    held = await asyncio.to_thread(_get_cipher(page).open, text_in(posted, HELD))
+    held = await asyncio.to_thread(page.state.ciphers.table.open, text_in(posted, HELD))
     if held is None or held["for"] != _name_holder(page) or held["at"] + _HOLD_SECONDS < clock.timestamp():
         return Upload(posted, b"")
     return Upload(posted, await asyncio.to_thread(zlib.decompress, base64.b64decode(held["content"])), is_held=True)
@@ -79,8 +78,3 @@ async def _open_held(page: Page, posted: FormData) -> Upload:
 
 def _name_holder(page: Page) -> list[str | None]:
     return [page.actor.subject, page.actor.act, page.request.url.path]
-
-
-def _get_cipher(page: Page) -> CookieCipher:
-    cipher: CookieCipher = page.request.app.state.table_cipher
-    return cipher

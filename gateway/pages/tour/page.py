@@ -13,9 +13,10 @@ from starlette.responses import Response
 from chassis.config import demo_mode
 from chassis.diagnostics.next_steps import command_here
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.auth.sessions import DEVICE, DEVICE_SECONDS, SESSION, delete_session_cookies
+from gateway.auth.sessions import DEVICE, DEVICE_SECONDS, SESSION
 from gateway.http.lazy_routes import Router
 from gateway.pages.auth.sign_in import sign_in_with_password
+from gateway.pages.auth.sign_out_cleanup import delete_session_cookies
 from gateway.pages.developers.demo_tokens import DemoSession, open_session, request_access_token
 from gateway.pages.developers.markup import mark_code
 from gateway.pages.kiosk import sign_in_by_qr
@@ -55,7 +56,7 @@ async def open_stop(page: ThisPage) -> Response:
 
 
 def _require_demo(page: Page) -> None:
-    if not page.request.app.state.settings.is_demo:
+    if not page.state.settings.is_demo:
         raise NotFound("page")
 
 
@@ -77,7 +78,7 @@ async def _open_case(page: Page, stop: Stop) -> Response:
 
 async def _find_case(page: Page, applicant: DemoSession) -> str | None:
     token = await request_access_token(page, applicant)
-    actor = await page.request.app.state.tokens.actor_of(token["access_token"])
+    actor = await page.state.tokens.actor_of(token["access_token"])
     found = await page.rpc.by(actor).call(cases.list_cases, None, 1, {"item": ITEM})
     return next((case["number"] for case in found["items"]), None)
 
@@ -86,7 +87,7 @@ async def _sign_in(page: Page, stop: Stop, target: str, device: str | None) -> R
     start = f"{stop.channel.start}?{urlencode({'next': target})}"
     response = await sign_in_with_password(page, stop.username, demo_mode.PASSWORD, start, device)
     # otherwise the other channels would show the previous person for half a minute
-    delete_session_cookies(page.request, response, but=SESSION)
+    delete_session_cookies(page, response, but=SESSION)
     return response
 
 

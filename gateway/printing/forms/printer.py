@@ -10,7 +10,6 @@ from datetime import datetime
 from typing import Any, Final, TypeVar
 from zoneinfo import ZoneInfo
 
-from starlette.requests import Request
 from starlette.responses import Response
 
 from chassis.domain.paper_forms.layout import Layout
@@ -105,11 +104,6 @@ class FormPrinter:
         if not confirmation["is_current"]:
             lines.append(t("online-form.outdated"))
         return PrintedConfirmation(lines, is_by_applicant)
-
-
-def get_printer(request: Request) -> FormPrinter:
-    printer: FormPrinter = request.app.state.form_printer
-    return printer
 
 
 def get_document(form: FormPrint) -> Document:

@@ -18,11 +18,11 @@ from chassis.util import clock
 from gateway.files.download_names import attachment
 from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.printing.printer import HEADERS
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import cases, identity
 from gateway.usecases.archive.bag import Bag, ZipStream
 from gateway.usecases.archive.package import Packer
 from gateway.usecases.archive.staff_names import add_names, list_unnamed
+from gateway.web.state import get_state
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, TooManyAttempts
 
@@ -47,8 +47,8 @@ _downloaders: Final[list[str]] = []
 
 class Download:
     def __init__(self, request: Request, actor: Actor, *, with_internal: bool, language: str = DEFAULT) -> None:
-        state = request.app.state
-        self._rpc = rpc_of(request).by(actor)
+        state = get_state(request)
+        self._rpc = state.rpc.by(actor)
         self._caller = actor.subject
         self._with_internal = with_internal
         self._translate = CATALOGUES[language]

@@ -16,8 +16,8 @@ from starlette.responses import Response
 
 from chassis.util import clock
 from gateway.auth.sessions import UNREAD, Cookies, Visitor
-from gateway.rpc.client import rpc_of
 from gateway.rpc.methods import notify
+from gateway.web.state import get_state
 from onehall.contracts.errors import ServiceError
 
 TIMEOUT_SECONDS: Final = 2.0
@@ -39,7 +39,7 @@ async def count(cookies: Cookies, request: Request, visitor: Visitor) -> int | N
         return None
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
-            return await rpc_of(request).by(visitor.actor).call(notify.get_unread)
+            return await get_state(request).rpc.by(visitor.actor).call(notify.get_unread)
     except (ServiceError, TimeoutError):
         return None
 

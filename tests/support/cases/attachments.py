@@ -68,7 +68,7 @@ class Hall(Driver):
         self.rpc = FakeRpc()
         self.rpc.send = self.answer  # type: ignore[method-assign]
         self.client = make_gateway_client(self.rpc)
-        self.files = self.client.app.state.files
+        self.files = self.client.state.files
         self.scanner = Scanner()
         self.files.checker = Checker(self.rpc, self.files.store, self.scanner)  # type: ignore[arg-type]
         self.sub = self.citizen.subject

@@ -30,5 +30,5 @@ class Process:
 
 def opened(rpc: FakeRpc, **answers: Any) -> tuple[GatewayClient, Process]:
     client, process = make_gateway_client(rpc), Process(**answers)
-    client.app.state.upstreams = process
+    client.replace_state(upstreams=process)
     return client, process

@@ -7,6 +7,7 @@ import inspect
 import json
 import os
 import time
+from dataclasses import replace
 from functools import cache
 from importlib import import_module
 from typing import Any
@@ -21,11 +22,12 @@ from chassis.domain.responses.cases import CaseDetail, CaseRow, HistoryEntry
 from chassis.domain.responses.documents import DocumentsView
 from chassis.webhooks.ssrf_guard import HostNotFound
 from gateway.http.head_requests import require_read_only
+from gateway.http.webhook_url_check import WebhookUrlChecker
 from gateway.pages.platform.monitoring.poller import Poller
 from gateway.rpc.calls import Call, Calls
 from gateway.server.app import create_app
 from gateway.settings import GatewaySettings
-from gateway.usecases.webhook_url_check import WebhookUrlChecker
+from gateway.web.state import GatewayState
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import MAX_BYTES
 
@@ -342,7 +344,7 @@ def page_routes(app: FastAPI, *methods: str) -> list[tuple[str, str]]:
     its parameters."""
     return [
         (method, route.path)
-        for route in app.state.route_index.routes
+        for route in app.state.gateway.route_index.routes
         for method in sorted(route.methods)
         if method in methods and not route.path.startswith("/api/")
     ]
@@ -356,6 +358,14 @@ class GatewayClient:
         self.app = app
         self.base_url = base_url
         self.cookies = httpx2.Cookies()
+
+    @property
+    def state(self) -> GatewayState:
+        state: GatewayState = self.app.state.gateway
+        return state
+
+    def replace_state(self, **fakes: Any) -> None:
+        self.app.state.gateway = replace(self.state, **fakes)
 
     def request(self, method: str, url: str, **options: Any) -> httpx2.Response:
         return asyncio.run(self._request(method, url, options))
@@ -376,12 +386,14 @@ class GatewayClient:
 
 def make_gateway_client(rpc: FakeRpc, **settings: Any) -> GatewayClient:
     made = make_settings(**settings)
-    app = create_app(made, rpc)  # type: ignore[arg-type]
-    app.state.endpoints = WebhookUrlChecker(resolve, made.webhook_networks, plain_at_loopback=not made.is_production)
-    app.state.push_services = WebhookUrlChecker(resolve, ())
-    # it must not find a platform that runs beside the tests
-    app.state.poller = Poller(rpc, None, poll_processes=list)
-    return GatewayClient(app, made.base_url)
+    client = GatewayClient(create_app(made, rpc), made.base_url)  # type: ignore[arg-type]
+    client.replace_state(
+        endpoints=WebhookUrlChecker(resolve, made.webhook_networks, plain_at_loopback=not made.is_production),
+        push_services=WebhookUrlChecker(resolve, ()),
+        # it must not find a platform that runs beside the tests
+        poller=Poller(rpc, None, poll_processes=list),
+    )
+    return client
 
 
 async def resolve(host: str, _: int) -> list[str]:

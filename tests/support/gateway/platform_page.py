@@ -25,7 +25,7 @@ class WatchedPlatform:
             process.name: self.healthy(process.name) for process in process_status.expected()
         }
         self.poller = Poller(self.rpc, prometheus_url, self._poll, lambda: self.now)
-        self.gateway.app.state.poller = self.poller
+        self.gateway.replace_state(poller=self.poller)
 
     def healthy(self, process: str) -> dict[str, Any]:
         works = {"fault": None, "since": self.now.isoformat(), "at": self.now.isoformat()}

@@ -14,13 +14,13 @@ from starlette.responses import RedirectResponse, Response
 from chassis.domain.responses.clients import ClientWithSecret
 from gateway.api.authentication import WebhookEndpoints
 from gateway.http.lazy_routes import Router
+from gateway.http.webhook_url_check import WebhookUrlChecker
 from gateway.pages.account.security import Owner
 from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.details import Refusal, render_refusal, render_webhook_secret
 from gateway.pages.department.subscriptions.fields import HOME, describe_refusal, read_day_start, subscription_url
 from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases, identity
-from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts import errors
@@ -222,7 +222,7 @@ async def _require_queue(press: Press) -> str:
 
 def _show_client(press: Press, queue: str, created: ClientWithSecret) -> Response:
     client = created["client"]
-    settings = press.page.request.app.state.settings
+    settings = press.page.state.settings
     return press.page.render(
         "department/subscription_secret.html",
         name=press.name,

@@ -99,7 +99,7 @@ async def _render(
     page: Page, details: SubscriptionDetails, status: int, headers: dict[str, str], **values: Any
 ) -> Response:
     subscription = details["subscription"]
-    settings = page.request.app.state.settings
+    settings = page.state.settings
     is_supervisor = page.actor.has_role("supervisor")
     snippet = clients = None
     if subscription["url"]:

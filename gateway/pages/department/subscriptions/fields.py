@@ -23,7 +23,7 @@ def read_day_start(page: Page, typed: str, pointer: str) -> str:
     except ValueError:
         raise InvalidInput([{"pointer": pointer, "rule": "subscriptionDay", "value": None}]) from None
     # in the distant past, time zones have offsets with seconds, which RFC 3339 lacks
-    return datetime.combine(max(day, date(2000, 1, 1)), time(), page.request.app.state.zone).isoformat()
+    return datetime.combine(max(day, date(2000, 1, 1)), time(), page.state.zone).isoformat()
 
 
 def describe_refusal(page: Page, error: ServiceError) -> str:

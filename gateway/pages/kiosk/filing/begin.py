@@ -44,7 +44,7 @@ async def show_first_question(page: ThisPage, code: str) -> Response:
     if not start["drafts"] and not page.district.is_settled(item):
         return RedirectResponse(f"{page.channel.base}/items/{code}", 303)
     if KIOSK_CHANNEL.name not in item.get("channels", ()):
-        link = f"{page.request.app.state.settings.base_url}/items/{code}"
+        link = f"{page.state.settings.base_url}/items/{code}"
         return page.render("kiosk/elsewhere.html", item=item, qr=inline_svg(link))
     if item.get("assurance", 1) > max(page.actor.acr, 1):
         raise StepUpRequired(item["assurance"])

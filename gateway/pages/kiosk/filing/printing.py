@@ -19,7 +19,7 @@ from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
 from gateway.printing import printer, templates
 from gateway.printing.certificates.download import SealMissing, print_out, unavailable_message_key
-from gateway.printing.forms.printer import get_document, get_printer
+from gateway.printing.forms.printer import get_document
 from gateway.printing.typesetting import qr, script_of
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage
@@ -57,10 +57,16 @@ def _has_decision_to_print(case: CaseView, certified: Collection[str]) -> bool:
 @router.post("/results/{number:code}")
 async def print_result(page: ThisPage, number: str) -> Response:
     needs_seal = (await page.form()).get("despite") != "no-seal"
-    state, language = page.request.app.state, page.translate.language
+    language = page.translate.language
     try:
         printout = await print_out(
-            page.rpc, state.files.store, page.actor, number, language, state.settings.base_url, needs_seal=needs_seal
+            page.rpc,
+            page.state.files.store,
+            page.actor,
+            number,
+            language,
+            page.state.settings.base_url,
+            needs_seal=needs_seal,
         )
     except SealMissing as missing:
         return page.render("kiosk/no_seal.html", case=number, is_unprintable=missing.is_unprintable)
@@ -105,7 +111,7 @@ def _offer_form(page: Page, form: FormPrint, owner: str) -> Response:
 
 
 async def _print_form(page: Page, form: FormPrint, owner: str) -> Response:
-    sheets = await get_printer(page.request).draw_pages(form)
+    sheets = await page.state.form_printer.draw_pages(form)
     return _printing(page, sheets, return_url=f"{page.channel.base}/{owner}")
 
 
@@ -113,7 +119,7 @@ def _receipt(page: Page, file: CaseFile) -> dict[str, Any]:
     """Return the texts and data of the receipt for a case, as the template `receipt.typ` needs them."""
     translate, case = page.translate, file["case"]
     code = code_of(page, case)
-    filed = datetime.fromisoformat(case["submitted_at"]).astimezone(page.request.app.state.zone).date()
+    filed = datetime.fromisoformat(case["submitted_at"]).astimezone(page.state.zone).date()
     return {
         **script_of(translate),
         "title": translate("kiosk-print.receipt"),
@@ -124,7 +130,7 @@ def _receipt(page: Page, file: CaseFile) -> dict[str, Any]:
             status_text.for_applicant(file, translate),
             translate("kiosk-print.follow", page=code["progress_page"]),
         ],
-        "qr": qr(url_of(page.request.app.state.settings.base_url, code["progress_code"])),
+        "qr": qr(url_of(page.state.settings.base_url, code["progress_code"])),
         "qr-alt": translate("progress.qr"),
     }
 

@@ -188,7 +188,7 @@ def test_a_rating_shows_the_service_the_case_as_its_actor_sees_it() -> None:
 def test_catalogue_is_cached_for_a_second() -> None:
     rpc = FakeRpc({"cases.get_item": ITEM, "cases.list_items": {"items": [ITEM], "next": None}})
     client, now = make_gateway_client(rpc), [0.0]
-    client.app.state.items = Items(rpc, lambda: now[0])
+    client.replace_state(items=Items(rpc, lambda: now[0]))
     for _ in range(3):
         assert client.get("/api/v1/items/residence-permit").json()["example"]
         assert client.get("/api/v1/items?q=permit&department=civil-affairs").json()["next"] is None

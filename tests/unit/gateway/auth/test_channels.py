@@ -149,7 +149,7 @@ def test_pages_of_the_kiosk_stay_at_the_kiosk() -> None:
     assert 'action="/kiosk/cases/OH-1/actions"' in client.get("/kiosk/cases/OH-1").text
     done = client.post("/kiosk/cases/OH-1/actions", data={"action": "withdraw"})
     assert done.headers["location"] == "/kiosk/cases/OH-1"
-    client.app.state.rpc.answers["cases.get_item"] = ITEM | {"channels": ["kiosk"]}
+    client.state.rpc.answers["cases.get_item"] = ITEM | {"channels": ["kiosk"]}
     assert 'action="/kiosk/apply/residence-permit"' in client.get("/kiosk/apply/residence-permit").text
     assert "refresh" not in at(None, {})[1].get("/items/residence-permit").headers
 

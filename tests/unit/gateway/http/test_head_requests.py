@@ -94,7 +94,7 @@ def test_head_opens_no_event_stream():
     response = client.request("HEAD", "/cases/OH-1/news")
     assert (response.status_code, response.content) == (200, b"")
     assert response.headers["content-type"].startswith("text/event-stream")
-    assert len(client.app.state.listeners) == 0
+    assert len(client.state.listeners) == 0
 
 
 def test_an_upload_keeps_its_own_head():

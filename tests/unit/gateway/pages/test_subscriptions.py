@@ -237,6 +237,6 @@ def test_the_reader_outlasts_a_restart_of_the_platform_and_ends_on_a_wrong_secre
     monkeypatch.setattr(time, "sleep", lambda _: None)
     monkeypatch.setenv("ONEHALL_CLIENT_ID", "reader")
     monkeypatch.setenv("ONEHALL_CLIENT_SECRET", "wrong")
-    program = write_reader(department()[1].app.state.settings, SUBSCRIPTION["queue"]).program
+    program = write_reader(department()[1].state.settings, SUBSCRIPTION["queue"]).program
     with pytest.raises(SystemExit, match="invalid_client"):
         exec(program, {})  # noqa: S102

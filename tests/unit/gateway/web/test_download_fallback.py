@@ -80,7 +80,7 @@ def test_the_document_is_saved_in_the_other_browser_and_nobody_is_signed_in_ther
 
 def test_a_file_that_was_handed_in_can_be_saved_like_this_too() -> None:
     _, gateway = in_wechat()
-    gateway.server.app.state.files.store.write(FILE, PART, b"%PDF")
+    gateway.state.files.store.write(FILE, PART, b"%PDF")
     response = saved(gateway, link_of(gateway, f"/documents/{FILE}"))
     assert (response.status_code, response.content) == (200, b"%PDF")
 
@@ -90,7 +90,7 @@ def test_link_expires_after_some_minutes_and_with_the_session(monkeypatch: pytes
     rpc, gateway = in_wechat()
     link = link_of(gateway, PDF)
     rpc.answers["identity.get_web_session"] = SessionEnded()
-    gateway.server.app.state.web_sessions.forget("w-1")
+    gateway.state.web_sessions.forget("w-1")
     assert saved(gateway, link).status_code == 410
     later = clock.timestamp() + 60 * MINUTES + 1
     monkeypatch.setattr(clock, "timestamp", lambda: later)

@@ -159,7 +159,7 @@ def test_page_gets_missed_updates_at_once_until_its_session_ends() -> None:
     rpc, gateway = signed_in({})
 
     def end_session(_: str) -> int:
-        gateway.server.app.state.web_sessions.forget("w-1")
+        gateway.state.web_sessions.forget("w-1")
         rpc.answers["identity.get_web_session"] = SessionEnded()
         return 3
 
@@ -169,7 +169,7 @@ def test_page_gets_missed_updates_at_once_until_its_session_ends() -> None:
     assert response.headers["content-type"].startswith("text/event-stream")
     assert response.headers["x-accel-buffering"] == "no"
     assert "no-store" in response.headers["cache-control"]
-    assert len(gateway.server.app.state.listeners) == 0
+    assert len(gateway.state.listeners) == 0
     # an open page alone does not prolong the session
     assert rpc.of("identity.get_web_session") == [("w-1", {"is_idle": True})] * 2
 
@@ -185,7 +185,7 @@ def test_idle_session_lookup_is_not_reused_for_a_page_request() -> None:
 def test_who_may_not_see_the_case_gets_no_stream(error: Exception, status: int) -> None:
     _, gateway = signed_in({"cases.get_version": error})
     assert gateway.get("/cases/OH-1/news").status_code == status
-    assert len(gateway.server.app.state.listeners) == 0
+    assert len(gateway.state.listeners) == 0
 
 
 def test_no_updates_without_a_session_or_at_a_kiosk() -> None:

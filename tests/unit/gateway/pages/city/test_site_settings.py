@@ -57,7 +57,7 @@ class Operator:
         self.revision = 1
         self.pictures: dict[str, str] = {}
         self.rpc, self.gateway = at("operator")
-        self.gateway.app.state.file_parts = None, Scanner()
+        self.gateway.replace_state(scanner=Scanner())
         self.rpc.answers |= {
             "cases.get_city_source": lambda: {**make_city(self.site), "revision": self.revision},
             "cases.get_city": lambda *_: make_city(self.site),
@@ -248,7 +248,7 @@ def test_pages_show_the_settings_as_text_and_not_the_default_name() -> None:
 def test_an_environment_variable_wins_and_the_page_says_so() -> None:
     set_city(SITE | {"place_name": named("乙县")})
     _, signed_in = at("operator")
-    rpc = signed_in.app.state.rpc
+    rpc = signed_in.state.rpc
     rpc.answers["cases.get_city_source"] = {**make_city(), "revision": 1}
     gateway = make_gateway_client(rpc, place_name="甲县", phone="12345")
     gateway.cookies = signed_in.cookies

@@ -124,6 +124,14 @@ def test_the_next_card_ends_the_visit_after_a_question_if_something_is_unsent() 
     assert rpc.of("identity.end_visit") == [("v-1",)]
 
 
+def test_a_visit_that_ends_at_once_does_not_look_for_its_unsent_form() -> None:
+    rpc, gateway = serving(**{"identity.prove_presence": {"presence_token": "p-1"}, "identity.open_visit": "v-2"})
+    rpc.answers["identity.get_visit"] = SessionEnded()
+    begun = gateway.post("/hall/visits", data={"id_number": NUMBER, "awaited": "f-1"}, headers=EN)
+    assert (begun.status_code, begun.headers["location"]) == (303, "/hall/visit/")
+    assert not rpc.of("identity.get_unsent_form")
+
+
 def test_the_clerk_can_go_back_to_what_is_unsent() -> None:
     rpc, gateway = serving()
     back = gateway.post("/hall/visits/former", data=ask_about_unsent(gateway).fields, headers=EN)

@@ -36,7 +36,7 @@ def phone(**answers: Any) -> tuple[FakeRpc, GatewayClient, str]:
     return (
         rpc,
         gateway,
-        UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.server.app.state.ticket_cipher),
+        UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.state.ciphers.ticket),
     )
 
 
@@ -81,7 +81,7 @@ def test_deleted_draft_returns_404() -> None:
 
 def test_ticket_without_codes_lists_all_documents_of_the_draft() -> None:
     _, gateway, named = phone()
-    ticket = UploadTicket("s-1", {"draft": "d-1"}, ()).encrypt(gateway.server.app.state.ticket_cipher)
+    ticket = UploadTicket("s-1", {"draft": "d-1"}, ()).encrypt(gateway.state.ciphers.ticket)
     for path in ("/bring/papers", "/bring/news"):
         found, expected = (gateway.post(path, data={"ticket": each}) for each in (ticket, named))
         assert (found.status_code, found.text) == (200, expected.text)

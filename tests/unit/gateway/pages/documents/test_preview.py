@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from chassis.formats import sandbox_runner
+from gateway.files.preview_cache import TTL_SECONDS, PreviewCache
 from gateway.files.upload_streaming import part_name
-from gateway.pages.documents.preview_cache import TTL_SECONDS, PreviewCache
 from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
@@ -27,7 +27,7 @@ def holding(content: bytes, media_type: str) -> tuple[FakeRpc, GatewayClient]:
     parts = {"parts": [[part, len(content)]]}
     rpc = FakeRpc({"identity.get_web_session": session, "cases.get_attachment": file | parts})
     gateway = make_gateway_client(rpc)
-    gateway.server.app.state.files.store.write(ID, part, content)
+    gateway.state.files.store.write(ID, part, content)
     gateway.cookies.set("onehall_web", "w-1")
     return rpc, gateway
 
@@ -134,7 +134,7 @@ class UnreachableFileSystem:
 
 def test_unavailable_store_returns_503(monkeypatch: pytest.MonkeyPatch) -> None:
     _, gateway = holding(pdf(RED), "application/pdf")
-    monkeypatch.setattr(gateway.server.app.state.files.store, "_system", UnreachableFileSystem())
+    monkeypatch.setattr(gateway.state.files.store, "_system", UnreachableFileSystem())
     for path in (PAGES, f"{PAGES}/1"):
         assert gateway.get(path).status_code == 503
 

@@ -31,7 +31,7 @@ def failing(error: Any) -> GatewayClient:
     """Return a client for a kiosk at which somebody is signed in. `error` is the result of every RPC that is not about
     the person or the item."""
     _, gateway = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk")})
-    rpc = gateway.server.app.state.rpc
+    rpc = gateway.state.rpc
     rpc.answers = _Failing(rpc.answers, error)
     return gateway
 
@@ -74,7 +74,7 @@ def test_every_kiosk_error_page_times_out() -> None:
     gateway = failing(None)
     for kind in PROBLEM_OF_ERROR:
         error = kind("en", 1) if kind in (TokenRefused, InsufficientScope) else kind(2, 3, 4, "5", [])
-        gateway.server.app.state.rpc.answers = _Failing(gateway.server.app.state.rpc.answers, error)
+        gateway.state.rpc.answers = _Failing(gateway.state.rpc.answers, error)
         assert_times_out(gateway.get("/kiosk/cases/OH-1", headers=PAGE))
 
 

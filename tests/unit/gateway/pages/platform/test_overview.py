@@ -435,7 +435,7 @@ def stream_until(watched, monkeypatch, *later_sessions):
         return response
 
     async def next_poll():
-        watched.gateway.app.state.web_sessions.forget("web-1")
+        watched.gateway.state.web_sessions.forget("web-1")
         await asyncio.sleep(0)
 
     watched.rpc.answers["identity.get_web_session"] = get_web_session

@@ -51,7 +51,7 @@ def open_client(rpc, *, is_signed_in=False):
     if is_signed_in:
         rpc.answers["identity.get_web_session"] = web_session()
         gateway.cookies.set("onehall_web", "w-1")
-    files = gateway.server.app.state.files
+    files = gateway.state.files
     files.checker = Checker(rpc, files.store, CleanScanner())
     return gateway
 
@@ -73,7 +73,7 @@ def test_pictures_are_accepted_with_any_score_and_stripped_of_metadata(rpc, scor
     ((_, _, content, _),) = rpc.of("rating.rate_encounter")
     assert content["pictures"] == IDS[:2]
     for picture, received in rpc.of("rating.complete_picture"):
-        store = gateway.server.app.state.files.store
+        store = gateway.state.files.store
         stored = b"".join(store.chunks(picture, [(received["part"], received["length"])]))
         assert b"Telephone 12" not in stored
         with Image.open(io.BytesIO(stored)) as shown:
@@ -135,7 +135,7 @@ def test_a_message_and_a_further_question_have_pictures(rpc):
 
 def test_a_picture_is_shown_to_whom_the_service_gives_it(rpc):
     gateway = open_client(rpc, is_signed_in=True)
-    store, part = gateway.server.app.state.files.store, f"{0:012d}-{'ab' * 8}"
+    store, part = gateway.state.files.store, f"{0:012d}-{'ab' * 8}"
     with store.create(IDS[0], part) as file:
         file.write(b"pixels")
     found = {"id": IDS[0], "name": "", "media_type": "image/jpeg", "length": 6, "sha256": "x", "parts": [[part, 6]]}

@@ -206,7 +206,7 @@ def test_certificate_with_a_damaged_photo_returns_409_with_advice() -> None:
     file = {"id": str(uuid.uuid4()), "parts": [[part, len(damaged)]]}
     answers = {"cases.download_result": PRINTED | {"photo": file}, "cases.get_result": RESULT, "cases.save_checked": {}}
     rpc, gateway = signed_in(answers)
-    gateway.server.app.state.files.store.write(file["id"], part, damaged)
+    gateway.state.files.store.write(file["id"], part, damaged)
     expected = CATALOGUES["en"]("result.damaged-photo")
     page = gateway.get("/cases/OH-1/result.pdf?language=en", headers={"Accept-Language": "en"})
     assert (page.status_code, expected in page.text) == (409, True)

@@ -35,7 +35,7 @@ def stored(gateway: Any, content: bytes = SEALED, media_type: str = PDF) -> dict
     """Put a sealed document into the store, and return what `cases` says of it."""
     digest = hashlib.sha256(content).hexdigest()
     file = {"id": str(uuid.uuid4()), "length": len(content), "sha256": digest, "media_type": media_type}
-    gateway.server.app.state.files.store.write(file["id"], part_with(digest), content)
+    gateway.state.files.store.write(file["id"], part_with(digest), content)
     return file
 
 
@@ -239,6 +239,6 @@ def test_a_download_at_a_counter_waits_for_the_seal(unsealed: dict[str, Any], ch
     rpc = FakeRpc(unsealed)
     gateway = make_gateway_client(rpc)
     rpc.answers["cases.download_sealed_result"] = {"sealed": stored(gateway)}
-    store, actor = gateway.server.app.state.files.store, Actor("carol", channel, channel)
+    store, actor = gateway.state.files.store, Actor("carol", channel, channel)
     response = asyncio.run(download.download(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
     assert (response.body == SEALED) is waits
