@@ -9,14 +9,12 @@ from chassis.diagnostics.backlogs import SENDER, WEBHOOKS, Backlogs, Measurement
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.process_status import ProcessStatus
 from chassis.diagnostics.queue_checks import LATE
-from chassis.observability import statusz
 from chassis.util import clock
 
 
 def find(statuses: Sequence[ProcessStatus]) -> Iterator[Finding]:
     backlogs = Backlogs(statuses)
-    # Version skew with 0.6: its processes have no counters, and do not report these backlogs
-    reporting = {process.process for process in statuses if process.status and statusz.COUNTERS in process.status}
+    reporting = {process.process for process in statuses if process.status}
     for process in (SENDER, WEBHOOKS):
         if process in reporting and process not in backlogs.waiting:
             yield Finding(State.UNSEEN, "deliveries-unseen", {"process": process}, next=next_steps.log_of(process))

@@ -56,8 +56,7 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     for each in known:
         status = each.status or {}
         for queue in status.get("queues", ()):
-            # Version skew with 0.6: its relays do not say when they have counted
-            if "at" in queue and find_age(status, queue["at"]) is None:
+            if find_age(status, queue["at"]) is None:
                 step = next_steps.inspect_server("broker")
                 yield Finding(State.UNSEEN, "queue-uncounted", {"queue": queue["queue"]}, parse_time(queue["at"]), step)
             else:

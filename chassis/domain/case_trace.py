@@ -65,7 +65,7 @@ class QueueCount:
     waiting: int
     dead: int
     since: datetime | None
-    at: datetime | None = None
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,8 +93,7 @@ def read_counts(statuses: Iterable[Mapping[str, Any] | None]) -> dict[str, Queue
     for status in statuses:
         for queue in (status or {}).get("queues", ()):
             since = datetime.fromisoformat(queue["since"]) if queue["since"] else None
-            # Version skew with 0.6: its relays do not say when they have counted
-            at = datetime.fromisoformat(queue["at"]) if "at" in queue else None
+            at = datetime.fromisoformat(queue["at"])
             counts[queue["queue"]] = QueueCount(queue["waiting"], queue["dead"], since, at)
     return counts
 
@@ -142,7 +141,7 @@ class _InQueue:
             return None
         checked_at = datetime.fromisoformat(self.stored["counted_at"])
         # a queue that is down passes the relay's check, but keeps its old numbers
-        counted_at = min(checked_at, count.at or checked_at)
+        counted_at = min(checked_at, count.at)
         return count if datetime.fromisoformat(self.seen.case["read_at"]) - counted_at < _STALE_AFTER else None
 
     @property

@@ -38,8 +38,6 @@ _RULES = {
     "matchesNothing": "no service item has all these values together; each of them alone exists",
     "future": "{value} is in the past",
     "alone": "nobody can have the role {value} and another role",
-    "roleAfterUpgrade": "the role {value} can be given only after `onehall upgrade finish`",
-    "listAfterUpgrade": "a list can be named only after `onehall upgrade finish`",
     "needsRole": "this needs one of these roles: {value}",
     "has": "the account does not have the role {value}",
     "required": "this is missing",
@@ -63,7 +61,6 @@ _RULES = {
     "formatMinimum": "the first possible day is {value}",
     "rotation.impossible": "this client has no secret, keeps its own, or gets it from `onehall client platform`",
     "rotation.running": "the previous secret still works; wait until it has ended, or end both with --immediately",
-    "rotation.upgrade": "secrets can overlap only after `onehall upgrade finish`; wait, or add --immediately",
     "password": "this is too easy to guess: many people use it, or it contains the person's own data",
 }
 

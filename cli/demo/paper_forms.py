@@ -11,7 +11,6 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.config import settings
-from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.formats.word.parsing import parse_blank
 from chassis.util import clock
@@ -41,9 +40,6 @@ def seed_paper_forms(database: Database) -> None:
     if keys is None or not os.environ.get("ONEHALL_FILES_URL"):
         return
     with database.transaction() as session:
-        # Version skew with 0.6: no form can be published beside it.
-        if not feature_gates.is_finished(session, "0.7.0"):
-            return
         catalogue = load(session)
         tx = Transaction(session, _EDITOR, clock.now(), ciphers_of(*keys), lambda: catalogue)
         _attach_blanks(tx)

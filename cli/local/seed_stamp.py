@@ -10,11 +10,10 @@ import psycopg2
 
 from services.identity.demo import ACCOUNTS
 
-# Seeding restores closed accounts and changed clients, and some accounts wait until an upgrade is finished.
+# Seeding restores closed accounts and changed clients.
 _SEEDED = """
     SELECT ARRAY(SELECT subject FROM accounts WHERE username = ANY (%s) ORDER BY subject),
-        ARRAY(SELECT CAST(clients AS text) FROM clients ORDER BY id),
-        ARRAY(SELECT version FROM finished_releases ORDER BY version)
+        ARRAY(SELECT CAST(clients AS text) FROM clients ORDER BY id)
 """
 
 

@@ -262,7 +262,7 @@ class WebhookTestUnderWay(ServiceError):
 
 
 class PauseNotAvailable(ServiceError):
-    """Raised when somebody wants to pause a webhook before an upgrade is finished. Args: the subscription."""
+    """Only release 0.7 raises this, for a pause before its upgrade is finished. Args: the subscription."""
 
 
 class WebhookJustResumed(ServiceError):

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from chassis.db.database import Session
-from onehall.contracts.errors import NotPermitted
 from services.cases.casework.reminders import store as reminders
 from services.cases.core.offers import store as offers
-from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import unsent_files
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
 from services.cases.filing.drafts import store as drafts
 from services.cases.hall_queue import retention as tickets
 from services.cases.lists.my_cases import store as my_cases
-from services.cases.rules.workflow import roles
 
 
 def erase_account(session: Session, account: str) -> None:
@@ -24,10 +21,3 @@ def erase_account(session: Session, account: str) -> None:
     unsent_files.discard_all(session, account)
     offers.move(session, account, None)
     my_cases.forget(session, account)
-
-
-# Version skew with 0.6: its gateways call this after closing an account, unless its `identity` has announced that.
-def discard_own_drafts(tx: Transaction) -> None:
-    if not tx.actor.subject or roles.is_api_client(tx.actor) or tx.actor.act is not None:
-        raise NotPermitted("discard_own_drafts")
-    erase_account(tx.session, tx.actor.subject)

@@ -73,8 +73,6 @@ class CatalogueEntrypoints(CasesBase):
             readiness = launch_readiness.get_readiness(tx.session, tx.actor, tx.catalogue)
             # not from memory, because another replica may just have saved the choice
             readiness["verified_identity"] = city_store.load_newest(tx.session).verified_identity
-            # Version skew with 0.6: its gateways offer the choice only with this key.
-            readiness["can_choose_identity"] = True
             readiness["has_seals"] = tx.has_seals
             readiness["materials_to_link"] = count_waiting(tx.session)
             return readiness

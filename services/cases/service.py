@@ -53,7 +53,6 @@ class CasesService(
     list_own_waiting = rpc_in_transaction(personal_data_export.list_own_waiting)
     get_own_reminders = rpc_in_transaction(personal_data_export.get_own_reminders)
     get_own_offers = rpc_in_transaction(personal_data_export.get_own_offers)
-    discard_own_drafts = rpc_in_transaction(account_erasure.discard_own_drafts)
 
     @timer(interval=600)
     def prune_looks(self) -> None:

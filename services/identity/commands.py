@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from chassis.db import cooldown_keys, feature_gates
+from chassis.db import cooldown_keys
 from chassis.db.database import Database, Session
 from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
 from services.identity import demo
@@ -22,7 +22,7 @@ from services.identity.authentication.security_notices import store as notice_st
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.upstreams import store as upstream_store
 from services.identity.core import client_store, platform_clients, store
-from services.identity.core.account_creation import can_grant, register_account, require_own_name
+from services.identity.core.account_creation import register_account, require_own_name
 from services.identity.core.accounts.domain import DemoDataInProduction
 from services.identity.core.assurance import CHECKED, IN_PERSON, REGISTRY
 from services.identity.core.clients.domain import SECRET_OVERLAP, Client, require_valid_client
@@ -106,9 +106,6 @@ def rotate_client_secret(session: Session, client_id: str, now: datetime, *, imm
     # a form that is sent twice would otherwise end the secret that the program still uses
     if not immediately and client.is_rotating(now):
         raise InvalidInput([Fault(pointer="/immediately", rule="rotation", value="running")])
-    # Version skew with 0.6: its replicas would refuse the old secret.
-    if not immediately and not feature_gates.is_finished(session, "0.7"):
-        raise InvalidInput([Fault(pointer="/immediately", rule="rotation", value="upgrade")])
     secret = new_secret()
     client_store.replace_secret(session, client_id, hash_secret(secret), None if immediately else now + SECRET_OVERLAP)
     return secret
@@ -204,7 +201,6 @@ def seed_demo(call: Call, notify_secret: str, library_url: str | None = None) ->
             store.save_client(tx.session, demo.library(library_url, hash_secret(demo.CLIENT_SECRET)))
         save_platform_clients(tx.session, configuration.base_url, {"notify": notify_secret})
         missing = [user for user in demo.ACCOUNTS if store.get_password_hash(tx.session, user.username) is None]
-        missing = [user for user in missing if can_grant(tx.session, user.roles)]
     # their passwords are the same, and each hash takes 25 ms
     remembering = replace(call, offload=cache(call.offload))
     for account in missing:

@@ -53,7 +53,6 @@ ratings = Table(
     Column("township", Text),
 )
 
-# Version skew with 0.6: it still selects the column `ratings.counted`, which nothing uses. Drop the column afterwards.
 _INVITE = text(
     """
     INSERT INTO ratings (number, item, department, region, kind, applicant, responsible, township, invited_at, sequence)

@@ -35,9 +35,7 @@ PACKED = {
 """The member of `case.json` or `internal.json` that has each table's content."""
 
 LEFT_OUT = {
-    "derived from what is packed": (
-        "case_holders counted_answers document_outcomes findings reopenings result_documents"
-    ),
+    "derived from what is packed": ("case_holders counted_answers document_outcomes findings result_documents"),
     "work in progress": "case_file_changes case_reservations evidence_to_recheck registry_questions",
     "about other cases": "results_to_review joint_cases joint_parts joint_declarations",
     "also about unused evidence; used evidence has the time of its consent": "evidence_consents",

@@ -10,8 +10,7 @@ from onehall.contracts.responses.guide_import import ImportOptions, ImportReport
 
 
 class UploadOptions(ImportOptions, total=False):
-    """`choices` answer the doubts of the reviews. Release 0.6 asks nothing, and sends none. `cases` adds
-    the `list_name`."""
+    """`choices` answer the doubts of the reviews. Release 0.6 stored none. `cases` adds the `list_name`."""
 
     choices: dict[str, str]
     list_name: str

@@ -84,8 +84,7 @@ def import_list(
     printer, names = ImportPrinter(report, is_dry=is_dry), ", ".join(each.name for each in file)
     if changes and (changes.suffix.lower() != ".xlsx" or changes.resolve() in map(Path.resolve, file)):
         raise click.BadParameter(translate("name an .xlsx file that is not the list"), param_hint="--changes")
-    with database.transaction() as session:
-        list_name = require_list_name(session, list_name)
+    list_name = require_list_name(list_name)
     try:
         mapping = replace(read_mapping(columns, always, report), skips_marked=skips_marked)
         with Progress(translate("reading {files}").format(files=names)) as progress:

@@ -49,7 +49,6 @@ class LinkList(TypedDict):
     pages: int
     outdated: int
     """How many items are not yet published with today's links."""
-    can_link: bool
 
 
 class LinkDetail(TypedDict):

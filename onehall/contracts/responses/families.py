@@ -1,6 +1,6 @@
 """The services with what their results do, as proposed or confirmed."""
 
-from typing import Final, Literal, NotRequired, TypedDict, get_args
+from typing import Final, Literal, TypedDict, get_args
 
 FamilyState = Literal["proposed", "unknown", "confirmed"]
 FAMILY_STATES: Final[tuple[FamilyState, ...]] = get_args(FamilyState)
@@ -17,8 +17,7 @@ class FamilyMember(TypedDict):
     situations: dict[str, str]
     effects: dict[str, str]
     """By the situation's code, or under the empty code for the whole service."""
-    # Version skew with 0.6: its services respond without this.
-    translations: NotRequired[dict[str, dict[str, str]]]
+    translations: dict[str, dict[str, str]]
     """The name and the situations' names in all languages, by their Chinese text."""
 
 
@@ -29,8 +28,7 @@ class Family(TypedDict):
     type: str
     new_type: str
     is_printed: bool
-    # Version skew with 0.6: its services respond without this.
-    can_be_printed: NotRequired[bool]
+    can_be_printed: bool
     is_unlimited: bool
     is_handed_back: bool
     members: list[FamilyMember]
@@ -43,7 +41,6 @@ class FamilyList(TypedDict):
     page: int
     pages: int
     outdated: int
-    can_link: bool
 
 
 class MemberDetail(TypedDict):

@@ -26,6 +26,5 @@ class CatalogueReadiness(TypedDict):
     online: dict[str, int]
     of_demo: list[str]
     verified_identity: NotRequired[Requirement | None]
-    can_choose_identity: NotRequired[bool]
     has_seals: NotRequired[bool]
     materials_to_link: NotRequired[int]

@@ -43,7 +43,6 @@ StaffRule = Literal[
     "leader_alone",  # a leader with another role, a department or a hall
     "leader_region",  # a leader without a city or a district
     "needs_leader",  # somebody else with a region
-    "after_upgrade",  # a leader before `onehall upgrade finish`
     "duplicate",  # `row` is the same person, or has the same user name
     "ambiguous",  # several accounts could be this person (`usernames`), so the row needs a user name
     "protected_account",  # the user name is that of an operator or an auditor

@@ -33,7 +33,6 @@ from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.casework import earlier_cases, renewal_warnings
 from services.cases.casework.offer_approval import claim_contested, lacks_offer, list_name_warnings
 from services.cases.casework.step_records.queries import list_not_passed
-from services.cases.casework.warning_skew import fit_to_pages
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
@@ -94,7 +93,7 @@ def require_confirmed(
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
-    warnings = fit_to_pages(tx, [*earlier_cases.list_warnings(tx, item, change.case, warnings), *warnings])
+    warnings = [*earlier_cases.list_warnings(tx, item, change.case, warnings), *warnings]
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     claim_contested(tx, change.case, item)

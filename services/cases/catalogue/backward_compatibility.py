@@ -35,9 +35,7 @@ class NewKeys:
     """What the codes of new shipped document types begin with."""
 
 
-NEW_KEYS: Final[dict[str, NewKeys]] = {
-    "0.7.0": NewKeys(of_item=("documents.own_in", "documents.filled_online"), facts=("sex", "age"))
-}
+NEW_KEYS: Final[dict[str, NewKeys]] = {}
 """The keys that the previous release cannot handle, by the release that has brought them."""
 
 

@@ -119,11 +119,6 @@ def finish_ticket(tx: Transaction, ticket: str, line: str | None = None) -> None
         counter_states.save(tx, counter, None)
 
 
-def begin_serving(tx: Transaction) -> str | None:
-    # Version skew with 0.6: its gateways fall back on this if `begin_visit` is unknown.
-    return begin_visit(tx)["draft"]
-
-
 def begin_visit(tx: Transaction) -> VisitStart:
     """Record that the called person is at the counter. The caller is the actor of their visit.
 

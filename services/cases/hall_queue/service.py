@@ -31,7 +31,6 @@ class HallQueueEntrypoints(BookingEntrypoints):
     call_next = rpc_in_transaction(counter_actions.call_next)
     call_again = rpc_in_transaction(counter_actions.call_again)
     finish_ticket = rpc_in_transaction(counter_actions.finish_ticket)
-    begin_serving = rpc_in_transaction(counter_actions.begin_serving)
     begin_visit = rpc_in_transaction(counter_actions.begin_visit)
     get_board = rpc_in_transaction(board.get_board)
     get_ticket_status = rpc_in_transaction(board.get_ticket_status)

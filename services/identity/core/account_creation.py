@@ -7,14 +7,13 @@ it.
 from __future__ import annotations
 
 import uuid
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.messaging import outbox
 from onehall.contracts import typed
-from onehall.contracts.actors import LEADER, SYSTEM
+from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import Fault, InvalidInput, UsernameTaken
 from onehall.contracts.events import AccountRegistered, StaffAppointed
 from services.identity.core import password_hashing, password_rules, store
@@ -46,7 +45,6 @@ def register_account(
     password_hash = call.offload(password_hashing.hash_password, password)
     with call.transaction() as tx:
         require_own_name(tx.session, account.department, None)
-        require_grantable(tx.session, account.roles)
         if not store.add_account(tx.session, account, password_hash, tx.now):
             raise UsernameTaken(account.username)
         persons.save(tx.session, tx.keys.vault, account.subject, particulars)
@@ -83,17 +81,6 @@ def validate_account(
         all_errors += error.faults
     require_valid_account(account, all_errors)
     return account, particulars
-
-
-def can_grant(session: Session, roles: Collection[str]) -> bool:
-    # Version skew with 0.6: its pages fail on a role that it does not know, and its tokens would lack the region.
-    return LEADER not in roles or feature_gates.is_finished(session, "0.7")
-
-
-def require_grantable(session: Session, roles: Collection[str]) -> None:
-    """Raise `InvalidInput` if one of the roles waits for `onehall upgrade finish`."""
-    if not can_grant(session, roles):
-        raise InvalidInput([Fault(pointer="/roles", rule="roleAfterUpgrade", value=LEADER)])
 
 
 def require_own_name(session: Session, department: str | None, organisation: str | None) -> None:

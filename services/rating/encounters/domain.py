@@ -57,15 +57,14 @@ def rating_id(number: str, encounter: int | None) -> str:
 
 def encounters_in(shown: Mapping[str, Any]) -> list[Encounter]:
     closings = [entry["sequence"] for entry in shown["encounters"] if entry["event"] == CLOSING]
-    # Version skew with 0.6: its encounters have neither `responsible` nor `region`
     return [
         Encounter(
-            case=RatedCase.from_view(shown, entry.get("responsible", shown["department"])),
+            case=RatedCase.from_view(shown, entry["responsible"]),
             sequence=entry["sequence"],
             event=entry["event"],
             channel=entry["channel"],
             at=datetime.fromisoformat(entry["at"]),
-            region=entry.get("region", shown["region"]),
+            region=entry["region"],
             hall=entry["hall"],
             is_closing=entry["sequence"] in closings[:1],
         )

@@ -155,19 +155,6 @@ def test_a_leaked_secret_can_be_ended_at_once(driver, operator):
     assert [ask_for_token(driver, client, secret).status for secret in (second, third, fourth)] == [401, 401, 200]
 
 
-def test_secrets_overlap_only_after_the_upgrade(driver, operator):
-    client = add(operator)
-    with driver.database.transaction() as session:
-        finished = session.execute(text("DELETE FROM finished_releases RETURNING version")).scalars().all()
-    try:
-        assert refusal(operator, "rotate_client_secret", client) == [("rotation", "upgrade")]
-        assert operator("rotate_client_secret", client, True)["secret"]
-    finally:
-        with driver.database.transaction() as session:
-            restore = text("INSERT INTO finished_releases (version) SELECT unnest(CAST(:versions AS text[]))")
-            session.execute(restore, {"versions": list(finished)})
-
-
 def test_no_token_of_a_disabled_client_is_live_until_it_is_enabled(signed_in, operator):
     site, system = add(operator, "website"), add(operator)
     tokens = signed_in.tokens(site, scope="openid offline_access")

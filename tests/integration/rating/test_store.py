@@ -17,6 +17,4 @@ def test_the_table_is_as_migrated(rating_database):
                 ),
             },
         )
-        [(difference, _, table, column)] = compare_metadata(context, metadata)
-    # Version skew with 0.6: it still selects this column, which our code no longer names.
-    assert (difference, table, column.name) == ("remove_column", "ratings", "counted")
+        assert compare_metadata(context, metadata) == []

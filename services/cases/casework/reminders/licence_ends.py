@@ -12,7 +12,7 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates, job_scheduler
+from chassis.db import job_scheduler
 from chassis.db.job_scheduler import Due
 from chassis.domain.working_days import day_of, start_of
 from services.cases.catalogue.cooperative_yield import sliced
@@ -91,8 +91,7 @@ def check_renewal(tx: Transaction, due: Due) -> None:
     data = due.data
     pending = pending_renewals.find_timely(tx, case)
     is_due = pending is not None and pending_renewals.is_urgent(tx, pending) and day_of(tx.now) <= pending.last_day
-    # Version skew with 0.6: its `notify` has no text for the warning.
-    if pending and is_due and data.get("warned") != pending.line and feature_gates.is_finished(tx.session, "0.7"):
+    if pending and is_due and data.get("warned") != pending.line:
         staff_notifications.warn_of_deemed_renewal(tx, case)
         data = {"warned": pending.line}
     job_scheduler.at(tx.session, _find_next_morning(tx), WATCH, case.number, data)

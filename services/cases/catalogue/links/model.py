@@ -134,7 +134,7 @@ class Links:
     """Only what a city publishes gets this default. Without its links, a source compiles to what it says."""
     results: Mapping[str, ResultLink] = field(default_factory=dict)
     may_limit_to_situations: bool = False
-    """Whether documents may get `own_in`. Otherwise those that need it get no link."""
+    """Only what a city publishes gets `own_in`. Otherwise the documents that need it get no link."""
     forms: Mapping[str, ItemForms] = field(default_factory=dict)
     """The published paper forms of the items that are being compiled."""
 

@@ -10,7 +10,6 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.links.model import Link, Links, ResultLink, Target
@@ -72,8 +71,7 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
         {Target(name, item): Link(tuple(types), holder) for name, item, types, holder in row.links or ()},
         {code: DocumentType(code, name) for code, name in (row.types or {}).items()},
         may_announce_collection=True,
-        # Version skew with 0.6: it would waive such a document in every situation.
-        may_limit_to_situations=feature_gates.is_finished(session, "0.7.0"),
+        may_limit_to_situations=True,
         forms=forms,
         results={
             link["item"]: ResultLink(

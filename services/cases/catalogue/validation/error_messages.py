@@ -848,11 +848,6 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "還沒有要申請人回答的問題，請至少添加一個",
         "The applicant is asked nothing yet. Add a question",
     ),
-    "form-upgrade-unfinished": (
-        "平台升级完成后才能提交审核，请联系运维人员。草稿会保留",
-        "平台升級完成後才能提交審核，請聯絡運維人員。草稿會保留",
-        "You can submit this once the operators have finished the platform's upgrade. The draft is kept",
-    ),
     "stays-withdrawn": (
         "{code} 已经下线，没有改动；请先执行 onehall catalogue restore {code}",
         "{code} 已經下線，沒有改動；請先執行 onehall catalogue restore {code}",

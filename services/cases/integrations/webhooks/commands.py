@@ -15,7 +15,6 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import (
     DeliveryNotFailed,
     NotFound,
-    PauseNotAvailable,
     SubscriptionEnded,
     WebhookJustResumed,
     WebhookTestUnderWay,
@@ -51,8 +50,6 @@ def rotate_secret(tx: Transaction, name: str, cipher: DataCipher) -> dict[str, s
 def pause_webhook(tx: Transaction, name: str) -> None:
     """Send nothing until the webhook is resumed. Its events wait in their order, and use up no attempts."""
     subscription = _require_active(tx, name)
-    if not queries.is_upgraded(tx):
-        raise PauseNotAvailable(name)
     store.pause(tx.session, subscription.id, tx.now)
 
 

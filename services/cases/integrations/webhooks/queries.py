@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.db import feature_gates
 from chassis.domain.responses.subscriptions import LatestDeliveries, LatestDelivery, SubscriptionDetails
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
@@ -43,11 +42,6 @@ def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
     }
 
 
-def is_upgraded(tx: Transaction) -> bool:
-    # Version skew with 0.6: its dispatcher would send to a paused webhook, and its relay counts no readers
-    return feature_gates.is_finished(tx.session, "0.7")
-
-
 def get_details(tx: Transaction, name: str, cursor: str | None, only_failed: bool) -> SubscriptionDetails:
     """Return everything that the page of a subscription shows. `cursor` and `only_failed` select the deliveries."""
     subscription = subscriptions.require_visible(tx, name)
@@ -60,18 +54,16 @@ def get_details(tx: Transaction, name: str, cursor: str | None, only_failed: boo
         "webhook": None,
         "deliveries": None,
         "activity": None,
-        "can_pause": False,
+        # Version skew with 0.7: its gateways offer to pause a webhook only with this key.
+        "can_pause": True,
     }
     if subscription.delivery != WEBHOOK:
         if subscription.ended_at is None:
-            activity = queue_activity.load_activity(tx.session, subscription, tx.now)
-            activity["readers"] = activity["readers"] if is_upgraded(tx) else None
-            details["activity"] = activity
+            details["activity"] = queue_activity.load_activity(tx.session, subscription, tx.now)
     elif details["subscription"]["url"] is not None:
         # the webhook of an ended subscription is deleted before the subscription
         details["webhook"] = get_webhook(tx, name)
         details["deliveries"] = _list_latest(tx, subscription, cursor, only_failed)
-        details["can_pause"] = is_upgraded(tx)
     return details
 
 
@@ -84,7 +76,7 @@ def _list_latest(
 
 
 def get_overview(tx: Transaction, name: str, cursor: str | None) -> dict[str, Any]:
-    # Version skew with 0.6: its gateways show a subscription with this
+    # Version skew with 0.7: its gateways fall back on this if `get_subscription_details` is unknown.
     subscription = subscriptions.get_subscription(tx, name)
     replays = subscriptions.list_replays(tx, name, None, _LATEST_REPLAYS)
     shown = {"subscription": subscription, "replays": replays["items"]}

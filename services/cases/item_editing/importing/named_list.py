@@ -6,8 +6,6 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Final
 
-from chassis.db import feature_gates
-from chassis.db.database import Session
 from onehall.contracts import typed
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.listed_item_store import UNKNOWN, UNNAMED
@@ -68,14 +66,11 @@ class NamedList:
         return sorted({name for names in self.lists.values() for name in names} - {UNNAMED, UNKNOWN})
 
 
-def require_list_name(session: Session, entered: str) -> str:
+def require_list_name(entered: str) -> str:
     """Return a list's name as it is stored, so that blanks and capitals make no second list. Raise `InvalidInput`."""
     name = " ".join(typed.text(entered).split()).casefold()
     if len(name) > MAX_NAME:
         raise InvalidInput([field_error("/list", "maxLength", MAX_NAME)])
     if not name.isprintable():
         raise InvalidInput([field_error("/list", "characters", "text")])
-    # Version skew with 0.6: its imports know no lists, and would withdraw the services of all of them.
-    if name and not feature_gates.is_finished(session, "0.7"):
-        raise InvalidInput([field_error("/list", "listAfterUpgrade", True)])
     return name

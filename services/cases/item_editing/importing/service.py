@@ -40,7 +40,7 @@ class ImportingEntrypoints(CasesBase):
         with self.database.transaction() as session:
             store.lock(session)
             _require_idle(session)
-            options["list_name"] = require_list_name(session, list_name)
+            options["list_name"] = require_list_name(list_name)
             store.insert(session, upload, author, options, base64.b64decode(content))
         _start_process(upload, self.database.url)
         return upload

@@ -18,7 +18,7 @@ from sqlalchemy import Row
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.domain.responses.guide_import import Findings, UploadOptions, UploadReport
+from chassis.domain.responses.guide_import import UploadOptions, UploadReport
 from chassis.formats.spreadsheets.table_reader import Table
 from chassis.formats.spreadsheets.transfer import load_table
 from chassis.util import clock
@@ -50,7 +50,8 @@ class UploadProcess:
             self._import(job, report)
         except BrokenList as broken:
             with self._database.transaction() as session:
-                store.finish(session, self._upload, "refused", _begin_report(describe_findings(report, broken.errors)))
+                findings = describe_findings(report, broken.errors)
+                store.finish(session, self._upload, "refused", UploadReport(findings=findings))
         finally:
             self._has_ended.set()
 
@@ -66,7 +67,7 @@ class UploadProcess:
             self._database, catalogue, files, mapping, report, self._note_progress, options.get("list_name", "")
         )
         add_warnings(self._database, checked, is_preview=True)
-        stored = _begin_report(describe_findings(report))
+        stored = UploadReport(findings=describe_findings(report))
         stored["counts"] = Counter(difference.kind for difference in checked.differences)
         stored["unchanged"] = len(checked.plan.unchanged)
         stored["digest"] = checked.digest
@@ -107,15 +108,6 @@ def _unpack_sheet(name: str, rows: list[Any]) -> Table:
     table = load_table(rows[0][2])
     marked = dict(table.rows)
     return replace(table, rows=((line, marked.get(line, cells)) for line, cells in rows[1:]))
-
-
-def _begin_report(findings: Findings) -> UploadReport:
-    # Version skew with 0.6: its gateways show only these lines.
-    lines = []
-    for remark in findings["remarks"]:
-        places = [f"{table}:{', '.join(map(str, numbers))}" for table, numbers in remark["lines"].items()]
-        lines.append(": ".join([*places, remark["text"]]))
-    return UploadReport(findings=findings, errors=lines, notes=lines, readings=[])
 
 
 if __name__ == "__main__":

@@ -58,8 +58,6 @@ def list_families(tx: Transaction, state: str, q: str = "", page: int = 1) -> Fa
         "page": page,
         "pages": len(starts),
         "outdated": len(list_outdated_services(services, links)),
-        # Version skew with 0.6: its pages offer no buttons without this.
-        "can_link": True,
     }
 
 

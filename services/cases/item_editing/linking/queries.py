@@ -71,8 +71,6 @@ def list_links(tx: Transaction, state: str, q: str = "", page: int = 1) -> LinkL
         "page": page,
         "pages": len(pages),
         "outdated": len(list_outdated_items(materials, links)),
-        # Version skew with 0.6: its pages offer no buttons without this.
-        "can_link": True,
     }
 
 

@@ -135,7 +135,7 @@ def _write(tx: Transaction, draft: FormDraft, proposal: Proposal, previous: Stor
 def _submit(tx: Transaction, blank: BlankFile, chosen: Sequence[Use]) -> None:
     """Whoever submits has chosen the services, and so is an author."""
     proposal = Proposal.model_validate(blanks.load_proposal(tx, blank))
-    if queries.list_problems(tx, proposal):
+    if proposals.list_problems(proposal):
         return
     fit, refusals = publication.check(tx, chosen, proposals.make_form(proposal))
     review = FormReview(publication.group_by_item(fit), refusals)
@@ -159,7 +159,7 @@ def _approve(tx: Transaction, file: str) -> None:
     proposal = Proposal.model_validate(store.load_proposal(tx.session, draft))
     published: list[str] = []
     refusals: publication.Refusals = {}
-    if not queries.list_problems(tx, proposal):
+    if not proposals.list_problems(proposal):
         published, refusals = _publish(tx, blank, proposal)
     review = FormReview(refusals={**draft.review.refusals, **refusals})
     for code in published:

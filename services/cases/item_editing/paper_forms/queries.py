@@ -7,7 +7,6 @@ from collections.abc import Mapping
 from math import ceil
 from typing import Final
 
-from chassis.db import feature_gates
 from chassis.domain.paper_forms.proposal import Proposal
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.paper_forms import (
@@ -20,11 +19,9 @@ from chassis.domain.responses.paper_forms import (
     PaperFormView,
 )
 from onehall.contracts.errors import InvalidInput, NotFound
-from onehall.contracts.responses.item_editing import Problem
 from services.cases.catalogue.home_page import count_filings
 from services.cases.catalogue.links.model import normalize
 from services.cases.catalogue.source.compiler import compile_item
-from services.cases.catalogue.validation.error_messages import localize
 from services.cases.core.transaction import Transaction
 from services.cases.item_editing import access
 from services.cases.item_editing.paper_forms import blanks, proposals, publication
@@ -91,19 +88,11 @@ def describe_form(tx: Transaction, blank: BlankFile) -> PaperFormView:
         "published": blanks.load_published(tx, blank) if is_change else None,
         "is_signed_on_paper": proposal is not None and proposals.is_signed_on_paper(proposal),
         "services": _describe_checked(tx, blank),
-        "problems": list_problems(tx, proposal) if proposal else [],
+        "problems": proposals.list_problems(proposal) if proposal else [],
         "actions": blank.actions,
         "reason": blank.draft.review.reason,
         "next_file": "",
     }
-
-
-def list_problems(tx: Transaction, proposal: Proposal) -> list[Problem]:
-    problems = proposals.list_problems(proposal)
-    # Version skew with 0.6: it would open a guide without its form, and drop the form at the next import.
-    if not feature_gates.is_finished(tx.session, "0.7.0"):
-        problems.append(proposals.make_problem(localize("form-upgrade-unfinished")))
-    return problems
 
 
 def _list_most_filed(tx: Transaction, filings: Mapping[str, int]) -> list[BlankFile]:

@@ -12,9 +12,6 @@ from release 0.6 were carried over as that release had counted them, under the d
 with.
 """
 
-# Version skew with 0.6: it goes on counting in `event_figures`, `decision_figures`, `figures_counted` and `reopenings`.
-# Drop them, and the trigger `note_reopening`.
-
 from __future__ import annotations
 
 import json

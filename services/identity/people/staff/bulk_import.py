@@ -28,9 +28,8 @@ from onehall.contracts.responses.staff_import import (
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import store as identity_store
-from services.identity.core.account_creation import can_grant
 from services.identity.core.accounts.domain import Account
-from services.identity.core.accounts.roles import LEADER, Post, in_order
+from services.identity.core.accounts.roles import Post, in_order
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.staff import bulk_store, commands, import_validation, invitations, onboarding
@@ -108,7 +107,6 @@ def import_staff(
             identity_store.lock_owners(tx.session)
         matching = call.offload(Matching, people, _load(tx.session), tx.keys.vault)
         plan = _Plan([*errors, *matching.errors, *_organisation_errors(tx.session, people)])
-        plan.errors += _upgrade_errors(tx.session, people)
         _plan_additions(call, tx.session, plan, people, matching)
         call.offload(_plan_changes, plan, matching)
         plan.steps.sort(key=lambda step: step.person.row if step.person else 0)
@@ -161,13 +159,6 @@ def _load(session: Session, subjects: Collection[str] | None = None) -> list[Kno
 def _organisation_errors(session: Session, people: Sequence[Person]) -> list[StaffError]:
     names = {client.organisation for client in identity_store.list_owned_clients(session)} - {None}
     return [error(each.row, "department", "organisation") for each in people if each.post.department in names]
-
-
-def _upgrade_errors(session: Session, people: Sequence[Person]) -> list[StaffError]:
-    leaders = [person for person in people if LEADER in person.post.roles]
-    if not leaders or can_grant(session, [LEADER]):
-        return []
-    return [error(leader.row, "roles", "after_upgrade") for leader in leaders]
 
 
 def _plan_additions(call: Call, session: Session, plan: _Plan, people: Sequence[Person], matching: Matching) -> None:

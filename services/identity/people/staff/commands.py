@@ -22,7 +22,7 @@ from services.identity.authentication.security_notices import commands as notice
 from services.identity.authentication.sessions import commands as sessions
 from services.identity.authentication.sessions.domain import Reason
 from services.identity.core import store as identity_store
-from services.identity.core.account_creation import require_grantable, require_own_name
+from services.identity.core.account_creation import require_own_name
 from services.identity.core.accounts.domain import normalize_username
 from services.identity.core.accounts.roles import OPERATOR, Post, staff_errors
 from services.identity.core.audit_log.commands import record_actions
@@ -72,7 +72,6 @@ def grant(
     if errors:
         raise InvalidInput(errors)
     require_own_name(tx.session, post.department, None)
-    require_grantable(tx.session, post.roles)
     _change(tx, member, post, "granted")
     if not by_office:
         _overrule_office(tx, member, post, roles)

@@ -10,7 +10,7 @@ from typing import Any
 
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, UsernameTaken
-from services.identity.core.account_creation import require_grantable, require_own_name
+from services.identity.core.account_creation import require_own_name
 from services.identity.core.accounts.domain import LOCALES, Account, normalize_username, require_valid_account
 from services.identity.core.accounts.roles import Post, in_order
 from services.identity.core.identifiers.domain import Particulars, normalize_all
@@ -56,7 +56,6 @@ def open_account(call: Call, new: NewMember) -> str:
     `InvalidInput`."""
     with call.transaction() as tx:
         require_own_name(tx.session, new.account.department, None)
-        require_grantable(tx.session, new.account.roles)
         codes = open_accounts(tx, [new])
     if not codes:
         raise UsernameTaken(new.account.username)

@@ -375,13 +375,6 @@ def test_grants_are_found_during_and_after_a_key_rotation(city):
     city.backfill()
 
 
-def test_until_an_upgrade_is_finished_an_earlier_grant_is_a_warning_that_release_0_6_can_show(city, monkeypatch):
-    ann = Person(city)
-    first = city.grant(ann.file("aid"))
-    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda *_: False)
-    assert city.approve(ann.file("aid")) == [f"repeat:{first}"]
-
-
 def test_a_whole_list_costs_one_statement(city):
     ann = Person(city)
     number = city.grant(ann.file("aid"))

@@ -169,7 +169,7 @@ def test_merged_accounts_keep_the_earlier_booking_and_a_closed_one_keeps_none(do
     book(do, starts_at=tuesday, day=tuesday.date())
     do(lambda tx: account_merge._merge(tx.session, "former", "holder"))
     assert [each["state"] for each in do(personal_data_export.get_own_tickets, actor=HOLDER)] == ["booked", "cancelled"]
-    do(account_erasure.discard_own_drafts, actor=HOLDER)
+    do(lambda tx: account_erasure.erase_account(tx.session, HOLDER.subject))
     assert {(each.state, each.account) for each in do(lambda tx: store.find(tx.session))} == {("cancelled", None)}
 
 

@@ -22,7 +22,6 @@ from onehall.contracts.errors import (
     LocalRunsOnly,
     NotFound,
     NotPermitted,
-    PauseNotAvailable,
     ReplayTooSoon,
     ReplayUnderWay,
     SubscriptionEnded,
@@ -758,13 +757,6 @@ def test_a_pause_can_always_be_ended_and_outlasts_a_new_url(do, organisation, ho
         do(webhook_commands.resume_webhook, organisation, name)
         webhook = do(webhook_queries.get_webhook, organisation, name)
         assert (webhook["status"], webhook["paused_at"]) == ("active", None)
-
-
-def test_a_pause_waits_for_the_end_of_the_upgrade(cases_database, organisation, hooked, name):
-    with pytest.raises(PauseNotAvailable), opened(cases_database, actor=organisation) as tx:  # noqa: PT012
-        tx.session.execute(text("UPDATE finished_releases SET version = '0.6.0'"))
-        assert not webhook_queries.get_details(tx, name, None, False)["can_pause"]
-        webhook_commands.pause_webhook(tx, name)
 
 
 def test_an_event_that_has_arrived_is_sent_again_as_one_replay(do, rows, organisation, hooked, name):

@@ -9,7 +9,6 @@ from sqlalchemy import text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, ServiceUnavailable
-from onehall.contracts.release import VERSION
 from services.cases.catalogue import cache
 from services.cases.catalogue.links import model
 from services.cases.catalogue.source import publishing
@@ -211,15 +210,9 @@ def test_a_link_that_release_0_6_has_applied_to_both_parties_is_published_again(
     assert city.call("list_document_links", "confirmed", actor=OPERATOR)["outdated"] == 0
 
 
-def test_a_link_that_is_limited_to_situations_waits_for_the_end_of_the_upgrade(city):
+def test_a_link_is_limited_to_the_situations_in_which_it_means_the_applicant(city):
     situations = [{"code": "own", "name": "本人申请"}, {"code": "dead", "name": "本人死亡"}]
     city.publish(guide("card", "老年证注销", "居民身份证") | {"situations": situations})
-    city.sql("UPDATE finished_releases SET version = '0.6.0'")
-    try:
-        assert city.run("--confirm-sure")[0] == 0
-        assert "is_own_id" not in city.document("card")
-    finally:
-        city.sql("UPDATE finished_releases SET version = :version", version=VERSION)
-    city.run("--publish")
+    assert city.run("--confirm-sure")[0] == 0
     assert (city.document("card")["holder"], city.document("card")["own_in"]) == ("applicant", ["own"])
     assert city.call("list_document_links", "confirmed", actor=OPERATOR)["outdated"] == 0

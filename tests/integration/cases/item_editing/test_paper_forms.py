@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from onehall.contracts.successors import Successors
 from services.cases.catalogue import handovers
@@ -208,16 +207,11 @@ def test_a_review_is_listed_checked_again_and_reported(city, source, file, monke
     assert told == [("rex", None), ("eve", "returned"), ("rex", None), ("eve", "failed")]
 
 
-def test_nothing_is_submitted_with_a_missing_signer_or_during_an_upgrade(city, file, monkeypatch):
+def test_nothing_is_submitted_with_a_missing_signer(city, file):
     city.save(file, make_proposal(seal=None))
     view = city.review(file, "submit")
     assert (view["state"], view["problems"][0]["keys"]) == ("draft", ["signatures"])
     assert "pond" in city.call("get_paper_form_sample", file, actor=EDITOR)["description"]["example"]
-    city.save(file)
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    view = city.review(file, "submit")
-    assert view["state"] == "draft"
-    assert "upgrade" in view["problems"][0]["message"]["en"]
 
 
 def test_edits_earlier_versions_and_restoring_keep_the_form_but_a_copy_needs_its_review(city, source, file):

@@ -7,7 +7,6 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from gateway.i18n import CATALOGUES
 from gateway.pages.item_editor import list_upload
 from gateway.pages.item_editor.import_differences import describe_differences
@@ -90,7 +89,6 @@ def test_a_preview_is_data_about_rows_words_and_versions(uploads):
     [skipped] = [remark for remark in report["findings"]["remarks"] if remark["level"] == "skipped"]
     assert (skipped["text"], skipped["lines"]) == ("行政处罚、强制和检查不是依申请事项", {"list.csv": [3]})
     assert {"written": "备考", "meaning": "", "count": 1} in report["findings"]["tables"][0]["readings"]
-    assert f"list.csv:3: {skipped['text']}" in report["notes"], "what a gateway of 0.6 shows"
     assert uploads.read(begin(5, "en"))["report"]["digest"] == report["digest"]
     assert uploads.read(begin(4, "zh-Hans"))["report"]["digest"] != report["digest"]
     assert uploads.confirm(first, report["digest"]) == "saved"
@@ -125,7 +123,7 @@ def test_the_page_asks_about_hidden_rows_and_their_services_are_not_gone(uploads
         uploads.replica.call("decide_guide_import", upload_id, {}, actor=replace(OPERATOR, roles=("officer",)))
 
 
-def test_the_page_names_a_list_once_the_upgrade_is_finished(uploads, monkeypatch):
+def test_the_page_names_a_list(uploads):
     pages = staff_client(uploads.replica, None, ("operator",))
 
     def upload(name, content=LIST):
@@ -140,8 +138,6 @@ def test_the_page_names_a_list_once_the_upgrade_is_finished(uploads, monkeypatch
         url = upload(name, "事项名称,区划\n养犬登记,511602\n犬只年检,511602\n".encode()).headers["location"]
         assert uploads.read(url.rpartition("/")[2])["report"]["counts"] == counts
     assert "最多填写 64 个字符" in upload("长" * 65).text
-    monkeypatch.setattr(feature_gates, "is_finished", lambda session, version: version != "0.7")
-    assert 'href="#list"' in upload("省级目录").text
 
 
 def test_a_preview_of_release_0_6_is_checked_again_before_it_is_saved(uploads, cases_database):

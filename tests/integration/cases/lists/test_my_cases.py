@@ -194,7 +194,7 @@ def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
 def test_closing_an_account_deletes_its_declined_offers(person):
     with opened(person.database, actor=person.citizen) as tx:
         offers.set_offer(tx, "elderly-card", is_wanted=False)
-        account_erasure.discard_own_drafts(tx)
+        account_erasure.erase_account(tx.session, tx.actor.subject)
         assert offers.list_declined_offers(tx) == []
 
 

@@ -169,19 +169,6 @@ def test_a_reopening_takes_the_end_of_the_case_out_of_its_month(office, acts, en
     assert counted() == [(1, 0), (0, 1)]
 
 
-def test_what_an_earlier_release_has_counted_is_counted_again(office):
-    number = office.file()
-    for action in ("accept", "refuse"):
-        office.act(number, action, note="no")
-    reopen(office, number)
-    office.publish()
-    office.session.execute(text("UPDATE figures_counted SET position = :end"), {"end": office.position})
-    office.session.execute(text("DELETE FROM reopenings"))
-    office.count()
-    total = office.figures()["total"]
-    assert (total["filed"], total["refused"], total["decided"]) == (1, 0, 0)
-
-
 def test_a_punctual_decision_is_not_late_because_the_acceptance_was(office):
     number = office.file()
     late = (

@@ -220,7 +220,6 @@ def test_while_no_relay_runs_a_request_is_saved_and_recorded_once(cases, cases_d
             ("redrive of dead letter one requested", "olga"),
             ("redrive of all dead letters requested", "olga"),
         ]
-        # relays of 0.6 would redrive for any other row, too
         actions = session.execute(text("SELECT action FROM queue_requests WHERE queue = 'cases.answers'"))
         assert actions.scalars().all() == ["retry", "retry"]
 

@@ -8,7 +8,6 @@ import pyotp
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
 from services.identity.core.accounts.roles import Post, require_operator
@@ -19,7 +18,6 @@ from services.identity.login import by_password, required_two_factor, two_factor
 from services.identity.login.browser_session import Browser, open_session
 from services.identity.oauth.web_sessions import counter_visits
 from services.identity.oauth.web_sessions.commands import save_web_session, use_web_session
-from services.identity.people.staff import bulk_import, onboarding
 from services.identity.people.staff import commands as staff
 from services.identity.people.staff import queries as staff_queries
 from tests.support.factories.id_numbers import new_id_number
@@ -122,22 +120,6 @@ def test_only_a_leader_has_a_region_and_has_nothing_else(driver, manage, roles, 
     with pytest.raises(InvalidInput) as refused:
         manage(staff.grant, driver.register(), roles, **post)
     assert [(found["pointer"], found["rule"]) for found in refused.value.faults] == [fault]
-
-
-def test_nobody_becomes_a_leader_before_the_upgrade_is_finished(driver, manage, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda session, version: version != "0.7")
-    form = {"username": "mayor", "name": "高志远", "roles": ["leader"], "region": "511600"}
-    call = driver.as_call(OPERATOR)
-    for way in (
-        lambda: manage(staff.grant, driver.register(), ["leader"], region="511600"),
-        lambda: driver.register(roles=("leader",), region="511600"),
-        lambda: onboarding.open_account(call, onboarding.require_new_member(form)),
-    ):
-        with pytest.raises(InvalidInput, match="roleAfterUpgrade"):
-            way()
-    assert [error["rule"] for error in bulk_import.import_staff(call, [form | {"row": 2}])["errors"]] == [
-        "after_upgrade"
-    ]
 
 
 def test_a_role_that_was_taken_away_is_gone_at_the_next_refresh(driver, manage, log):

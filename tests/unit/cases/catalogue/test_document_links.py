@@ -187,7 +187,7 @@ def test_the_own_card_is_waived_only_in_a_situation_without_others(target, answe
     assert bool(build(item, answers, Facts(is_identified=True)).lines[0].ways) == (answers == {"situation": "own"})
 
 
-def test_until_the_upgrade_is_finished_a_material_of_several_people_has_no_link():
+def test_without_a_citys_links_a_material_of_several_people_has_no_link():
     document = compile_document("身份证", situations=SITUATIONS)
     assert (document.holder, document.is_own_id, document.own_in) == (None, False, ())
 

@@ -5,9 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from chassis.db import feature_gates
 from services.cases.catalogue.applicant_facts import ACCOUNT, CASE, FOR_EVERY_CLIENT, OF_FILER, Known, of_answers
-from services.cases.catalogue.backward_compatibility import upgrade_errors
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.source.file_validation import check_files
 from services.cases.documents.prefilling.form_fill import fill
@@ -59,12 +57,6 @@ def test_the_answers_of_an_earlier_case_are_not_reused(item, number, expected):
 @pytest.mark.parametrize("allowed", [OF_FILER, FOR_EVERY_CLIENT])
 def test_a_form_about_a_relative_and_a_foreign_client_get_neither(item, allowed):
     assert derive(item, Known(ACCOUNT, {"id-number": NUMBER}), allowed=allowed) == []
-
-
-def test_they_wait_for_the_upgrade_because_the_previous_release_would_reuse_an_age(item, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    (error,) = upgrade_errors(None, [item.description])
-    assert "sex.x-known" in str(error)
 
 
 @pytest.mark.parametrize(("holder", "age"), [(NUMBER, (77, ACCOUNT)), ("H12345678", None)])

@@ -207,7 +207,7 @@ def test_what_came_goes_with_the_draft_and_the_consent_stays_as_a_record(family,
             drafts.check_expiry(tx, Due("k", family.hall.now, named))
     else:
         with family.within() as tx:
-            account_erasure.discard_own_drafts(tx)
+            account_erasure.erase_account(tx.session, tx.actor.subject)
     assert stored_evidence(family) == [("ended", False, None)]
     assert consents_of(family) == ["draft-ended"]
     with pytest.raises(NotFound):
