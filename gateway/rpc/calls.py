@@ -29,8 +29,7 @@ class InternalError(Exception):
 
 
 class UnknownMethod(InternalError):
-    """The service has no method with this name and these parameters, and has done nothing. A fallback for version skew
-    catches this, so that it hides no real failure. Anywhere else it is a bug like any other `InternalError`."""
+    """The service has no method with this name and these parameters, and has done nothing. `Rpc` handles this."""
 
 
 class ConnectionLost(Exception):

@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 import uuid
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from typing import Any, TypeVar
 
 from chassis.domain.responses.cases import CaseView
 from gateway.i18n import CATALOGUES, Catalogue
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, identity
 from onehall.contracts import identity_documents
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import Fault, InvalidInput, ServiceUnavailable
+from onehall.contracts.errors import Fault, InvalidInput
 
 
 def new_idempotency_key() -> str:
@@ -45,16 +43,6 @@ async def filing_options(rpc: Rpc, actor: Actor, **options: Any) -> dict[str, An
     """Return the options for filing a case: those in `options`, and the applicant's account. Registers find documents
     by the confirmed ID number in the account."""
     return options | {"account": await account_of(rpc, actor)}
-
-
-@contextmanager
-def refusing_if_unknown() -> Iterator[None]:
-    """Version skew with 0.6: it knows neither `wants_officer` nor `offer`. Without them it could approve what the
-    applicant has not agreed to, so they are asked to try again."""
-    try:
-        yield
-    except UnknownMethod as error:
-        raise ServiceUnavailable("cases") from error
 
 
 async def file_for(

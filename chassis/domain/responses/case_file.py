@@ -145,7 +145,7 @@ class CaseFile(StaffFields):
     outstanding: NotRequired[list[str]]
     again: NotRequired[list[dict[str, Any]]]
     unseen: NotRequired[list[str]]
-    waivers: NotRequired[dict[str, str]]
+    waivers: dict[str, str]
     """The name of the way in which each document is waived."""
     to_bring: NotRequired[list[str]]
     """The documents whose originals the applicant brings, if the case is finished in person."""

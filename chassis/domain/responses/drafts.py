@@ -111,10 +111,10 @@ class DraftFile(TypedDict):
     item: dict[str, Any]
     is_instant: NotRequired[bool]
     """whether the filing may be approved automatically"""
-    foreign_accounts: NotRequired[list[str]]
+    foreign_accounts: list[str]
     """for an offer: the fields with a bank account that somebody else may have entered"""
     documents: DocumentsView
-    waivers: NotRequired[dict[str, str]]
+    waivers: dict[str, str]
     faults: list[Fault]
     registers: list[dict[str, Any]]
     hindrances: list[dict[str, Any]]

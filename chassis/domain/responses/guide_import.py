@@ -76,7 +76,7 @@ class ServiceDifference(WordedDifference):
 class UploadedImport(TypedDict):
     status: Status
     files: list[str]
-    list_name: NotRequired[str]
+    list_name: str
     done: int
     total: int
     report: UploadReport

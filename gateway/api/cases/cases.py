@@ -39,7 +39,6 @@ from gateway.usecases.filing_context import (
     file_for,
     filing_options,
     new_idempotency_key,
-    refusing_if_unknown,
     with_consent_explanations,
 )
 from gateway.web.problems import catalogue_for
@@ -96,8 +95,7 @@ async def submit_case(
         options["wants_officer"] = True
     if filing.confirmations is not None:
         options["confirmations"] = filing.confirmations
-    with refusing_if_unknown():
-        case = await services.by(actor).call(cases.submit_case, filing.item, filing.form, key, **options)
+    case = await services.by(actor).call(cases.submit_case, filing.item, filing.form, key, **options)
     headers = {"Location": f"/api/v1/cases/{case['number']}"} | etags.etag(case)
     return JSONResponse(with_consent_explanations(case), status_code=201, headers=headers)
 
@@ -253,8 +251,7 @@ async def confirm_forms(
     needed, and names the version whose answers the person has read."""
     versions = etags.parse_if_match(if_match)
     account = await account_of(services, actor)
-    with refusing_if_unknown():
-        await services.by(actor).call(cases.confirm_forms, number, confirming.confirmations, versions, account)
+    await services.by(actor).call(cases.confirm_forms, number, confirming.confirmations, versions, account)
     return Response(status_code=204)
 
 

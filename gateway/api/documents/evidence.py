@@ -25,14 +25,11 @@ from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of, id_number_of
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ActionNotAllowed
 
 router = make_router("evidence")
 
 SourceActor = Annotated[Actor, Depends(get_source)]
 NO_STORE = {"Cache-Control": "no-store"}
-NEED_VALID = ("use", "correct")
-"""The actions for which the evidence must not have expired."""
 
 
 @router.get("/cases/{number:code}/evidence", response_model=EvidenceList)
@@ -56,26 +53,16 @@ async def decide_on_evidence(
 
     `correct` changes the form to what the evidence says. It needs `If-Match` with the version of the case.
     """
-    try:
-        if decision.action == "consent":
-            id_number = await id_number_of(services, actor)
-            state = await services.by(actor).call(
-                cases.consent_to_evidence, number, document, id_number, decision.choice
-            )
-        elif decision.action == "correct":
-            arguments = (number, document, decision.fields, parse_if_match(if_match))
-            account = await account_of(services, actor)
-            state = await services.by(actor).call(cases.correct_by_evidence, *arguments, account=account)
-        else:
-            choice = (decision.action, decision.reason)
-            state = await services.by(actor).call(cases.decide_on_evidence, number, document, *choice)
-    except ActionNotAllowed as refusal:
-        if len(refusal.args) > 2:
-            raise
-        # Version skew with 0.6: its `cases` does not name the possible actions for expired evidence.
-        found = await services.by(actor).call(cases.list_evidence, number, None)
-        may: list[str] = next((each["may"] for each in found["items"] if each["document"] == document), [])
-        raise ActionNotAllowed(*refusal.args, [each for each in may if each not in NEED_VALID]) from refusal
+    if decision.action == "consent":
+        id_number = await id_number_of(services, actor)
+        state = await services.by(actor).call(cases.consent_to_evidence, number, document, id_number, decision.choice)
+    elif decision.action == "correct":
+        arguments = (number, document, decision.fields, parse_if_match(if_match))
+        account = await account_of(services, actor)
+        state = await services.by(actor).call(cases.correct_by_evidence, *arguments, account=account)
+    else:
+        choice = (decision.action, decision.reason)
+        state = await services.by(actor).call(cases.decide_on_evidence, number, document, *choice)
     return JSONResponse(state)
 
 

@@ -17,7 +17,7 @@ from gateway.api.joint.joint_schemas import WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Id, Text
 from gateway.rpc.methods import cases
-from gateway.usecases.filing_context import filing_options, refusing_if_unknown, with_consent_explanations
+from gateway.usecases.filing_context import filing_options, with_consent_explanations
 from gateway.usecases.prefill import begin_prefilled, get_prefilled_draft
 from onehall.contracts.errors import DraftChanged, ItemIsJoint, NotFound
 
@@ -94,8 +94,7 @@ async def submit_draft(
     if body.confirmations is not None:
         single["confirmations"] = body.confirmations
     try:
-        with refusing_if_unknown():
-            filed = await services.by(actor).call(cases.submit_draft, draft, *declared, **single)
+        filed = await services.by(actor).call(cases.submit_draft, draft, *declared, **single)
         case = with_consent_explanations(filed)
     except (ItemIsJoint, NotFound):
         joint = with_consent_explanations(

@@ -5,8 +5,6 @@ A secret is in the response to the POST that makes it, and nowhere else: a redir
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
-from functools import wraps
 from typing import Annotated, Any, Literal
 
 from fastapi import Path, Query
@@ -19,7 +17,6 @@ from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_workplaces import Choices, choices, unknown
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
@@ -32,23 +29,9 @@ router = Router()
 CLIENTS = "/operator/clients"
 ClientId = Annotated[str, Path(pattern=r"^[A-Za-z0-9._~-]{1,100}$")]
 Change = Literal["rotate", "replace", "end-previous", "disable", "enable"]
-Route = Callable[..., Awaitable[Response]]
-
-
-def _after_upgrade(route: Route) -> Route:
-    @wraps(route)
-    async def guarded(page: Page, **parameters: Any) -> Response:
-        try:
-            return await route(page, **parameters)
-        except UnknownMethod:
-            # Version skew with 0.6: its `identity` has none of these RPCs.
-            return page.render("admin/clients.html", 503, clients=None)
-
-    return guarded
 
 
 @router.get(CLIENTS)
-@_after_upgrade
 async def show_clients(
     page: ThisPage,
     search: Annotated[str, Query(max_length=100)] = "",
@@ -67,7 +50,6 @@ async def show_new_client(page: ThisPage, template: str) -> Response:
 
 
 @router.post(CLIENTS + "/new/{template}")
-@_after_upgrade
 async def add_client(page: ThisPage, template: str) -> Response:
     _require_template(template)
     operator, entered = Owner(page, f"{CLIENTS}/new/{template}"), _read_new(await page.form(), template)
@@ -112,13 +94,11 @@ def _secret_page(page: Page, made: ClientWithSecret, *, is_new: bool) -> Respons
 
 
 @router.get(CLIENTS + "/{client_id}")
-@_after_upgrade
 async def show_client(page: ThisPage, client_id: ClientId) -> Response:
     return await _client_page(page, client_id, {})
 
 
 @router.post(CLIENTS + "/{client_id}")
-@_after_upgrade
 async def change_client(page: ThisPage, client_id: ClientId) -> Response:
     here, entered = f"{CLIENTS}/{client_id}", _read_details(await page.form())
     try:
@@ -132,7 +112,6 @@ async def change_client(page: ThisPage, client_id: ClientId) -> Response:
 
 
 @router.get(CLIENTS + "/{client_id}/{change}")
-@_after_upgrade
 async def confirm_client_change(page: ThisPage, client_id: ClientId, change: Change) -> Response:
     here = f"{CLIENTS}/{client_id}"
     client = await Owner(page, here).call(identity.get_client, client_id)
@@ -152,7 +131,6 @@ async def confirm_client_change(page: ThisPage, client_id: ClientId, change: Cha
 
 
 @router.post(CLIENTS + "/{client_id}/{change}")
-@_after_upgrade
 async def make_client_change(page: ThisPage, client_id: ClientId, change: Change) -> Response:
     here = f"{CLIENTS}/{client_id}"
     operator = Owner(page, here)

@@ -20,7 +20,7 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.account.security import Owner
 from gateway.pages.admin.staff_invitations import invited_page
 from gateway.pages.admin.staff_workplaces import Choices, choices, office_hint, unknown
-from gateway.rpc.calls import P, UnknownMethod
+from gateway.rpc.calls import P
 from gateway.rpc.methods import identity
 from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
@@ -132,12 +132,7 @@ async def grant(page: ThisPage, subject: UUID) -> Response:
         if wrong := unknown(await choices(page, member), where):
             errors = {f"grant-{name}": page.translate("operator.not-listed") for name in wrong}
             return await _member_page(page, subject, errors, 422)
-    # Version skew with 0.6: its `grant_role` takes no region.
-    arguments = list(where.values()) if where["region"] else [where["department"], where["hall"]]
-    try:
-        return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *arguments)
-    except UnknownMethod:
-        return await _member_page(page, subject, {"grant-region": page.translate("rule.roleAfterUpgrade")}, 422)
+    return await _change(page, subject, "grant", identity.grant_role, _roles(posted), *where.values())
 
 
 @router.post("/staff/{subject:uuid}/revoke")

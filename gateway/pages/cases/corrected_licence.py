@@ -9,7 +9,6 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.case_file import CaseFile
 from gateway.pages.forms.full_form_parser import filled_over
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, text_in
 from onehall.contracts.questions import Form, held_licence
@@ -34,11 +33,7 @@ async def follow_choice(page: Page, file: CaseFile, form: FilledForm, posted: Fo
     shown = find_shown(file, posted)
     if not shown or held_licence.find_number(form.content) in (None, shown):
         return None
-    try:
-        followed = await page.call(cases.get_followed_answers, file["case"]["number"], form.content, shown)
-    except UnknownMethod:
-        # Version skew with 0.6: its corrections keep all answers.
-        return None
+    followed = await page.call(cases.get_followed_answers, file["case"]["number"], form.content, shown)
     given = {name: value for name, value in (form.content | followed).items() if value is not None}
     answers = Form.of(file["item"]).asked(given)
     changed = [name for name in followed if answers.get(name) != form.content.get(name)]

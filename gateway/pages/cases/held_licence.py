@@ -37,7 +37,6 @@ def describe_licence(file: CaseFile, translate: Catalogue) -> ShownLicence | Non
         return None
     changes = {field["name"]: answer_in_words(field, translate) for field in licence["changes"]}
     stated = {field["name"] for field in licence["fields"]}
-    # Version skew with 0.6: it removes nothing.
     removals = file.get("licence_removals") or LicenceRemovals(fields=[], tables=[])
     staying = [field for field in licence["fields"] if field["name"] not in removals["fields"]]
     return ShownLicence(

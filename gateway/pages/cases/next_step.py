@@ -101,11 +101,7 @@ def _visit(shown: Shown) -> NextStep | None:
     if step is None or not (step.is_visit and step.is_awaited):
         return None
     things = [shown.translate("in-person.identity")]
-    # Version skew with 0.6: its services do not say what to bring.
-    usual = [document["code"] for document in shown.documents if document["is_required"] or document["files"]]
-    things += [
-        document["name"] for document in shown.documents if document["code"] in shown.file.get("to_bring", usual)
-    ]
+    things += [document["name"] for document in shown.documents if document["code"] in shown.file.get("to_bring", ())]
     note = workflow_steps.instructions_of(shown.file)
     also = "" if shown.file["item"].get("agents", True) else shown.translate("item.no-agents")
     return NextStep(shown.translate("in-person.come"), things=things, note=note, also=also, is_visit=True)

@@ -34,7 +34,7 @@ from gateway.pages.cases.grounds import describe_for_staff
 from gateway.pages.cases.held_licence import is_blocked_by_licence
 from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.documents import missing_certificate_photo
-from gateway.pages.documents.attachments import document_names, name_waiver
+from gateway.pages.documents.attachments import document_names
 from gateway.pages.documents.row_documents import rows_of_documents
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.repeating_groups import group_of, row_of
@@ -271,7 +271,7 @@ def _explain_waivers(file: CaseFile, waived: set[str], page: Page) -> list[tuple
     explained = []
     for document in map(Document.of, file["item"]["documents"] if waived else ()):
         if document.code in waived:
-            way = name_waiver(file, document, file["case"]["applicant"])
+            way = file["waivers"][document.code]
             reason = page.translate(f"waiver.{way}-why")
             if (
                 way == "own-licence"

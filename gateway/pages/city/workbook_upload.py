@@ -122,8 +122,7 @@ async def confirm(page: ThisPage) -> Response:
 
 async def _import(page: Page, shown: dict[str, Any]) -> Response:
     content, services = shown["content"], _Services(page)
-    # Version skew with 0.6: its previews have no choices, and show all rows.
-    choices = shown.get("choices")
+    choices = shown["choices"]
     reviewed = await importer.review(content, services, choices, disable_missing=shown["disable_missing"])
     if reviewed.digest != shown["digest"] or reviewed.plan["errors"]:
         return await _preview(page, content, reviewed, has_changed=True)

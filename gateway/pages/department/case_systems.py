@@ -39,8 +39,7 @@ async def show_systems(
 def _show(page: Page, found: dict[str, Any], status: int = 200, **context: Any) -> Response:
     names = {each["subject"]: each["name"] for each in found["systems"]}
     context = {"done": "", "fault": "", "ticked": (), "chosen": None} | context
-    # Version skew with 0.6: it names no regions.
-    has_regions = len({item.get("region") for item in found["items"]}) > 1
+    has_regions = len({item["region"] for item in found["items"]}) > 1
     return page.render("department/case_systems.html", status, **found, names=names, has_regions=has_regions, **context)
 
 

@@ -94,7 +94,7 @@ def _read_changes(posted: FormData) -> FamilyChanges:
 
 def _translate_member(page: Page, member: FamilyMember) -> FamilyMember:
     def translate(name: str) -> str:
-        return page.translate.pick(member.get("translations", {}).get(name, name))
+        return page.translate.pick(member["translations"].get(name, name))
 
     situations = {code: translate(name) for code, name in member["situations"].items()}
     return {**member, "name": translate(member["name"]), "situations": situations}

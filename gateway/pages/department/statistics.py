@@ -63,7 +63,7 @@ async def show_statistics(
         everywhere=_url(department, period_params) if region else "",
         region_url=lambda code: _url(department, period_params, code),
         department_url=lambda code: _url(code, period_params, region or ""),
-        regions=statistics_rows.list_regions(stats),
+        regions=stats["subregions"],
         name_item=partial(statistics_rows.name_item, translate=page.translate),
         name_region=partial(statistics_rows.name_region, translate=page.translate),
         name_department=partial(statistics_rows.name_department, translate=page.translate),

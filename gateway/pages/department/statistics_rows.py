@@ -9,12 +9,7 @@ from gateway.i18n import Catalogue
 
 
 def name_item(row: Mapping[str, Any], translate: Catalogue) -> str:
-    return translate.pick(row.get("item_label") or row["item_name"])
-
-
-def list_regions(statistics: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    # Version skew with 0.6: its services respond without `subregions`
-    return list(statistics.get("subregions", statistics.get("regions", ())))
+    return translate.pick(row["item_label"] or row["item_name"])
 
 
 def name_region(row: Mapping[str, Any], translate: Catalogue) -> str:

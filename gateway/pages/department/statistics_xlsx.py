@@ -40,7 +40,7 @@ async def to_xlsx(statistics: Mapping[str, Any], translate: Catalogue) -> bytes:
         ),
         *(
             _cells(translate("figures.by-region"), statistics_rows.name_region(row, translate), row)
-            for row in statistics_rows.list_regions(statistics)
+            for row in statistics["subregions"]
         ),
         *(
             _cells(translate("figures.by-channel"), translate.word("channel", row["channel"]), row)

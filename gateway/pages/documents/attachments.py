@@ -12,9 +12,7 @@ from urllib.parse import urlencode
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
-from chassis.domain.responses.drafts import DraftFile
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.http.lazy_routes import Router
@@ -27,7 +25,6 @@ from gateway.web import form_recovery
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import MandateChanged, Page, ThisPage
 from gateway.web.problems import describe_error
-from onehall.contracts.actors import is_company
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
 from onehall.contracts.files import (
     DOCX,
@@ -40,7 +37,7 @@ from onehall.contracts.files import (
     list_types,
     takes_pictures,
 )
-from onehall.contracts.questions import Document, conditional_documents
+from onehall.contracts.questions import conditional_documents
 
 router = Router()
 
@@ -131,14 +128,6 @@ def described(
             }
         )
     return shown
-
-
-def name_waiver(found: CaseFile | DraftFile, document: Document, applicant: str) -> str:
-    """Return the name of the way in which a document is waived. Its texts are `waiver.<name>` for the applicant, and
-    `waiver.<name>-why` for staff."""
-    # Version skew with 0.6: its services do not name the way.
-    usual = "own-licence" if document.is_own_licence and is_company(applicant) else "own-id"
-    return found.get("waivers", {}).get(document.code, usual)
 
 
 def _accepted_files_text(document: DocumentView, translate: Catalogue) -> str:

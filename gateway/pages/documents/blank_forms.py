@@ -12,7 +12,6 @@ from gateway.files.multipart import FileForm
 from gateway.files.published_uploads import receive_published
 from gateway.files.upload_names import name_of
 from gateway.http.lazy_routes import Router
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage, text_in
@@ -90,8 +89,5 @@ async def _list_files(page: Page, code: str) -> list[tuple[PaperFormRow, FormSer
         found = await page.call_as_oneself(cases.list_paper_forms, code)
     except NotPermitted:
         # an operator only attaches files
-        return []
-    except UnknownMethod:
-        # Version skew with 0.6: it makes no questions of blanks.
         return []
     return [(form, service) for form in found["items"] for service in form["services"] if service["item"] == code]

@@ -63,9 +63,6 @@ async def load(rpc: Rpc, filters: Mapping[str, str], *, with_documents: bool = F
     """Get the public statistics, and the names of everything in them. `filters` may have the filters `department`,
     `region` and `month`. If a filter is invalid, `counted["faults"]` says so."""
     counted = await rpc.call(rating.get_figures, *(filters.get(name) for name in ("department", "region", "month")))
-    if "districts" not in counted:
-        # Version skew with 0.6: it does not add townships to their districts
-        counted = counted | {"districts": [row | {"district": row["region"]} for row in counted["regions"]]}
     codes = {kind: {row[LISTS[kind]] for row in counted[kind]} for kind in _NAMED}
     codes["regions"].update(row["district"] for row in counted["districts"])
     for kind in ("departments", "regions"):

@@ -14,7 +14,6 @@ from urllib.parse import urlencode
 from starlette.datastructures import FormData
 
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.usecases.filing_context import refusing_if_unknown
 from gateway.web.page import FormReplaced, Page, text_in
 from onehall.contracts.errors import NotFound
 
@@ -34,8 +33,7 @@ def deciding(page: Page, posted: FormData) -> Iterator[dict[str, Any]]:
     if fingerprint := text_in(posted, FINGERPRINT)[:64]:
         options["offer"] = fingerprint
     try:
-        with refusing_if_unknown():
-            yield options
+        yield options
     except NotFound as error:
         if error.args[0] != "offer":
             raise

@@ -14,7 +14,6 @@ from starlette.datastructures import FormData
 
 from chassis.domain.responses.documents import BY_UPLOAD, OfferView
 from chassis.domain.responses.drafts import DraftFile
-from gateway.pages.documents.attachments import name_waiver
 from gateway.pages.documents.evidence import ShownChoice, contents_of, describe_choices, source_of
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
@@ -98,7 +97,7 @@ def describe_offers(page: Page, found: DraftFile, errors: Mapping[str, str] | No
         name = page.translate.pick(document.name)
         offer = offers.get(document.code)
         if document.code in waived:
-            reason = f"waiver.{name_waiver(found, document, page.actor.subject)}"
+            reason = f"waiver.{found['waivers'][document.code]}"
             shown.spared.append(Spared(document.code, name, page.translate(reason)))
         elif offer and offer["is_settled"]:
             shown.spared.append(_describe_settled(page, item, name, offer))

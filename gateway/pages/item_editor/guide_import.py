@@ -20,7 +20,6 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.item_editor import list_upload
 from gateway.pages.item_editor.import_differences import describe_differences, write_workbook
 from gateway.pages.tables.upload import read_choices
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
@@ -63,15 +62,11 @@ async def upload_list(page: ThisPage) -> Response:
         columns=text_in(posted.fields, "columns"),
         choices={},
     )
-    # Version skew with 0.6: it takes no name, and must not import a named list as the unnamed one.
-    named = [name] if (name := text_in(posted.fields, "list")) else []
     try:
-        upload = await page.call(cases.begin_guide_import, options, content, *named)
+        upload = await page.call(cases.begin_guide_import, options, content, text_in(posted.fields, "list"))
     except InvalidInput as error:
         fault = error.faults[0]
         return _render_form(page, posted.fields, describe_error(fault, page.translate), fault["pointer"].strip("/"))
-    except UnknownMethod:
-        return _render_form(page, posted.fields, page.translate("rule.listAfterUpgrade"), "list")
     return RedirectResponse(f"{HERE}/{upload}", 303)
 
 
@@ -96,9 +91,6 @@ async def decide_import(page: ThisPage, upload: str) -> Response:
         await page.call(cases.decide_guide_import, upload, read_choices(await page.form()))
     except InvalidInput as error:
         return await _render_import(page, upload, 0, describe_error(error.faults[0], page.translate))
-    except UnknownMethod:
-        # Version skew with 0.6: it asks nothing.
-        return await _render_import(page, upload, 0, page.translate("guide-import.upgrading"))
     return RedirectResponse(f"{HERE}/{upload}", 303)
 
 

@@ -54,6 +54,6 @@ def _read(file: IO[bytes]) -> bytes:
         rows = list(table.rows)
         size += len(json.dumps(rows, ensure_ascii=False).encode())
         marks = dump_table(table, (row for row in rows if Cell in map(type, row[1])))
-        # Version skew with 0.6: its `cases` knows no marks, but skips a row without cells.
+        # line 0 carries the marks
         sheets.append((table.name, [(0, (), marks), *rows]))
     return b"%d %s\n" % (size, json.dumps(sheets, ensure_ascii=False).encode())

@@ -7,11 +7,10 @@ from typing import Annotated, Final
 from fastapi import Path, Query
 from starlette.responses import RedirectResponse, Response
 
-from chassis.domain.responses.offers import ListReview, Ticks
+from chassis.domain.responses.offers import Ticks
 from gateway.http.lazy_routes import Router
 from gateway.pages.department.item_opening import PageNumber
 from gateway.pages.offers.export import Table, send_workbook
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
@@ -41,9 +40,6 @@ async def approve_offer_list(page: ThisPage, offer_list: str) -> Response:
     ticks: Ticks = {"seen_at": text_in(posted, "seen_at"), "groups": [str(tick) for tick in posted.getlist("tick")]}
     try:
         await page.call(cases.approve_offer_list, offer_list, await account_of(page.rpc, page.actor), ticks)
-    except UnknownMethod:
-        # Version skew with 0.6: its approval would count as ticking every other list.
-        return await _show(page, offer_list, obstacle="upgrade")
     except ActionNotAllowed as error:
         return await _show(page, offer_list, obstacle=error.args[1])
     return RedirectResponse(f"{HERE}/{offer_list}", 303)
@@ -112,12 +108,9 @@ def _ask(page: Page, offer_list: str, about: str, action: str) -> Response:
 
 async def _show(page: Page, offer_list: str, line: int = 0, obstacle: str = "") -> Response:
     found = await page.call(cases.get_offer_list, offer_list, line)
-    review = await _get_review(page, offer_list, line)
-    granted_before: set[int] = set()
-    other_names = {}
-    if review:
-        granted_before = {number for group in review["earlier"] or () for number in group["lines"]}
-        other_names = {name["line"]: name for name in review["other_names"]}
+    review = await page.call(cases.get_offer_list_review, offer_list, line)
+    granted_before = {number for group in review["earlier"] or () for number in group["lines"]}
+    other_names = {name["line"]: name for name in review["other_names"]}
     return page.render(
         "offers/list.html",
         409 if obstacle else 200,
@@ -128,11 +121,3 @@ async def _show(page: Page, offer_list: str, line: int = 0, obstacle: str = "") 
         line=line,
         obstacle=obstacle,
     )
-
-
-async def _get_review(page: Page, offer_list: str, line: int) -> ListReview | None:
-    try:
-        return await page.call(cases.get_offer_list_review, offer_list, line)
-    except UnknownMethod:
-        # Version skew with 0.6: it compares neither grants nor names.
-        return None

@@ -17,7 +17,6 @@ from gateway.pages.filing.questions import autocomplete_for
 from gateway.pages.filing.review import filed_url, where_to_go
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
 from gateway.usecases.prefill import source_of
@@ -104,12 +103,7 @@ async def return_to_offers(page: ThisPage) -> Response:
 
 async def _load(page: Page, item: str) -> OfferPage:
     account = await account_of(page.rpc, page.actor)
-    try:
-        return await page.call(cases.get_offer_page, account, item)
-    except UnknownMethod:
-        # Version skew with 0.6: its offers are confirmed on the pages of an application.
-        found = await page.call(cases.get_offers, account)
-        return {"may_see": found["may_see"], "offers": found["offers"], "form": None}
+    return await page.call(cases.get_offer_page, account, item)
 
 
 async def _show_again(page: Page, posted: FormData, typed: FilledForm, fault: str = "") -> Response:

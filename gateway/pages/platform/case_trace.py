@@ -19,7 +19,6 @@ from chassis.domain.responses.case_trace import InboxProgress
 from gateway.http.lazy_routes import Router
 from gateway.pages.platform.access import get_statuses
 from gateway.pages.platform.case_trace_view import Replies, TraceView
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases, notify, rating
 from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage
@@ -88,9 +87,6 @@ async def _ask(call: Awaitable[Reply]) -> Reply | None:
     try:
         return await asyncio.wait_for(call, TIMEOUT_SECONDS)
     except (ServiceUnavailable, TimeoutError):
-        return None
-    except UnknownMethod:
-        # Version skew with 0.6: its services lack these methods
         return None
 
 

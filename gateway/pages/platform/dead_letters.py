@@ -23,7 +23,6 @@ from gateway.pages.platform.monitoring.dead_letter_counts import (
     count_dead_letters,
     find_publisher,
 )
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases, identity, rating
 from gateway.web.page import Page, ThisPage, text_in
 from onehall.contracts.errors import NotFound, ServiceUnavailable
@@ -121,8 +120,7 @@ async def _submit(queue: str, request: Awaitable[None]) -> Response:
     url = f"{HERE}?{urlencode({'queue': queue})}"
     try:
         await request
-    except (ServiceUnavailable, UnknownMethod):
-        # Version skew with 0.6: its services lack the RPCs
+    except ServiceUnavailable:
         return RedirectResponse(f"{url}&unconfirmed=1", 303)
     return RedirectResponse(url, 303)
 
@@ -135,9 +133,6 @@ async def _open_queue(page: Page, queue: str, counts: Sequence[DeadLetterCount])
         stored = await page.call(_SERVICES[publisher].get_dead_letters, queue)
     except ServiceUnavailable:
         return OpenedQueue(count, publisher, None, warning or "dead-letters.service-down")
-    except UnknownMethod:
-        # Version skew with 0.6: its services lack the RPC
-        return OpenedQueue(count, publisher, None, "dead-letters.service-old")
     return OpenedQueue(count, publisher, stored, warning)
 
 

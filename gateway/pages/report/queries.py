@@ -12,7 +12,7 @@ from chassis.domain.responses.case_report import CaseFigures, CaseReport, Compar
 from chassis.domain.responses.rating_report import MonthRatings, RatingFigures, RatingReport
 from gateway.i18n import Catalogue
 from gateway.pages.report.figures import MonthFigures
-from gateway.rpc.calls import Calls, InternalError, UnknownMethod
+from gateway.rpc.calls import Calls, InternalError
 from gateway.rpc.methods import cases, rating
 from onehall.contracts.errors import Fault, InvalidInput, ServiceUnavailable
 
@@ -143,11 +143,7 @@ class Report:
 
 async def load_report(rpc: Calls, month: str, region: str, translate: Catalogue, zone: ZoneInfo) -> Report:
     """`cases` is asked first, because it decides who may read which region, and what an empty argument stands for."""
-    try:
-        counted = await rpc.call(cases.get_case_report, month or None, region or None)
-    except UnknownMethod:
-        # Version skew with 0.6: its `cases` has no report
-        raise ServiceUnavailable("cases") from None
+    counted = await rpc.call(cases.get_case_report, month or None, region or None)
     this_month = f"{datetime.fromisoformat(counted['as_of']).astimezone(zone):%Y-%m}"
     if counted["month"] > this_month:
         raise InvalidInput([Fault(pointer="/month", rule="monthBegun", value=this_month)])

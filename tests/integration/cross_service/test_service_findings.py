@@ -19,7 +19,7 @@ from chassis.runtime.service import ANONYMOUS
 from chassis.util import clock
 from cli.doctor import tables
 from gateway.pages.platform.monitoring import service_findings
-from gateway.rpc import InternalError, UnknownMethod
+from gateway.rpc import InternalError
 from gateway.rpc.calls import Calls
 from onehall.contracts import topology
 from onehall.contracts.actors import Actor
@@ -138,7 +138,7 @@ def test_only_operators_may_ask(services, actor):
             services.call(service, actor)
 
 
-@pytest.mark.parametrize("failure", [ServiceUnavailable("rating"), UnknownMethod(), InternalError(), "hangs"])
+@pytest.mark.parametrize("failure", [ServiceUnavailable("rating"), InternalError(), "hangs"])
 def test_a_service_that_cannot_be_asked_is_unknown(services, monkeypatch, failure):
     monkeypatch.setattr(service_findings, "TIMEOUT_SECONDS", 0.05)
     services.failures["rating"] = failure

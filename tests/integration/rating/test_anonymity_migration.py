@@ -27,8 +27,8 @@ from tests.support.servers.processes import SLOW, wait_until
 NAMES = re.compile(r"(?<!:):([a-z_]+)")
 SERVE = (
     """
-    INSERT INTO ratings (number, sequence, item, department, region, kind, applicant, invited_at, counted)
-    VALUES (:number, 1, :item, 'civil-affairs', '511602', 'x', :person, '2026-03-02', 1)
+    INSERT INTO ratings (number, sequence, item, department, region, kind, applicant, invited_at)
+    VALUES (:number, 1, :item, 'civil-affairs', '511602', 'x', :person, '2026-03-02')
     """,
     """
     INSERT INTO encounters (number, sequence, event, item, department, region, kind, applicant, channel, hall, at)

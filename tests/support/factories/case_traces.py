@@ -1,5 +1,8 @@
 """Samples of what the services say about the way of a case's events."""
 
+from datetime import datetime
+
+from chassis.domain.case_trace import QueueCount
 from chassis.domain.responses.case_trace import CaseEvents, StoredQueue, TracedEvent, TracedMessage
 
 QUEUE = "dept.civil-affairs.cases"
@@ -55,3 +58,7 @@ def traced_message(**fields) -> TracedMessage:
 def webhook_delivery(status, attempts=1, is_disabled=False):
     times = {"finished_at": None, "next_attempt_at": None}
     return {"status": status, "attempts": attempts, "is_disabled": is_disabled} | times
+
+
+def queue_count(waiting: int, dead: int, since: datetime | None = None) -> QueueCount:
+    return QueueCount(waiting, dead, since, datetime.fromisoformat(READ))

@@ -186,6 +186,7 @@ FILE: CaseFile = {
     "history": HISTORY,
     "item": ITEM,
     "documents": documents_of(),
+    "waivers": {},
     "result": None,
     "actions": ["withdraw"],
     "joint": None,

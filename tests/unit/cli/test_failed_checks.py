@@ -4,12 +4,12 @@ from types import SimpleNamespace
 
 from chassis.diagnostics import parallel_checks
 from chassis.diagnostics.findings import State
-from chassis.domain.case_trace import Observations, QueueCount
+from chassis.domain.case_trace import Observations
 from cli.commands import cases
 from cli.commands.catalogue import open_and_close
 from cli.doctor import command, database_locks, tables
 from onehall.contracts.errors import ServiceUnavailable
-from tests.support.factories.case_traces import QUEUE, case_events, traced_event
+from tests.support.factories.case_traces import QUEUE, case_events, queue_count, traced_event
 
 
 def fail(*_):
@@ -33,7 +33,7 @@ def test_doctor_names_each_check_that_has_timed_out(monkeypatch):
 
 
 def test_an_event_is_not_done_while_the_dead_letters_are_unknown():
-    event, counts = traced_event(), {QUEUE: QueueCount(waiting=0, dead=1, since=None)}
+    event, counts = traced_event(), {QUEUE: queue_count(waiting=0, dead=1)}
     lines = [cases._event_line(event, Observations(case_events(event), {}, counts, dead)) for dead in ({}, None)]
     assert [line.more["subscribers"][QUEUE] for line in lines] == [cases.DONE, cases.UNKNOWN]
 

@@ -19,7 +19,6 @@ from gateway.pages.account.security import Owner
 from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.details import Refusal, render_refusal, render_webhook_secret
 from gateway.pages.department.subscriptions.fields import HOME, describe_refusal, read_day_start, subscription_url
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases, identity
 from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
@@ -31,7 +30,6 @@ router = Router(prefix="/department/subscriptions")
 
 _REFUSALS: Final = (
     errors.DeadLettersInHand,
-    errors.PauseNotAvailable,
     errors.ReplayTooSoon,
     errors.ReplayUnderWay,
     errors.SubscriptionEnded,
@@ -85,9 +83,6 @@ async def act_on_subscription(page: ThisPage, endpoints: WebhookEndpoints, name:
         refusal = Refusal(describe_refusal(page, invalid), field, press.text(field))
     except _REFUSALS as refused:
         refusal = Refusal(describe_refusal(page, refused))
-    except UnknownMethod:
-        # Version skew with 0.6: its services lack some of the methods
-        refusal = Refusal(page.translate("subscription.upgrading"))
     return await render_refusal(page, name, refusal)
 
 
@@ -96,13 +91,7 @@ async def _refuse_unknown(_press: Press) -> Response:
 
 
 async def _send_test(press: Press) -> Response:
-    try:
-        await press.page.call(cases.send_test, press.name)
-    except NotFound as missing:
-        # Version skew with 0.6: its services test only webhooks
-        if missing.args[0] == "webhook":
-            raise UnknownMethod from missing
-        raise
+    await press.page.call(cases.send_test, press.name)
     return press.go_back("test")
 
 

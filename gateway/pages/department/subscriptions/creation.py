@@ -16,7 +16,6 @@ from gateway.http.lazy_routes import Router
 from gateway.pages.department.subscriptions.details import render_webhook_secret
 from gateway.pages.department.subscriptions.fields import describe_refusal, read_day_start, subscription_url
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases
 from gateway.web.event_words import list_event_groups
 from gateway.web.page import Page, ThisPage, text_in
@@ -52,22 +51,14 @@ class Typed:
 
 @router.get("")
 async def show_form(page: ThisPage, agreement: Agreement = None) -> Response:
-    try:
-        choices = await page.call(cases.get_subscription_choices, agreement)
-    except UnknownMethod:
-        # Version skew with 0.6: its services have no choices
-        return page.render("department/subscription_new.html", choices=None)
+    choices = await page.call(cases.get_subscription_choices, agreement)
     return _render_form(page, choices, agreement, Typed(), {})
 
 
 @router.post("")
 async def create_subscription(page: ThisPage, endpoints: WebhookEndpoints, agreement: Agreement = None) -> Response:
     typed = _read_form(await page.form())
-    try:
-        choices = await page.call(cases.get_subscription_choices, agreement)
-    except UnknownMethod:
-        # Version skew with 0.6: as above
-        return page.render("department/subscription_new.html", 409, choices=None)
+    choices = await page.call(cases.get_subscription_choices, agreement)
     url = typed.url if typed.way == "webhook" and typed.url else None
     try:
         parts = _build_filter(typed, choices)

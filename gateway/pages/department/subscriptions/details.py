@@ -15,7 +15,6 @@ from gateway.pages.account.security import Owner
 from gateway.pages.department.subscriptions import snippets
 from gateway.pages.department.subscriptions.fields import subscription_url
 from gateway.pages.department.subscriptions.filter_words import describe_filter, describe_wildcard
-from gateway.rpc.calls import UnknownMethod
 from gateway.rpc.methods import cases, identity
 from gateway.web.page import Page, ThisPage
 from onehall.contracts.errors import NotPermitted, ServiceUnavailable
@@ -45,7 +44,7 @@ async def show_subscription(
     done: Annotated[str, Query(max_length=20)] = "",
     reloads: Annotated[int, Query(ge=0)] = 0,
 ) -> Response:
-    details = await _load_details(page, name, cursor, failed)
+    details = await page.call(cases.get_subscription_details, name, cursor, failed)
     headers = {}
     if done == "test" and reloads < MAX_RELOADS and _is_test_under_way(details):
         headers["Refresh"] = f"2; url={subscription_url(name)}?done=test&reloads={reloads + 1}"
@@ -53,7 +52,7 @@ async def show_subscription(
 
 
 async def render_refusal(page: Page, name: str, refusal: Refusal) -> Response:
-    details = await _load_details(page, name, None, False)
+    details = await page.call(cases.get_subscription_details, name, None, False)
     return await _render(page, details, 422, {}, done="", only_failed=False, refusal=refusal)
 
 
@@ -69,23 +68,6 @@ def render_webhook_secret(page: Page, name: str, url: str, secret: str, previous
         snippet=snippets.write_receiver(url, secret),
         proxied_port=snippets.PROXIED_PORT,
     )
-
-
-async def _load_details(page: Page, name: str, cursor: str | None, only_failed: bool) -> SubscriptionDetails:
-    try:
-        return await page.call(cases.get_subscription_details, name, cursor, only_failed)
-    except UnknownMethod:
-        # Version skew with 0.6: its services do not list what a subscription has received
-        overview = await page.call(cases.get_subscription_overview, name, None)
-    return {
-        "subscription": overview["subscription"],
-        "item_names": {},
-        "replays": overview["replays"],
-        "webhook": overview["webhook"],
-        "deliveries": None,
-        "activity": None,
-        "can_pause": False,
-    }
 
 
 def _is_test_under_way(details: SubscriptionDetails) -> bool:
@@ -127,7 +109,6 @@ async def _list_clients(page: Page, name: str) -> list[ClientView] | None:
     """Return the department's enabled clients for events, or None if they are unknown now."""
     try:
         clients = await Owner(page, subscription_url(name)).call(identity.list_event_clients)
-    # Version skew with 0.6: its `identity` lacks the method
-    except (UnknownMethod, NotPermitted, ServiceUnavailable):
+    except (NotPermitted, ServiceUnavailable):
         return None
     return [client for client in clients if client["status"] == "enabled"]

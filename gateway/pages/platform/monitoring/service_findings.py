@@ -12,7 +12,7 @@ from typing import Final, TypeVar
 from chassis.diagnostics.finding_records import from_record
 from chassis.diagnostics.findings import Finding, State, has_text, without_repeats
 from chassis.domain.responses.diagnostics import FindingList
-from gateway.rpc.calls import Calls, InternalError, UnknownMethod
+from gateway.rpc.calls import Calls, InternalError
 from gateway.rpc.methods import cases, identity, notify, rating
 from onehall.contracts.errors import ServiceUnavailable
 
@@ -62,9 +62,6 @@ async def _ask(call: Awaitable[Response]) -> Response | None:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             return await call
     except (TimeoutError, ServiceUnavailable):
-        return None
-    except UnknownMethod:
-        # Version skew with 0.6: its services have no `list_findings`
         return None
     except InternalError as error:
         log.warning("a service could not list its findings: %s", error)

@@ -69,9 +69,6 @@ class Traffic:
     def _replica_rate(self, replica: str, counters: Sequence[str]) -> float | None:
         *earlier, latest = self._polls
         status = latest.replicas[replica]
-        # Version skew with 0.6: its processes have no counters
-        if statusz.COUNTERS not in status:
-            return None
         # counters begin at zero again when a process restarts
         started = status["running_since"]
         comparable = [poll for poll in earlier if poll.replicas.get(replica, {}).get("running_since") == started]

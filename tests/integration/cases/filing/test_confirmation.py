@@ -8,7 +8,6 @@ from functools import partial
 import pytest
 
 from chassis.util import clock
-from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import IdempotencyKeyReused
 from services.cases.catalogue.data_import.importer import ListReader
@@ -175,19 +174,8 @@ def post_wish(person, route):
 
 
 @pytest.mark.parametrize("route", ["cases", "drafts"])
-def test_the_api_passes_the_wish_on_or_files_nothing(city, route, monkeypatch):
+def test_the_api_passes_the_wish_on(city, route):
     ann = Person(city)
-    send = ann.rpc.send
-
-    async def send_to_older_service(call):
-        if "wants_officer" in call.kwargs:
-            raise UnknownMethod(call.name)
-        return await send(call)
-
-    with monkeypatch.context() as patch:
-        patch.setattr(ann.rpc, "send", send_to_older_service)
-        assert post_wish(ann, route).status_code == 503
-    assert ann.list_cases() == []
     assert city.reasons(post_wish(ann, route).json()["number"]) == ["officer-wanted"]
 
 

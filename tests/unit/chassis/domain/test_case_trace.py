@@ -7,10 +7,18 @@ import pytest
 from chassis.domain.case_trace import Observations, Progress, QueueCount, locate, read_counts
 from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.queue_depths import Depths
-from tests.support.factories.case_traces import COUNTED, QUEUE, WRITTEN, case_events, traced_event, webhook_delivery
+from tests.support.factories.case_traces import (
+    COUNTED,
+    QUEUE,
+    WRITTEN,
+    case_events,
+    queue_count,
+    traced_event,
+    webhook_delivery,
+)
 
-EMPTY, WITH_DEAD = QueueCount(0, 0, None), QueueCount(0, 1, None)
-BEHIND, PAST = (QueueCount(3, 0, datetime.fromisoformat(since)) for since in (WRITTEN, COUNTED))
+EMPTY, WITH_DEAD = queue_count(0, 0), queue_count(0, 1)
+BEHIND, PAST = (queue_count(3, 0, datetime.fromisoformat(since)) for since in (WRITTEN, COUNTED))
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,6 @@ import requests
 from pydantic import SecretStr
 
 from gateway.pages.department.subscriptions.snippets import find_broker_url, write_reader
-from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.errors import DeliveryNotFailed, ReplayTooSoon, SubscriptionNameTaken
 from tests.support.gateway.city import named, set_city
 from tests.support.gateway.fakes import ITEM
@@ -184,14 +183,6 @@ def test_deleting_asks_first():
     assert rpc.of("cases.end_subscription") == []
     client.post(HERE, data={"action": "delete", "sure": "yes"})
     assert rpc.of("cases.end_subscription") == [("permits",)]
-
-
-def test_the_pages_work_with_services_of_the_previous_release():
-    lacking = dict.fromkeys(("get_subscription_details", "get_subscription_choices", "resend_event"), UnknownMethod())
-    overview = {"subscription": SUBSCRIPTION, "replays": [], "webhook": None}
-    _, client = department(get_subscription_overview=overview, **lacking)
-    for page in (client.get(HERE), client.get(NEW), client.post(HERE, data={"action": "resend-event", "event": "1"})):
-        assert "being upgraded" in page.text
 
 
 @pytest.mark.parametrize(

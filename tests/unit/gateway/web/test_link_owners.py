@@ -5,7 +5,7 @@ from html import unescape
 
 import pytest
 
-from gateway.rpc.calls import UnknownMethod
+from gateway.rpc.calls import InternalError
 from onehall.contracts.actors import MANDATE
 from onehall.contracts.errors import NotFound
 from tests.support.gateway.fakes import make_token
@@ -63,7 +63,7 @@ def test_only_the_owning_company_is_offered(link, lookup):
     assert gateway.post(press).headers["location"] == link
 
 
-@pytest.mark.parametrize(("owner", "count"), [(None, 0), (UnknownMethod("cases.get_link_owner"), 8)])
+@pytest.mark.parametrize(("owner", "count"), [(None, 0), (InternalError("cases.get_link_owner"), 8)])
 def test_a_member_chooses_only_if_the_lookup_fails(owner, count):
     _, gateway = signed_in(answers(owner))
     page = gateway.get("/cases/1", headers=PAGE)

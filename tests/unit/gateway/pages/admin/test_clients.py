@@ -6,7 +6,6 @@ import pytest
 
 from chassis.domain.responses.clients import ClientKind, ClientStatus
 from gateway.i18n import CATALOGUES
-from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.errors import InvalidInput, SignInTooOld
 from tests.support.gateway.city import named, set_city
 from tests.support.gateway.staff_admin import at
@@ -113,9 +112,3 @@ def test_an_old_sign_in_is_renewed_before_anything_is_typed():
     _, gateway = at("operator", get_operator=SignInTooOld(), get_client=SignInTooOld())
     for url in ("/operator/clients/new/website", HERE):
         assert "/login" in gateway.get(url, headers=PAGE).headers["location"]
-
-
-def test_the_clients_are_unknown_while_identity_lacks_the_rpc():
-    _, gateway = at("operator", list_clients=UnknownMethod("list_clients"))
-    response = gateway.get("/operator/clients", headers=PAGE)
-    assert (response.status_code, "The clients are unknown" in response.text) == (503, True)

@@ -13,7 +13,6 @@ from pypdf import PdfReader
 from gateway import city
 from gateway.i18n import CATALOGUES
 from gateway.pages.account.access_log import describe_change
-from gateway.rpc import UnknownMethod
 from onehall.contracts.errors import (
     InvalidInput,
     NotFound,
@@ -91,14 +90,14 @@ def test_a_platform_without_a_directory_offers_what_it_has_in_use():
 def test_a_leader_gets_a_district_or_the_city_that_contains_it():
     regions = [{"code": code, "name": named(code)} for code in ("511602", "511602001", "500103")]
     set_city(departments=[], halls=[], regions=regions)
-    rpc, gateway = at("operator", grant_role=UnknownMethod("IncorrectSignature"))
+    rpc, gateway = at("operator", grant_role=None)
     offered = {"500000": "重庆市", "500103": "500103", "511600": "广安市", "511602": "511602"}
     assert options(gateway, "/operator/staff/new") == offered
-    for region, message in (("511602001", "Choose one from the list"), ("511600", "onehall upgrade finish")):
-        form = {"roles": ["leader"], "region": region}
-        refused = gateway.post(f"/operator/staff/{ID}/grant", data=form, headers=POSTED)
-        assert (refused.status_code, message in refused.text) == (422, True)
-    assert len(rpc.of("identity.grant_role")) == 1
+    url = f"/operator/staff/{ID}/grant"
+    refused = gateway.post(url, data={"roles": ["leader"], "region": "511602001"}, headers=POSTED)
+    assert (refused.status_code, "Choose one from the list" in refused.text) == (422, True)
+    gateway.post(url, data={"roles": ["leader"], "region": "511600"}, headers=POSTED)
+    assert [arguments[-1] for arguments in rpc.of("identity.grant_role")] == ["511600"]
 
 
 def test_an_officer_in_a_region_without_an_office_gets_a_hint():

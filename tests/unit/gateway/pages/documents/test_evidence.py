@@ -128,9 +128,7 @@ def test_correction_that_ends_a_consent_explains_it_and_offers_a_new_one() -> No
 
 
 def test_api_lists_the_possible_actions_for_expired_evidence() -> None:
-    may = ["use", "decline", "withdraw", "correct"]
-    there = {"items": [EVIDENCE | {"status": "provided", "may": may}], "next": None}
-    rpc = FakeRpc({"cases.decide_on_evidence": ActionNotAllowed("use", "expired"), "cases.list_evidence": there})
+    rpc = FakeRpc({"cases.decide_on_evidence": ActionNotAllowed("use", "expired", ["decline", "withdraw"])})
     response = make_gateway_client(rpc).post(
         "/api/v1/cases/OH-1/evidence/permit", json={"action": "use"}, headers=bearer()
     )

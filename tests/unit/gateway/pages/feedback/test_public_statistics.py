@@ -64,12 +64,6 @@ def test_a_township_with_two_spellings_is_offered_once() -> None:
     assert "511602201000" not in page
 
 
-def test_a_rating_service_of_the_previous_release_has_regions_in_place_of_districts() -> None:
-    former = {name: value for name, value in STATISTICS.items() if name != "districts"}
-    client = make_gateway_client(FakeRpc(answers() | {"rating.get_figures": former}))
-    assert f'<th scope="row">{NAME["en"]}' in client.get("/figures/?lang=en").text.partition("By region")[2]
-
-
 def test_tables_contain_what_the_bars_show() -> None:
     rpc = FakeRpc(answers())
     response = make_gateway_client(rpc).get("/figures/?department=civil-affairs&lang=en")

@@ -5,16 +5,16 @@ import re
 
 import pytest
 
-from chassis.domain.case_trace import Progress, QueueCount
+from chassis.domain.case_trace import Progress
 from gateway.i18n import CATALOGUES
 from gateway.pages.platform import case_trace
 from gateway.pages.platform.case_trace_view import TONES
-from gateway.rpc.calls import UnknownMethod
 from onehall.contracts.errors import NotFound, ServiceUnavailable
 from tests.support.factories.case_traces import (
     QUEUE,
     TRACE,
     case_events,
+    queue_count,
     traced_event,
     traced_message,
     webhook_delivery,
@@ -35,7 +35,7 @@ def messages(*sent, progress=DONE, is_complete=True):
 
 class Operator:
     def __init__(self):
-        self.counts = dict.fromkeys((QUEUE, "notify.cases", "rating.cases"), QueueCount(0, 0, None))
+        self.counts = dict.fromkeys((QUEUE, "notify.cases", "rating.cases"), queue_count(0, 0))
         self.rpc = FakeRpc(
             {
                 "identity.get_web_session": web_session(roles=["operator"]),
@@ -92,9 +92,8 @@ def test_the_reply_of_rating_is_not_used_for_another_case(operator):
 
 
 @pytest.mark.parametrize("method", [EVENTS, MESSAGES, RATING])
-@pytest.mark.parametrize("error", [ServiceUnavailable("any"), UnknownMethod("of 0.6")], ids=["down", "0.6"])
-def test_a_silent_service_is_unknown_and_the_rest_is_shown(operator, method, error):
-    operator.rpc.answers[method] = error
+def test_a_silent_service_is_unknown_and_the_rest_is_shown(operator, method):
+    operator.rpc.answers[method] = ServiceUnavailable("any")
     html = operator.follow()
     assert verdict(html) == t("trace.verdict-unknown")
     assert f"{method.partition('.')[0]} has not responded." in html
@@ -112,7 +111,7 @@ def test_what_is_stuck_comes_first_with_a_link_to_its_remedy(operator):
         MESSAGES: messages(traced_message(status="failed", reason="refused 550", attempts=3, sent_at=None)),
         RATING: {"done": 0, "parked": [2]},
     }
-    operator.counts[QUEUE] = QueueCount(0, 1, None)
+    operator.counts[QUEUE] = queue_count(0, 1)
     problems, ways = operator.follow().split('id="ways"')
     assert verdict(problems) == t("trace.verdict-stuck")
     assert re.findall(r'href="(/operator/(?:messages|platform/dead-letters)[^"]*)"', problems)[-3:] == [

@@ -8,7 +8,6 @@ from chassis.diagnostics.process_status import ProcessStatus
 from chassis.util import clock
 from gateway.pages.platform.dead_letters import HERE
 from gateway.pages.platform.monitoring.poller import Poller
-from gateway.rpc.calls import UnknownMethod
 from onehall.contracts import topology
 from onehall.contracts.errors import ServiceUnavailable
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
@@ -149,18 +148,12 @@ def test_a_press_goes_to_the_service_whose_relay_has_the_queue(action, form, met
     assert rpc.of(method) == [(form["queue"], *arguments)]
 
 
-@pytest.mark.parametrize(
-    ("error", "on_opening", "on_pressing"),
-    [
-        (ServiceUnavailable("cases"), "does not respond", "has not confirmed your request"),
-        (UnknownMethod(), "is not upgraded yet", "is not upgraded yet"),
-    ],
-)
-def test_a_service_that_cannot_answer_is_named(error, on_opening, on_pressing):
+def test_a_service_that_cannot_answer_is_named():
+    error = ServiceUnavailable("cases")
     gateway, _ = visit({"cases.get_dead_letters": error, "cases.redrive_dead_letters": error})
-    assert f"The service cases {on_opening}" in gateway.get(OPENED).raise_for_status().text
+    assert "The service cases does not respond" in gateway.get(OPENED).raise_for_status().text
     pressed = gateway.post(f"{HERE}/redrive", data={"queue": "notify.cases"}, follow_redirects=True)
-    assert f"The service cases {on_pressing}" in pressed.text
+    assert "The service cases has not confirmed your request" in pressed.text
 
 
 @pytest.mark.parametrize(

@@ -141,9 +141,8 @@ def ago(watched, **time):
         (lambda watched: watched.queue("notify.cases").update(at=ago(watched, hours=3)), ["queue-uncounted"]),
         (lambda watched: watched.statuses["relay-cases"]["queues"].pop(), []),
         (lambda watched: watched.statuses["webhooks-cases"].pop("webhooks"), ["deliveries-unseen"]),
-        (lambda watched: [watched.statuses["sender-notify"].pop(entry) for entry in ("counters", "messages")], []),
     ],
-    ids=["no relay leads", "old count", "queue not reported", "no dispatcher leads", "sender of 0.6"],
+    ids=["no relay leads", "old count", "queue not reported", "no dispatcher leads"],
 )
 def test_a_backlog_that_nobody_counts_is_no_all_clear(watched, blind, problems):
     blind(watched)

@@ -7,7 +7,7 @@ import pytest
 from openpyxl import load_workbook
 from pypdf import PdfReader
 
-from gateway.rpc.calls import UnknownMethod
+from gateway.rpc.calls import InternalError
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests.support.gateway.leader_report import (
     as_leader,
@@ -170,7 +170,7 @@ def test_the_workbook_has_numbers_but_a_limit_is_a_text():
     ("cases", "rated", "warning"),
     [
         (case_report(), ServiceUnavailable("rating"), "暂时无法取得评价数据"),
-        (case_report(), UnknownMethod(), "暂时无法取得评价数据"),
+        (case_report(), InternalError(), "暂时无法取得评价数据"),
         (case_report(is_counting=True), None, "还在统计中"),
     ],
 )
@@ -186,7 +186,7 @@ def test_an_incomplete_report_says_so_and_becomes_no_file(cases, rated, warning)
     ("error", "status"),
     [
         (NotPermitted("get_case_report"), 403),
-        (UnknownMethod(), 503),
+        (ServiceUnavailable("cases"), 503),
         (InvalidInput([Fault(pointer="/region", rule="pattern", value="")]), 404),
     ],
 )
