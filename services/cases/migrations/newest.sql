@@ -87,13 +87,6 @@ CREATE FUNCTION note_handovers() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM date_handovers((SELECT jsonb_agg(jsonb_build_array(department, region, item, successor)) FROM successors), now()); RETURN NULL; END $$;
 
-CREATE FUNCTION note_reopening() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$ BEGIN
-                INSERT INTO reopenings (number, sequence) VALUES (NEW.number, NEW.sequence) ON CONFLICT DO NOTHING;
-                RETURN NULL;
-            END $$;
-
 CREATE FUNCTION notify_outbox() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN PERFORM pg_notify('outbox', ''); RETURN NULL; END $$;
@@ -530,16 +523,6 @@ CREATE TABLE decision_counts (
     count integer NOT NULL
 );
 
-CREATE TABLE decision_figures (
-    department text NOT NULL,
-    month date NOT NULL,
-    region text NOT NULL,
-    item text NOT NULL,
-    days smallint NOT NULL,
-    kept smallint NOT NULL,
-    count integer NOT NULL
-);
-
 CREATE TABLE decision_grounds (
     result uuid NOT NULL,
     content bytea NOT NULL
@@ -652,16 +635,6 @@ CREATE TABLE event_counts (
     count integer NOT NULL
 );
 
-CREATE TABLE event_figures (
-    department text NOT NULL,
-    month date NOT NULL,
-    region text NOT NULL,
-    item text NOT NULL,
-    channel text NOT NULL,
-    event text NOT NULL,
-    count integer NOT NULL
-);
-
 CREATE TABLE event_types (
     type text NOT NULL,
     after bigint
@@ -746,12 +719,6 @@ CREATE TABLE fairness_figures (
     refused bigint NOT NULL,
     at_counter bigint NOT NULL,
     days bigint NOT NULL
-);
-
-CREATE TABLE figures_counted (
-    id boolean DEFAULT true NOT NULL,
-    "position" bigint NOT NULL,
-    CONSTRAINT figures_counted_id_check CHECK (id)
 );
 
 CREATE TABLE filing_agreements (
@@ -1209,11 +1176,6 @@ CREATE TABLE registry_questions (
     CONSTRAINT registry_questions_check CHECK ((((outcome IS NULL) = (finished_at IS NULL)) AND ((outcome IS NULL) = (keys IS NOT NULL))))
 );
 
-CREATE TABLE reopenings (
-    number text NOT NULL,
-    sequence integer NOT NULL
-);
-
 CREATE TABLE replays (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     queue text NOT NULL,
@@ -1570,7 +1532,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0136');
+INSERT INTO alembic_version VALUES ('0137');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1581,8 +1543,6 @@ INSERT INTO catalogue_revision VALUES (true, 0);
 INSERT INTO counting_position VALUES (true, 0, '-infinity', 0, false);
 
 INSERT INTO fairness_counted VALUES (true, 0);
-
-INSERT INTO figures_counted VALUES (true, 0);
 
 INSERT INTO findings_counted VALUES (true, 0, '99');
 
@@ -1713,9 +1673,6 @@ ALTER TABLE ONLY dead_letter_listings
 ALTER TABLE ONLY decision_counts
     ADD CONSTRAINT decision_counts_pkey PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count);
 
-ALTER TABLE ONLY decision_figures
-    ADD CONSTRAINT decision_figures_pkey PRIMARY KEY (department, month, region, item, days, kept) INCLUDE (count);
-
 ALTER TABLE ONLY decision_grounds
     ADD CONSTRAINT decision_grounds_pkey PRIMARY KEY (result);
 
@@ -1758,9 +1715,6 @@ ALTER TABLE ONLY drafts
 ALTER TABLE ONLY event_counts
     ADD CONSTRAINT event_counts_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
 
-ALTER TABLE ONLY event_figures
-    ADD CONSTRAINT event_figures_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
-
 ALTER TABLE ONLY event_types
     ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
 
@@ -1784,9 +1738,6 @@ ALTER TABLE ONLY fairness_counted
 
 ALTER TABLE ONLY fairness_figures
     ADD CONSTRAINT fairness_figures_pkey PRIMARY KEY (department, month, region, item, trait, value);
-
-ALTER TABLE ONLY figures_counted
-    ADD CONSTRAINT figures_counted_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY filing_agreements
     ADD CONSTRAINT filing_agreements_pkey PRIMARY KEY (partner, reference);
@@ -1925,9 +1876,6 @@ ALTER TABLE ONLY registries
 
 ALTER TABLE ONLY registry_questions
     ADD CONSTRAINT registry_questions_pkey PRIMARY KEY (id);
-
-ALTER TABLE ONLY reopenings
-    ADD CONSTRAINT reopenings_pkey PRIMARY KEY (number, sequence);
 
 ALTER TABLE ONLY replays
     ADD CONSTRAINT replays_pkey PRIMARY KEY (id);
@@ -2266,8 +2214,6 @@ CREATE TRIGGER look_at_seal AFTER UPDATE OF status, valid_until ON results FOR E
 CREATE TRIGGER note_agent AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.actor = 'agent'::text)) EXECUTE FUNCTION note_agent();
 
 CREATE TRIGGER note_handovers AFTER INSERT ON successors FOR EACH STATEMENT EXECUTE FUNCTION note_handovers();
-
-CREATE TRIGGER note_reopening AFTER INSERT ON case_history FOR EACH ROW WHEN ((new.event = 'case.reopened'::text)) EXECUTE FUNCTION note_reopening();
 
 CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox FOR EACH STATEMENT EXECUTE FUNCTION notify_outbox();
 

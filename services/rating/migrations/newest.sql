@@ -593,7 +593,6 @@ CREATE TABLE ratings (
     channel text,
     rated_at timestamp with time zone,
     sequence integer NOT NULL,
-    counted integer,
     is_anonymous boolean DEFAULT false NOT NULL,
     about text DEFAULT 'service'::text NOT NULL,
     served_by text,
@@ -732,7 +731,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0027');
+INSERT INTO alembic_version VALUES ('0028');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
