@@ -111,7 +111,7 @@ class DraftFile(TypedDict):
     item: dict[str, Any]
     is_instant: NotRequired[bool]
     """whether the filing may be approved automatically"""
-    foreign_accounts: list[str]
+    foreign_accounts: NotRequired[list[str]]
     """for an offer: the fields with a bank account that somebody else may have entered"""
     documents: DocumentsView
     waivers: dict[str, str]

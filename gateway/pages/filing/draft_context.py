@@ -99,7 +99,7 @@ class DraftContext:
             errors, document_names(self.item, translate)
         )
         form = form.with_earlier_answers(word_earlier_answers(self.page, self.found))
-        foreign = [name for name in self.found["foreign_accounts"] if name not in typed]
+        foreign = [name for name in self.found.get("foreign_accounts", ()) if name not in typed]
         form = with_account_warnings(self.page, form, foreign)
         sources = self.draft.get("sources", {})
         return form.with_sources({name: source_of(self.page, source) for name, source in sources.items()})

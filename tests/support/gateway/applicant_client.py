@@ -61,6 +61,7 @@ class FakeDraft:
             "draft": draft,
             "item": self.item,
             "documents": self.documents,
+            "waivers": {},
             "faults": errors,
             "registers": [],
             "hindrances": [],

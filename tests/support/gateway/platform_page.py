@@ -66,7 +66,10 @@ class WatchedPlatform:
     def _measure(self, status: dict[str, Any]) -> dict[str, Any]:
         entries = [entry for entry in ("unsent", "queues", "messages", "webhooks") if entry in status]
         times = dict.fromkeys(["now", *(f"{entry}_at" for entry in entries)], self.now.isoformat())
-        return times | deepcopy(status)
+        measured: dict[str, Any] = times | deepcopy(status)
+        for queue in measured.get("queues", ()):
+            queue.setdefault("at", measured["queues_at"])
+        return measured
 
 
 def empty_queue(name: str) -> dict[str, Any]:

@@ -265,7 +265,7 @@ def test_the_oldest_event_stays_the_oldest_while_others_are_published():
 
 def test_late_queue_is_reported_with_its_consumer():
     late = (NOW - timedelta(hours=1)).isoformat()
-    waiting = {"waiting": 7, "in_hand": 0, "dead": 0, "since": late, "grown": 0}
+    waiting = {"waiting": 7, "in_hand": 0, "dead": 0, "since": late, "grown": 0, "at": datetime.now(UTC).isoformat()}
     relays = [status_of(f"relay-{source}", queues=[]) for source in topology.publishers() if source != "cases"]
     of_cases = [{"queue": name, **waiting} for name in ("notify.cases", "dept.civil-affairs.cases")]
     found = queue_checks.find([*relays, status_of("relay-cases", queues=of_cases), status_of("notify")])

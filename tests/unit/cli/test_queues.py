@@ -4,6 +4,7 @@ import pytest
 
 from chassis.diagnostics import process_status
 from chassis.diagnostics.process_status import ProcessStatus
+from chassis.util import clock
 from cli.commands import queues
 from tests.support.gateway.platform_page import empty_queue
 from tests.support.servers.command_line import call_command, read_table
@@ -12,8 +13,9 @@ from tests.support.servers.command_line import call_command, read_table
 @pytest.fixture(autouse=True)
 def _only_one_relay_reports(monkeypatch):
     monkeypatch.setenv("ONEHALL_ENVIRONMENT", "local")
-    counted = [empty_queue("notify.cases"), empty_queue("rating.cases") | {"dead": 2}]
-    status = ProcessStatus("relay-cases", {"process": "relay-cases", "queues": counted})
+    now = clock.now().isoformat()
+    counted = [empty_queue("notify.cases") | {"at": now}, empty_queue("rating.cases") | {"at": now, "dead": 2}]
+    status = ProcessStatus("relay-cases", {"process": "relay-cases", "now": now, "queues": counted})
     monkeypatch.setattr(process_status, "poll_all", lambda: [status])
     monkeypatch.setattr(queues, "_outboxes", list)
 

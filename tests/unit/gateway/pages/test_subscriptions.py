@@ -166,7 +166,14 @@ def test_a_secret_is_shown_once_and_a_reload_does_not_rotate_again():
 def test_a_second_press_for_a_failed_event_does_not_replay_it():
     failed = {"id": 7, "type": "case.closed", "subject": "s", "case": "1", "at": "2026-11-01T02:03:04Z"}
     failed |= {"status": "failed", "is_replay": False, "attempts": 11, "status_code": 500}
-    webhook = WEBHOOK | {"status": "active", "pending": 0, "failed": 1, "disabled_at": None, "rests_until": None}
+    webhook = WEBHOOK | {
+        "status": "active",
+        "pending": 0,
+        "failed": 1,
+        "disabled_at": None,
+        "rests_until": None,
+        "paused_at": None,
+    }
     subscription = SUBSCRIPTION | {"delivery": "webhook", "queue": None, "url": webhook["url"]}
     details = {"subscription": subscription, "item_names": {}, "replays": [], "activity": None, "can_pause": True}
     details |= {"webhook": webhook, "deliveries": {"items": [failed], "next": None}}
@@ -208,7 +215,8 @@ def test_a_delivery_whose_replay_has_arrived_shows_no_error_as_a_success(status_
     delivery |= {"status_code": status_code, "error": None if status_code else "timeout"}
     details = {
         "subscription": SUBSCRIPTION | {"delivery": "webhook", "queue": None, "url": WEBHOOK["url"]},
-        "webhook": WEBHOOK | {"status": "active", "pending": 0, "failed": 0, "disabled_at": None, "rests_until": None},
+        "webhook": WEBHOOK
+        | {"status": "active", "pending": 0, "failed": 0, "disabled_at": None, "rests_until": None, "paused_at": None},
         "deliveries": {"items": [delivery], "next": None},
     }
     details |= {"item_names": {}, "replays": [], "activity": None, "can_pause": True}

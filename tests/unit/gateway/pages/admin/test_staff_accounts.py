@@ -157,7 +157,12 @@ def test_accepting_an_invitation_signs_in(address, signed_in, location):
 @pytest.mark.parametrize(
     ("address", "form", "call", "arguments"),
     [
-        ("grant", {"roles": ["clerk"], "hall": " civic-centre "}, "grant_role", (["clerk"], None, "civic-centre")),
+        (
+            "grant",
+            {"roles": ["clerk"], "hall": " civic-centre "},
+            "grant_role",
+            (["clerk"], None, "civic-centre", None),
+        ),
         ("grant", {"roles": ["leader"], "region": "511600"}, "grant_role", (["leader"], None, None, "511600")),
         ("revoke", {"roles": ["officer"]}, "revoke_role", (["officer"],)),
         ("disable", {}, "disable_account", ()),

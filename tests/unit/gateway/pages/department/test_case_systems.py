@@ -11,7 +11,7 @@ from tests.support.gateway.sessions import signed_in
 SYSTEM = {"subject": "their-system", "name": "民政业务系统", "called_at": "2026-03-02T02:00:00Z", "open": 3}
 FOUND = {
     "systems": [SYSTEM],
-    "items": [{"code": ITEM["code"], "name": ITEM["name"], "system": "their-system"}],
+    "items": [{"code": ITEM["code"], "name": ITEM["name"], "region": "511602", "system": "their-system"}],
     "may_choose": True,
 }
 SUPERVISOR = ["officer", "supervisor"]

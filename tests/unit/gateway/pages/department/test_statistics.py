@@ -84,7 +84,7 @@ def test_months_are_localized() -> None:
 def test_each_region_links_to_its_statistics_and_back() -> None:
     regions = [{"region": code, "region_name": NAME, **COUNTS} for code in ("511602", "511603")]
     rpc, gateway = signed_in(
-        {"cases.get_case_statistics": STATISTICS | {"regions": regions, "region": "511602", "region_name": NAME}},
+        {"cases.get_case_statistics": STATISTICS | {"subregions": regions, "region": "511602", "region_name": NAME}},
         roles=["officer"],
         department="civil-affairs",
     )

@@ -20,7 +20,14 @@ SERVICE = {
 
 
 def preview(report, differences=(), status="checked") -> str:
-    found = {"status": status, "files": ["list.csv"], "done": 0, "total": 0, "differences": list(differences)}
+    found = {
+        "status": status,
+        "files": ["list.csv"],
+        "list_name": "",
+        "done": 0,
+        "total": 0,
+        "differences": list(differences),
+    }
     found["report"] = {"counts": {"changed": 1}, "unchanged": 0, "digest": "1"} | report
     _, client = signed_in({"cases.get_guide_import": found}, roles=["operator"])
     return client.get("/operator/imports/u-1", headers=EN).text

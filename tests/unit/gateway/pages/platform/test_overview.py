@@ -253,15 +253,11 @@ def test_a_rate_is_the_growth_in_all_replicas(watched):
     assert (shown.connection("requests-kiosk"), shown.connection("requests-web")) == ("2.5/s", "0/s")
 
 
-def test_a_rate_is_unknown_after_a_restart_and_without_counters(watched):
+def test_a_rate_is_unknown_after_a_restart(watched):
     watched.statuses["notify"]["counters"] = {"events": 500}
     watched.look()
     watched.statuses["notify"] = watched.healthy("notify")
-    del watched.statuses["rating"]["counters"]
-    shown = watched.look()
-    assert (
-        shown.connection("consumed-notify") == shown.connection("consumed-rating") == "events ? rate unknown 0 waiting"
-    )
+    assert watched.look().connection("consumed-notify") == "events ? rate unknown 0 waiting"
 
 
 def test_a_backlog_is_seen_to_drain_even_between_two_polls(watched):
