@@ -98,8 +98,8 @@ UNCHANGED_ROWS = {
     "figures": "NOT is_anonymous",
 }
 """The rows that have nothing to do with who has rated anonymously, by their table."""
-NOT_COMPARED = ("schedule.id", "schedule.correlation_id", "ratings.by_default_at")
-"""Columns whose values would show who has rated."""
+NOT_COMPARED = ("schedule.id", "schedule.correlation_id", "ratings.by_default_at", "ratings.counted")
+"""Columns whose values would show who has rated, and `counted`, which a later migration drops."""
 
 
 @pytest.fixture
