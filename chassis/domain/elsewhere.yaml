@@ -165,7 +165,7 @@ allowance:
   office: {zh-Hans: 街道办事处或者乡镇政府, zh-Hant: 街道辦事處或者鄉鎮政府, en: Subdistrict or township office}
   how:
     zh-Hans: 向居住地的街道办事处或者乡镇政府提出，工作人员会告诉您需要什么。
-    zh-Hant: 向居住地的街道辦事處或者鄉鎮政府提出，工作人員會告訴您需要什麼。
+    zh-Hant: 向居住地的街道辦事處或者鄉鎮政府提出，工作人員會告訴您需要甚麼。
     en: Ask at the subdistrict or township office of the place where you live. The staff tell you what you need.
   words: [低保, 低保户, 困难补助, 救助, 特困, 五保, 没钱吃饭, living allowance, poverty, emergency aid, welfare]
 disability:

@@ -18,7 +18,7 @@ from urllib.parse import unquote
 
 from markupsafe import Markup, escape
 
-from chassis.util.chinese_scripts import to_traditional
+from chassis.util.traditional_texts import derive_traditional
 
 if TYPE_CHECKING:
     from markdown_it.token import Token
@@ -62,7 +62,7 @@ def render(language: str) -> Runbook:
     markdown = MarkdownIt("commonmark", {"html": False}).enable("table")
     file = _ENGLISH if language == "en" else _CHINESE
     text = _read(file)
-    tokens = markdown.parse(to_traditional(text) if language == "zh-Hant" else text)
+    tokens = markdown.parse(derive_traditional(text) if language == "zh-Hant" else text)
     english = [_make_anchor(title) for _, title in _find_headings(markdown.parse(_read(_ENGLISH)))]
 
     headings = []

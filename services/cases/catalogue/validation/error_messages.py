@@ -314,12 +314,12 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "no-rows": (
         "{field} 是多行问题，不能用在这里；请改用单个问题，例如合计",
-        "{field} 是多行問題，不能用在這裡；請改用單個問題，例如合計",
+        "{field} 是多行問題，不能用在這裏；請改用單個問題，例如合計",
         "{field} has rows, which cannot be used here; use a single question, such as a sum",
     ),
     "single-answer": (
         "{field} 可以多选，这里只能用单个答案的问题",
-        "{field} 可以多選，這裡只能用單個答案的問題",
+        "{field} 可以多選，這裏只能用單個答案的問題",
         "{field} takes several choices; use a question with one answer here",
     ),
     "not-in-rows": (
@@ -364,12 +364,12 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "units-perhaps-converted": (
         "单位（{units}）不会自动换算。如果公式里的固定数字不含换算，请加上 convert_units: true，否则请写 false",
-        "單位（{units}）不會自動換算。如果公式裡的固定數字不含換算，請加上 convert_units: true，否則請寫 false",
+        "單位（{units}）不會自動換算。如果公式裏的固定數字不含換算，請加上 convert_units: true，否則請寫 false",
         "the units ({units}) are not converted; add `convert_units: true`, or `false` if the constant allows for them",
     ),
     "units-converted-twice": (
         "单位（{units}）已经自动换算。如果公式里的固定数字也是为了换算，请删掉它",
-        "單位（{units}）已經自動換算。如果公式裡的固定數字也是為了換算，請刪掉它",
+        "單位（{units}）已經自動換算。如果公式裏的固定數字也是為了換算，請刪掉它",
         "the units ({units}) are converted already; remove the constant if it is there to convert them",
     ),
     "units-left-over": (
@@ -379,7 +379,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "unit-in-title": (
         "问题里写的是“{stated}”，显示和计算用的却是“{unit}”。请把单位设为“{stated}”，或者修改问题",
-        "問題裡寫的是「{stated}」，顯示和計算用的卻是「{unit}」。請把單位設為「{stated}」，或者修改問題",
+        "問題裏寫的是「{stated}」，顯示和計算用的卻是「{unit}」。請把單位設為「{stated}」，或者修改問題",
         "the title says {stated}, but the answer counts as {unit}; set the unit to {stated}, or change the title",
     ),
     "operand-unasked": (
@@ -552,7 +552,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
             "或者在该问题上注明只是改了说法（reworded）"
         ),
         (
-            "{part} 的問題「{title}」意思變了，這裡卻還是原來的問法。請同時修改「一件事」，"
+            "{part} 的問題「{title}」意思變了，這裏卻還是原來的問法。請同時修改「一件事」，"
             "或者在該問題上註明只是改了說法（reworded）"
         ),
         (
@@ -566,7 +566,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
             "点击“按各事项的最新内容更新申请表”，再提交审核。“一件事”自己写的问题，请直接修改"
         ),
         (
-            "{part} 的問題「{title}」意思變了，這裡卻還是原來的問法。請在編輯器裡開啟這個「一件事」，"
+            "{part} 的問題「{title}」意思變了，這裏卻還是原來的問法。請在編輯器裏開啟這個「一件事」，"
             "點選「按各事項的最新內容更新申請表」，再提交審核。「一件事」自己寫的問題，請直接修改"
         ),
         (
@@ -577,7 +577,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "part-fixed-changed": (
         "{part} 的问题“{title}”意思变了，这里却还是原来的固定答案。请同时修改或删除这个固定答案（fixed）",
-        "{part} 的問題「{title}」意思變了，這裡卻還是原來的固定答案。請同時修改或刪除這個固定答案（fixed）",
+        "{part} 的問題「{title}」意思變了，這裏卻還是原來的固定答案。請同時修改或刪除這個固定答案（fixed）",
         "“{title}” has a new meaning in {part}, but the bundle answers it as before. Change or remove its fixed answer",
     ),
     "part-field-unused": (
@@ -812,7 +812,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
     ),
     "form-optional": (
         "这份表格不是人人都要交，仍需上传。要在线填写，请先在事项里把它设为必交，或写明什么情况下要交",
-        "這份表格不是人人都要交，仍需上傳。要在線填寫，請先在事項裏把它設為必交，或寫明什麼情況下要交",
+        "這份表格不是人人都要交，仍需上傳。要在線填寫，請先在事項裏把它設為必交，或寫明甚麼情況下要交",
         "This form is optional, so it stays an upload. Edit the service to make it required, or to say when it is",
     ),
     "form-may-be-absent": (
