@@ -1,1 +1,1 @@
-"""A department's own pages: subscriptions, statistics, standard texts and letters."""
+"""A department's own pages: the set-up of its services, subscriptions, statistics, letters and the staff guide."""

@@ -1,1 +1,1 @@
-"""The public pages of the halls: where they are, and when they are open."""
+"""The pages of the halls: opening hours, bookings, tickets, the board and statistics of waiting."""
