@@ -23,8 +23,6 @@ from onehall.contracts.errors import ServiceError, ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-log = logging.getLogger(__name__)
-
 
 class Transport(Protocol):
     """Something that can send a call to a service and return its reply. `gateway.rpc.broker` and
