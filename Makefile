@@ -56,10 +56,10 @@ test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS
 	@$(PYTEST) $(WORKERS) $(or $(ARGS),--quick)
 
 test-long: setup-long ## run the variants that CI leaves out: other languages and widths, large sizes, alert rules, upgrades from older releases (ARGS: folders or files instead of all)
-	@$(PYTEST) $(WORKERS) --durations=30 --replicas=2 -m long $(or $(ARGS),$(PARALLEL))
+	@$(PYTEST) $(WORKERS) --durations=30 -rfEs --replicas=2 -m long $(or $(ARGS),$(PARALLEL))
 
 chaos: setup-chaos ## run the chaos and deployment tests: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes (ARGS goes to pytest, which then runs in one process)
-	@$(PYTEST) $(SERIAL) --durations=30 -m "long or not long" -v $(or $(ARGS),$(WORKERS))
+	@$(PYTEST) $(SERIAL) --durations=30 -rfEs -m "long or not long" -v $(or $(ARGS),$(WORKERS))
 
 fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files instead of all)
 	@$(PYTEST) $(WORKERS) -m "hypothesis and not long" --hypothesis-profile=search $(or $(ARGS),tests)
@@ -70,7 +70,7 @@ test-release: ## run CI, the long tests and the chaos tests on one commit; a sec
 	test -z "$$(git status --porcelain)" || { echo "error: commit your changes first" >&2; exit 1; }; \
 	.ci/run; make test-long; make chaos; \
 	test "$$(git rev-parse HEAD)" = "$$commit" || { echo "error: the commit has changed during the run" >&2; exit 1; }; \
-	echo "== all suites have passed on $$commit"
+	echo "== no test has failed on $$commit. Those listed above as SKIPPED have not run"
 
 durations: setup ## update tests/durations.json, by which test files are sharded, from the last .ci/run (ARGS: another JUnit file)
 	@$(BIN)/python -m tests.durations $(or $(ARGS),$(or $(ONEHALL_STATE),var)/ci/other.xml)
