@@ -587,6 +587,8 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
         # set-up has made these files. Their stand-ins are newer than their sources, so the build does not make them
         # again. They are empty, because compressing the fonts would take most of the time
         shutil.copytree(ROOT / made, tmp_path / "source" / made, copy_function=lambda _, to: Path(to).touch())
+    # `git pull` leaves the fonts of release 0.7 behind
+    shutil.copytree(tmp_path / "source/gateway/printing/fonts/build", tmp_path / "source/gateway/fonts/build")
     # all that the image's build gets of a repository
     (tmp_path / "source" / ".git").mkdir()
     (tmp_path / "source" / ".git" / "HEAD").write_text(f"{'1a2b3c' * 6}4d5e\n")
@@ -598,6 +600,7 @@ def test_the_wheel_holds_every_file_of_its_packages(tmp_path: Path) -> None:
     # the sources of the styles are needed only for building
     assert {name for name in files if not name.startswith("gateway/styles/")} - packed == set()
     assert "departments-stubs/api.pyi" in packed
+    assert [name for name in packed if name.startswith("gateway/fonts/")] == []
 
     zipfile.ZipFile(wheel).extractall(tmp_path / "installed")
     command = [sys.executable, "-m", "cli", "--version"]
