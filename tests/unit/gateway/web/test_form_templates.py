@@ -34,9 +34,8 @@ from onehall.contracts.actors import Actor
 
 SOURCE: Final = "data-source"
 """An attribute that says of each form in which template and line it is."""
-REQUEST: Final = cast(
-    "Request", SimpleNamespace(app=SimpleNamespace(state=SimpleNamespace(opener_cipher=SimpleNamespace(close=str))))
-)
+STATE: Final = SimpleNamespace(ciphers=SimpleNamespace(opener=SimpleNamespace(close=str)))
+REQUEST: Final = cast("Request", SimpleNamespace(app=SimpleNamespace(state=SimpleNamespace(gateway=STATE))))
 VISITOR: Final = Visitor("s-1", "张三", Actor("sub-1", "web"), None)
 TOO_LONG: Final = "oh-too-long"
 SHARED_NAMES: Final = {"assigned", "department", "id", "item", "kind", "number", "region", "sure", "user_code"}
