@@ -6,7 +6,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
-from jinja2 import FileSystemLoader, PrefixLoader
+from jinja2 import BaseLoader, FileSystemLoader, PrefixLoader
 
 _GATEWAY: Final = Path(__file__).parents[1]
 _FOLDERS: Final = {
@@ -15,7 +15,13 @@ _FOLDERS: Final = {
     **{folder.parent.name: folder for folder in sorted(_GATEWAY.glob("pages/*/templates"))},
 }
 
-LOADER: Final = PrefixLoader({prefix: FileSystemLoader(folder) for prefix, folder in _FOLDERS.items()})
+
+class _FeatureLoader(PrefixLoader):
+    # Jinja's own method compiles a template under its name without the prefix, which several features may have
+    load = BaseLoader.load
+
+
+LOADER: Final = _FeatureLoader({prefix: FileSystemLoader(folder) for prefix, folder in _FOLDERS.items()})
 
 
 def list_template_files() -> dict[str, Path]:
