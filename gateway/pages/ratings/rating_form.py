@@ -111,7 +111,7 @@ class RatingInput:
 
 def shown_of(file: CaseFile) -> dict[str, Any]:
     """Return the encounters of a case, taken from its data if the page has already read it (`cases.get_case_file`). The
-    result is the same as that of `cases.get_encounters`, without another RPC."""
+    result is that of `cases.get_encounters` without another RPC, but does not say who was responsible then."""
     case = file["case"]
     facts: Final = ("number", "item", "item_name", "department", "region", "kind", "applicant")
     encounters = [

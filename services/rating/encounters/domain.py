@@ -57,14 +57,15 @@ def rating_id(number: str, encounter: int | None) -> str:
 
 def encounters_in(shown: Mapping[str, Any]) -> list[Encounter]:
     closings = [entry["sequence"] for entry in shown["encounters"] if entry["event"] == CLOSING]
+    # a case's page makes its encounters from the history, without `responsible` and `region`, to save an RPC
     return [
         Encounter(
-            case=RatedCase.from_view(shown, entry["responsible"]),
+            case=RatedCase.from_view(shown, entry.get("responsible", shown["department"])),
             sequence=entry["sequence"],
             event=entry["event"],
             channel=entry["channel"],
             at=datetime.fromisoformat(entry["at"]),
-            region=entry["region"],
+            region=entry.get("region", shown["region"]),
             hall=entry["hall"],
             is_closing=entry["sequence"] in closings[:1],
         )
