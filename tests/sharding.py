@@ -58,11 +58,15 @@ def get_group(test: str) -> str:
 def divide(seconds: Mapping[str, float], workers: int) -> list[list[str]]:
     """Return the files with shared servers that each worker runs.
 
-    Each worker gets consecutive files of about the same duration, so that few workers start the servers of a folder.
+    Servers take a minute to start, and cost CPU time while idle. So each worker gets one whole folder, if the files
+    that share nothing can make up the difference. Otherwise it gets consecutive files of about the same duration.
     """
-    files: list[str] = []
-    for folder in SHARED_SERVERS:
-        files += sorted(file for file in seconds if file.startswith(folder) and not file.startswith(OWN_PLATFORM))
+    shared = sorted(file for file in seconds if not file.startswith(OWN_PLATFORM))
+    folders = [[file for file in shared if file.startswith(folder)] for folder in SHARED_SERVERS]
+    longest = max(sum(seconds[file] for file in folder) for folder in folders)
+    if workers == len(folders) and longest <= sum(seconds.values()) / workers:
+        return folders
+    files = [file for folder in folders for file in folder]
     share = sum(seconds[file] for file in files) / workers
     shards: list[list[str]] = [[] for _ in range(workers)]
     before = 0.0

@@ -18,8 +18,15 @@ SECONDS = {
 }
 
 
-def test_workers_get_consecutive_files_of_about_the_same_duration() -> None:
+def test_no_folder_is_split_if_other_files_even_out_the_workers() -> None:
     assert divide(SECONDS, 2) == [
+        ["tests/integration/test_a.py", "tests/integration/test_b.py"],
+        ["tests/e2e/test_a.py", "tests/e2e/test_b.py", "tests/e2e/test_c.py"],
+    ]
+
+
+def test_otherwise_workers_get_consecutive_files_of_about_the_same_duration() -> None:
+    assert divide(SECONDS | {JOURNEYS: 1}, 2) == [
         ["tests/integration/test_a.py", "tests/integration/test_b.py", "tests/e2e/test_a.py"],
         ["tests/e2e/test_b.py", "tests/e2e/test_c.py"],
     ]
@@ -41,7 +48,13 @@ def test_any_worker_may_take_the_files_without_shared_servers_and_begins_with_th
 
 def test_suspects_come_first_and_stay_with_their_worker() -> None:
     first, second = plan(SECONDS, {"tests/e2e/test_c.py", JOURNEYS}, 2)
-    assert second == ["tests/e2e/test_c.py", JOURNEYS, "tests/e2e/test_b.py", "tests/unit/test_a.py"]
+    assert second == [
+        "tests/e2e/test_c.py",
+        JOURNEYS,
+        "tests/e2e/test_a.py",
+        "tests/e2e/test_b.py",
+        "tests/unit/test_a.py",
+    ]
     assert "tests/e2e/test_c.py" not in first
 
 
