@@ -17,6 +17,19 @@ from starlette.routing import compile_path
 _OF_PATH = ("path_regex", "path_format", "param_convertors")
 
 
+def _cache_first(build: Callable[[], APIRoute]) -> Callable[[], APIRoute]:
+    """`cache` alone gives each of two racing threads its own result. The OpenAPI document is made in a thread, and
+    fails if a route's fields are replaced during that."""
+    built: list[APIRoute] = []
+
+    @cache
+    def get() -> APIRoute:
+        built.append(build())
+        return built[0]
+
+    return get
+
+
 class LazyRoute(APIRoute):
     """A proxy that has only what is needed to match a request. All other attributes come from the real route."""
 
@@ -24,7 +37,7 @@ class LazyRoute(APIRoute):
         self.path = path
         self.endpoint = endpoint
         self.methods = {method.upper() for method in methods or ["GET"]}
-        self.build = cache(partial(APIRoute, path, endpoint, methods=self.methods, **options))
+        self.build = _cache_first(partial(APIRoute, path, endpoint, methods=self.methods, **options))
 
     def with_prefix(self, prefix: str) -> LazyRoute:
         """Return a copy at a longer path. Both share the real route."""

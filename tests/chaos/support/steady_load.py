@@ -92,8 +92,11 @@ class Steady:
 
     def find_pages(self) -> None:
         """Go wherever links and the OpenAPI document lead, once to each kind of page."""
+        described = self._get(next(iter(READERS)), "/api/openapi.json").json()["paths"]
+        starts = ["/", *(path for path, methods in described.items() if "get" in methods and "{" not in path)]
         with ThreadPoolExecutor(len(READERS)) as pool:
-            self._pages = [page for pages in pool.map(self._find, READERS) for page in pages]
+            found = pool.map(lambda reader: self._find(reader, starts), READERS)
+            self._pages = [page for pages in found for page in pages]
 
     def open_all(self) -> None:
         """Open every page that was found, and fetch what they link to for a browser."""
@@ -204,9 +207,8 @@ class Steady:
             else:
                 self.succeeded["renew a token"] += 1
 
-    def _find(self, reader: str) -> list[tuple[str, str]]:
-        described = self._get(reader, "/api/openapi.json").json()["paths"]
-        waiting = ["/", *(path for path, methods in described.items() if "get" in methods and "{" not in path)]
+    def _find(self, reader: str, starts: list[str]) -> list[tuple[str, str]]:
+        waiting = list(starts)
         met, found = set(waiting), []
         for path in waiting:
             response = self._get(reader, path)

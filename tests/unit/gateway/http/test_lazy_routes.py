@@ -1,11 +1,15 @@
 """A route is built at its first request, so only a test finds a wrong one before a visitor does."""
 
+from concurrent.futures import ThreadPoolExecutor
+from threading import Barrier
+
 from fastapi import FastAPI
 from fastapi.testclient import TestClient
 
 from gateway.http.lazy_routes import LazyRoute, Router
 from gateway.http.routing import RouteIndex, with_prefix
 from gateway.server.app import ROUTE_INDEX
+from tests.support.servers.processes import SLOW
 
 
 def test_every_route_can_be_built_and_has_the_attributes_of_the_real_one():
@@ -36,3 +40,11 @@ def test_only_the_requested_route_is_built_and_only_once():
     assert client.get("/app/numbers/3").json() == 6
     assert client.get("/numbers/many").status_code == 422
     assert [route.build.cache_info().misses for route in router.routes] == [0, 1]
+
+
+def test_threads_that_build_a_route_at_the_same_time_get_the_same_one():
+    both_building = Barrier(2, timeout=SLOW)
+    route = LazyRoute("/", lambda: None, ["GET"], generate_unique_id_function=lambda _: str(both_building.wait()))
+    with ThreadPoolExecutor(2) as pool:
+        first, second = pool.map(lambda _: route.build(), range(2))
+    assert first is second is route.build()
