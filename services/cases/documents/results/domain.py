@@ -15,6 +15,7 @@ from chassis.domain.working_days import add_months
 from onehall.contracts.collection import Collection
 from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.core.grounds.domain import Grounds
+from services.cases.documents.results.particulars import Particulars
 from services.cases.rules.workflow.renewal import Term
 
 VALID: Final = "valid"
@@ -75,6 +76,8 @@ class Content:
     is_automatic: bool = False
     ended_licence: Mapping[str, str] = field(default_factory=dict)
     """The name of the type of licence that a decision cancels."""
+    particulars: Particulars | None = None
+    """Releases up to 0.7 recorded none."""
     grounds: Grounds | None = field(default=None, compare=False)
     """They have a row of their own. Releases up to 0.6 recorded none."""
 

@@ -18,6 +18,7 @@ from onehall.contracts.files import RESULT_DOCUMENT
 from services.cases.core.grounds import store as grounds_store
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import LOST, Content, Licence, Result
+from services.cases.documents.results.particulars import Particulars
 
 MAX_PER_TYPE: Final = 200
 
@@ -254,6 +255,9 @@ def insert(
     (`certificate_replacement_rules`)."""
     saved = asdict(content)
     del saved["grounds"]
+    # Version skew with 0.7: it fails on a key that it does not know
+    if content.particulars is None:
+        del saved["particulars"]
     encrypted = cipher.encrypt(json.dumps(saved, ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}
@@ -487,4 +491,9 @@ def _from_row(row: Sequence[Any], cipher: DataCipher) -> tuple[Result, Content]:
     plaintext = cipher.decrypt_or_none(bytes(content), result.id.encode())
     if grounds is not None:
         grounds = grounds_store.decrypt(cipher, result.id, grounds)
-    return result, Content(**json.loads(plaintext), grounds=grounds) if plaintext is not None else LOST
+    if plaintext is None:
+        return result, LOST
+    stored = json.loads(plaintext)
+    if stored.get("particulars"):
+        stored["particulars"] = Particulars.parse(stored["particulars"])
+    return result, Content(**stored, grounds=grounds)

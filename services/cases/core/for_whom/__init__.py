@@ -1,0 +1,1 @@
+"""For whom an application is made, as its applicant has said."""
