@@ -153,6 +153,11 @@ class ItemResult(BaseModel):
     situation_effects: dict[str, str] | None = Field(default=None, description="the situations with another effect")
     hand_back: bool | None = Field(default=None, description="whether the office takes back the earlier paper")
     one_per_holder: bool | None = None
+    concerns: str | None = Field(
+        default=None,
+        description="whom a payment concerns: only the person in the form (`applicant`), or always another person"
+        " (`other`). If null, it depends on the case",
+    )
     delivery: list[str] | None = None
     collection: str | None = Field(
         default=None, description="when a paper can be collected: `at-approval` (if null), `announced` or `none`"

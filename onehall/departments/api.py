@@ -223,6 +223,9 @@ class ItemResult(TypedDict):
     hand_back: NotRequired[bool | None]
     """whether the office takes back the earlier paper"""
     one_per_holder: NotRequired[bool | None]
+    concerns: NotRequired[str | None]
+    """whom a payment concerns: only the person in the form (`applicant`), or always another person (`other`). If
+    null, it depends on the case"""
     delivery: NotRequired[list[str] | None]
     collection: NotRequired[str | None]
     """when a paper can be collected: `at-approval` (if null), `announced` or `none`"""

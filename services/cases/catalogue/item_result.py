@@ -34,6 +34,9 @@ class ItemResult:
     is_handed_back: bool
     """Whether the office takes back the paper that is replaced or ended."""
     is_one_per_holder: bool
+    concerns: Literal["applicant", "other"] | None
+    """Whom a payment concerns: nobody but the person in the form, or always another person, who must be named.
+    None if no editor has settled it, so that the officer names somebody or chooses "nobody"."""
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> ItemResult:
@@ -49,6 +52,7 @@ class ItemResult:
             situation_effects=described.get("situation_effects", {}),
             is_handed_back=described.get("hand_back", False),
             is_one_per_holder=described.get("one_per_holder", False),
+            concerns=described.get("concerns"),
         )
 
     @property
