@@ -62,7 +62,7 @@ class FamilyProposer:
                 self._codes.setdefault(_stem(spelling), known.code)
 
     def propose(self, name: str, main_item: str, result: str, situations: Mapping[str, str]) -> FamilyProposal | None:
-        if _PAYMENT.search(word(name)) and not _NO_PAYMENT.search(word(name)):
+        if is_named_as_payment(name):
             return FamilyProposal(((WHOLE_SERVICE, "pays"),))
         effect = _read_effect(name) or "issues"
         # the list's own column knows better than a name, but a cancellation's result is always a notice
@@ -84,6 +84,10 @@ class FamilyProposer:
             if len(document) in _NAME_LENGTHS:
                 return FamilyProposal(effects, new_type=re.sub("许可$", "许可证", document), is_implied=not named)
         return None
+
+
+def is_named_as_payment(name: str) -> bool:
+    return bool(_PAYMENT.search(word(name))) and not _NO_PAYMENT.search(word(name))
 
 
 def _read_effect(text: str) -> Effect | None:

@@ -10,6 +10,7 @@ from weakref import WeakKeyDictionary
 
 from services.cases.catalogue.district_selection import list_names, with_withdrawn
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.links.family_proposals import is_named_as_payment
 from services.cases.catalogue.stakes import Stake, find_stake
 
 
@@ -51,6 +52,15 @@ def find_scope(catalogue: Catalogue, code: str) -> Scope:
 def is_payment(catalogue: Catalogue, version: ServiceItem) -> bool:
     """Return whether an approval under this version of an item pays. An editor may have said so only later."""
     return find_stake(version) is Stake.PAYS or find_scope(catalogue, version.code).pays
+
+
+def may_pay(catalogue: Catalogue, item: ServiceItem) -> bool:
+    """Return whether a service pays, or is proposed as paying while no editor has said what it does. A proposal is a
+    guess, so use this only for what a page offers."""
+    if is_payment(catalogue, item):
+        return True
+    current = catalogue.get(item.code) if item.code in catalogue else item
+    return find_stake(current) is Stake.UNKNOWN and is_named_as_payment(current.name["zh-Hans"])
 
 
 def _list_same_service(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:
