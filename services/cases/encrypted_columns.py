@@ -31,6 +31,7 @@ _FILES = table(
     "attachments", column("id", UUID(as_uuid=False)), column("name", LargeBinary), column("metadata", LargeBinary)
 )
 _ABSENT = table("absent_documents", column("id", UUID(as_uuid=False)), column("reason", LargeBinary))
+_CASES = table("cases", column("number", Text), column("for_whom", LargeBinary))
 _FILERS = table("case_filers", column("number", Text), column("content", LargeBinary))
 _CONFIRMATIONS = table("form_confirmations", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
@@ -55,6 +56,7 @@ OF_CASES_KEY: Final = (
     # needed only until the upload is complete
     EncryptedColumn(_FILES, "metadata", "id", encryption.FILES, associated_data=_by_id, is_long_lived=False),
     EncryptedColumn(_ABSENT, "reason", "id", encryption.FILES, associated_data=_by_id),
+    EncryptedColumn(_CASES, "for_whom", "number", encryption.FOR_WHOM, associated_data=_by_id),
     EncryptedColumn(_FILERS, "content", "number", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_CONFIRMATIONS, "content", "id", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),

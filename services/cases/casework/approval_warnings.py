@@ -65,6 +65,8 @@ def require_confirmed(
     granted: Mapping[str, Any],
     sent: Details,
     approval: licences.Approval,
+    *,
+    pays: bool = False,
 ) -> tuple[Change, Grounds]:
     """Return the approval with the confirmations that its history keeps, and its grounds. Raise `InvalidInput` with
     each warning that is not `confirmed`. API clients that send no list approve without any, unless a step was not
@@ -93,7 +95,7 @@ def require_confirmed(
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
-    warnings = [*earlier_cases.list_warnings(tx, item, change.case, warnings), *warnings]
+    warnings = [*earlier_cases.list_warnings(tx, item, change.case, warnings, pays=pays), *warnings]
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     claim_contested(tx, change.case, item)

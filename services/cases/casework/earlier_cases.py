@@ -6,7 +6,7 @@ Applicants learn none of this, because anybody can type a number. Services that 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final, cast
 
 from chassis.domain.responses.earlier_cases import EarlierCase, EarlierCases, Finding
@@ -22,6 +22,8 @@ from services.cases.casework.earlier_payments import list_paid
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import describe_office
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ConcernedPerson
 from services.cases.core.holdings.domain import Holding, Holdings
 from services.cases.core.holdings.queries import find_holder, load_for_case, lock_holder
 from services.cases.core.holdings.scope import find_scope
@@ -39,13 +41,18 @@ class _Found:
     finding: Finding
 
 
-def lock_for_approval(tx: Transaction, case: Case) -> None:
+def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | None = None) -> None:
     """Of two approvals for one person, the second must see the first, also if that has asked for no warnings."""
+    if person:
+        stored = for_whom_store.load(tx.session, tx.ciphers.for_whom, case.number)
+        for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, replace(stored, officers_person=person))
     if _needs_check(tx, case):
         lock_holder(tx, find_holder(tx, case, store.load_form(tx.session, case.number)))
 
 
-def list_warnings(tx: Transaction, item: ServiceItem, case: Case, others: Collection[str]) -> list[str]:
+def list_warnings(
+    tx: Transaction, item: ServiceItem, case: Case, others: Collection[str], *, pays: bool = False
+) -> list[str]:
     """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
     granted meanwhile. `others` are the other warnings, which may name the same case."""
     if not _needs_check(tx, case):

@@ -76,6 +76,7 @@ cases = Table(
     Column("idempotency_key", Text),
     Column("request_digest", LargeBinary, nullable=False),
     Column("origins", JSONB),  # see `origins.py`
+    Column("for_whom", LargeBinary),  # see `for_whom/store.py`
 )
 
 case_history = Table(
@@ -96,7 +97,7 @@ case_history = Table(
 
 _FIELDS = tuple(field.name for field in fields(Case))
 _CASE = tuple(cases.c[name] for name in _FIELDS)
-_COLUMNS = tuple(column.name for column in cases.c if column is not cases.c.origins)
+_COLUMNS = tuple(column.name for column in cases.c if column.name not in ("origins", "for_whom"))
 _FILED_AS = {"number": "next_case_number(:day)", "form": "CAST(:form AS jsonb)"}
 """Maps columns of a new case to the SQL expressions that compute or convert their values."""
 
@@ -138,22 +139,26 @@ _LOAD_WITH_FORM = Prepared(
     "case_with_form",
     f"SELECT {', '.join(_FIELDS)}, form FROM cases WHERE number = :number",  # noqa: S608
 )
-_LOAD_TO_SHOW = Prepared(
-    "case_to_show",
-    f"""
+_TO_SHOW = f"""
     SELECT {", ".join(_FIELDS)}, form, (
         SELECT json_agg(json_build_object('owner', owner, 'reference', reference) ORDER BY added_at, owner, reference)
-        FROM case_references WHERE number = :number
-    ), EXISTS (SELECT FROM opinions WHERE number = :number), EXISTS (SELECT FROM declarations WHERE number = :number), (
+        FROM case_references WHERE number = cases.number
+    ), EXISTS (SELECT FROM opinions WHERE number = cases.number),
+        EXISTS (SELECT FROM declarations WHERE number = cases.number), (
         SELECT fields FROM account_differences AS differing
         WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
-    ), EXISTS (SELECT FROM case_notes WHERE number = :number),
-        EXISTS (SELECT FROM attachments WHERE number = :number)
+    ), EXISTS (SELECT FROM case_notes WHERE number = cases.number),
+        EXISTS (SELECT FROM attachments WHERE number = cases.number)
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
-        (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins
-    FROM cases WHERE number = :number
-    """,  # noqa: S608
+        (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
+        for_whom
+    FROM cases
+"""  # noqa: S608
+_LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
+_LOAD_MANY_TO_SHOW = text(
+    f"SELECT shown.* FROM unnest(CAST(:numbers AS text[])) AS wanted,"  # noqa: S608
+    f" LATERAL ({_TO_SHOW} WHERE number = wanted OFFSET 0) AS shown"
 )
 # this lock does not block new rows that only refer to the case, such as files
 _LOCK = _LOAD.with_for_update(key_share=True)
@@ -330,6 +335,8 @@ class LoadedCase(NamedTuple):
     company: Company | None = None
     """The company that applies, or that the applicant has stated."""
     prefilled: origins.Origins = MappingProxyType({})
+    for_whom: bytes | None = None
+    """The encrypted record of whom it is for."""
 
 
 def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -419,6 +426,12 @@ def load_to_show(session: Session, number: str) -> LoadedCase | None:
     return None if row is None else _make_loaded(row)
 
 
+def load_many_to_show(session: Session, numbers: Collection[str]) -> dict[str, LoadedCase]:
+    """Map these numbers to what `load_to_show` returns. Unknown numbers are left out."""
+    rows = session.execute(_LOAD_MANY_TO_SHOW, {"numbers": list(numbers)}) if numbers else ()
+    return {found.case.number: found for found in map(_make_loaded, rows)}
+
+
 def load_with_history(session: Session, number: str) -> tuple[LoadedCase, list[Entry]] | None:
     """Return what `load_to_show` and `load_history` do, with one round trip."""
     row = _LOAD_WITH_HISTORY.execute(session, {"number": number}).one_or_none()
@@ -429,7 +442,7 @@ def load_with_history(session: Session, number: str) -> tuple[LoadedCase, list[E
 
 
 def _make_loaded(row: Sequence[Any]) -> LoadedCase:
-    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row[:-1]
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row[:-2]
     company = Company(**copy) if copy else None
     case = Case(*columns)
     return LoadedCase(
@@ -443,7 +456,8 @@ def _make_loaded(row: Sequence[Any]) -> LoadedCase:
         has_files,
         filer,
         company,
-        origins.parse(row[-1]),
+        origins.parse(row[-2]),
+        row[-1],
     )
 
 

@@ -404,6 +404,7 @@ CREATE TABLE cases (
     is_automatic boolean DEFAULT false NOT NULL,
     referral_reasons text,
     origins jsonb,
+    for_whom bytea,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1532,7 +1533,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0137');
+INSERT INTO alembic_version VALUES ('0138');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

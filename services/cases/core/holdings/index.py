@@ -14,6 +14,7 @@ from onehall.contracts.actors import is_company
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.encryption import AnswerHashes
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
 from services.cases.core.holdings import domain, store
 from services.cases.core.holdings.questions import (
@@ -82,7 +83,7 @@ def _list_hidden(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, 
     return unread.intersection(list_other_questions(item))
 
 
-def index_holder(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> None:
+def index_holder(tx: Transaction, case: Case, answers: Mapping[str, Any], for_whom: ForWhom | None = None) -> None:
     """Index a new or corrected case. This costs nothing if its service neither pays nor licenses."""
     if find_scope(tx.catalogue, case.item).is_indexed:
         form = FiledForm(case.item_version, case.applicant, answers, case.joint)

@@ -1,0 +1,65 @@
+"""The account to which a case asks to be paid."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from onehall.contracts.identity_verification import Route
+from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import BankAccount
+from services.cases.core.origins import State
+from services.cases.core.store import LoadedCase
+from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity import store as filers
+
+
+@dataclass(frozen=True, slots=True)
+class Payee:
+    account: BankAccount
+    """A form's questions give it no holder."""
+    entered_by: Route | None
+    """None if that is unknown."""
+    is_half_replaced: bool
+    """Of bank and number, one is still prefilled from an earlier case, and the other is not."""
+
+
+def list_account_questions(item: ServiceItem) -> list[str]:
+    return [
+        question.name
+        for question in item.form.questions.values()
+        if question.kind in ("bank-card", "bank-account") or question.schema.get(facts.MARK) == facts.BANK_ACCOUNT
+    ]
+
+
+def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee | None:
+    """This costs no statement. `core.store.load_many_to_show` loads a batch of cases for it."""
+    case = found.case
+    stored = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom)
+    account = _read_form(item, found) or stored.account
+    if account is None:
+        return None
+    record = filers.decrypt(tx, case.joint or case.number, found.filer)
+    return Payee(account, record["filer"]["route"] if record else None, _is_half_replaced(item, found))
+
+
+def _read_form(item: ServiceItem, found: LoadedCase) -> BankAccount | None:
+    """Of several unmarked accounts, such as an old and a new one, nobody has said which is paid."""
+    schema = item.description.get("form", {})
+    marked = facts.find_answer(schema, found.form, facts.BANK_ACCOUNT)
+    numbers = (
+        {marked} if marked else {found.form[name] for name in list_account_questions(item) if found.form.get(name)}
+    )
+    if len(numbers) != 1:
+        return None
+    return BankAccount(numbers.pop(), bank=facts.find_answer(schema, found.form, facts.BANK))
+
+
+def _is_half_replaced(item: ServiceItem, found: LoadedCase) -> bool:
+    states = {
+        origin.state
+        for name, origin in found.prefilled.items()
+        if name in item.form.questions and item.form.questions[name].schema.get(facts.MARK) in facts.OF_PAYMENT
+    }
+    return states >= {State.KEPT, State.CHANGED}
