@@ -172,7 +172,7 @@ def _rehash_answers(ciphers: Ciphers) -> None:
         catalogue = load(session)
     count = backfill_hashes(database, catalogue, ciphers.answers, [ciphers.answers.id])
     click.echo(f"the answers of {count} cases can be found with the current key")
-    count = backfill_holders(database, catalogue, ciphers.answers, [ciphers.answers.id])
+    count = backfill_holders(database, catalogue, ciphers, [ciphers.answers.id])
     click.echo(f"the holders of {count} cases can be found with the current key")
     count = rehash(database, catalogue, ciphers)
     click.echo(f"the numbers of {count} results can be found with the current key")

@@ -24,7 +24,8 @@ class EarlierCaseDetails(TypedDict):
     at: str
     """When it was granted, or else filed."""
     is_by_id_number: bool
-    """Otherwise only the applicant's account or the company is the same."""
+    is_by_name: bool
+    """It is for a person of the same name. With neither, only the applicant's account or the company is the same."""
 
 
 class EarlierCase(OtherCase):

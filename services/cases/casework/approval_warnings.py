@@ -37,15 +37,17 @@ from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import list_repeats
+from services.cases.core.for_whom.domain import ForWhom, Relation
+from services.cases.core.for_whom.subject import load_subject
 from services.cases.core.grounds.domain import Grounds, ListRow
 from services.cases.core.grounds.warnings import list_kinds
 from services.cases.core.handling import notes
-from services.cases.core.holdings.scope import is_payment
+from services.cases.core.holdings.scope import is_payment, may_pay
 from services.cases.core.offers import store as offers
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
-from services.cases.documents.applicant_identity.beneficiary import has_beneficiary
+from services.cases.documents.applicant_identity.beneficiary import asks_for_handler, has_beneficiary
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
@@ -78,7 +80,7 @@ def require_confirmed(
     if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
         raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
     confirmed = sent.confirmed or ()
-    identity = list(_identity_warnings(tx, item, change.case))
+    identity = list(_identity_warnings(tx, item, change.case, pays=pays))
     company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
     fields = item.description.get("result", {}).get("granted", {}).get("properties", {})
@@ -130,7 +132,7 @@ def _begin_grounds(tx: Transaction, item: ServiceItem, case: Case) -> Grounds:
     return replace(grounds, list_row=row)
 
 
-def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterator[str]:
+def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case, *, pays: bool) -> Iterator[str]:
     """A city's whole backlog is not recorded, and officers who confirm every case stop reading. So that is a warning
     only where the service demands a verified identity."""
     status = lock_identity_status(tx, case)
@@ -141,6 +143,26 @@ def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case) -> Iterat
         yield NOT_RECORDED
     if status == "verified" and is_demanded and _names_other_person(tx, item, case):
         yield EMPLOYEE if _names_employee(tx, item, case) else OTHER_PERSON
+    elif _pays_for_other(tx, item, case, has_amount=pays):
+        yield EMPLOYEE if is_company(case.applicant) else OTHER_PERSON
+
+
+def _pays_for_other(tx: Transaction, item: ServiceItem, case: Case, *, has_amount: bool) -> bool:
+    """Return whether money is claimed for another living person. Under a mandate, the principal is the applicant."""
+    if not (has_amount or may_pay(tx.catalogue, item)):
+        return False
+    subject = load_subject(tx, case.number)
+    if not (has_amount or subject.for_whom.account or is_payment(tx.catalogue, item)):
+        return False
+    if subject.relation in (Relation.CHILD, Relation.ADULT, Relation.EMPLOYEE):
+        return True
+    if subject.for_whom == ForWhom() and not has_amount:
+        # requests of releases up to 0.7 meet no new refusal
+        return False
+    if is_company(case.applicant):
+        return subject.differs_from_account and not asks_for_handler(item)
+    is_dead = subject.relation is Relation.DECEASED and subject.has_other_in_form
+    return subject.differs_from_account and not is_dead
 
 
 def _names_employee(tx: Transaction, item: ServiceItem, case: Case) -> bool:

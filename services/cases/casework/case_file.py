@@ -215,7 +215,7 @@ def file_of(
     checklist = loaders.load_for_page(tx, found, described, history=rows, files=attached, evidence=statuses)
     described, files = checklist.item, checklist.facts.files
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
-    earlier = earlier_cases.load_for_officer(tx, case, form)
+    earlier = earlier_cases.load_for_officer(tx, found)
     file: CaseFile = {
         "case": {
             **case_view(case, tx.catalogue),

@@ -1,6 +1,7 @@
 """Tells an officer what became of the other cases of whoever a case is about: on its page, and before an approval.
 
 Applicants learn none of this, because anybody can type a number. Services that neither pay nor license cost nothing.
+Those of unknown effect show earlier approvals, but warn only of a payment: officers would learn to click through.
 """
 
 from __future__ import annotations
@@ -24,7 +25,9 @@ from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import describe_office
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ConcernedPerson
+from services.cases.core.for_whom.subject import find_subject, load_subject
 from services.cases.core.holdings.domain import Holding, Holdings
+from services.cases.core.holdings.index import index_holder
 from services.cases.core.holdings.queries import find_holder, load_for_case, lock_holder
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.transaction import Transaction
@@ -40,39 +43,59 @@ class _Found:
     holding: Holding
     finding: Finding
 
+    @property
+    def distance(self) -> int:
+        """The same ID number says more than the same name, and that more than the same applicant."""
+        if self.holding.is_by_id_number:
+            return 0
+        return 1 if self.holding.is_by_name else 2
+
 
 def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | None = None) -> None:
-    """Of two approvals for one person, the second must see the first, also if that has asked for no warnings."""
+    """Of two approvals for one person, the second must see the first, also if that has asked for no warnings.
+
+    `person` is whom the officer has named. They are saved and indexed here, so that the checks include them.
+    """
+    if not (person or _needs_check(tx, case)):
+        return
+    subject = load_subject(tx, case.number)
     if person:
-        stored = for_whom_store.load(tx.session, tx.ciphers.for_whom, case.number)
-        for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, replace(stored, officers_person=person))
-    if _needs_check(tx, case):
-        lock_holder(tx, find_holder(tx, case, store.load_form(tx.session, case.number)))
+        subject = replace(subject, for_whom=replace(subject.for_whom, officers_person=person))
+        for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, subject.for_whom)
+        index_holder(tx, case, subject.answers, subject.for_whom)
+    lock_holder(tx, find_holder(tx, case, subject))
 
 
 def list_warnings(
     tx: Transaction, item: ServiceItem, case: Case, others: Collection[str], *, pays: bool = False
 ) -> list[str]:
     """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
-    granted meanwhile. `others` are the other warnings, which may name the same case."""
-    if not _needs_check(tx, case):
+    granted meanwhile. `others` are the other warnings, which may name the same case. `pays` says that the officer has
+    entered an amount."""
+    is_undeclared_payment = pays and find_scope(tx.catalogue, case.item).is_unknown
+    if not (is_undeclared_payment or _needs_check(tx, case)):
         return []
-    answers = store.load_form(tx.session, case.number)
+    subject = load_subject(tx, case.number)
+    answers = subject.answers
     if item.result and item.result.effect_for(answers) == "ends":
         return []
-    earlier = load_for_case(tx, case, find_holder(tx, case, answers))
+    holder = find_holder(tx, case, subject)
+    if is_undeclared_payment:
+        # such a service has locked no offer and no certificate, so the order of locks holds
+        lock_holder(tx, holder)
+    earlier = load_for_case(tx, case, holder)
     findings = [
         found
         for found in _list_findings(tx, case, answers, earlier)
         if found.finding in _WARNINGS and f"{REPEAT}:{found.holding.number}" not in others
     ]
     cases = store.load_cases(tx.session, [found.holding.number for found in findings])
-    latest: dict[tuple[Finding, str, bool], str] = {}
+    latest: dict[tuple[Finding, str, int], str] = {}
     for found in findings:
         other = cases[found.holding.number]
         kind = _WARNINGS[found.finding] if roles.roles_of(tx.actor, other) else EARLIER_CASE
         # an employer's newer case for somebody else must not hide the one for this employee
-        latest.setdefault((found.finding, kind, found.holding.is_by_id_number), f"{kind}:{other.number}")
+        latest.setdefault((found.finding, kind, found.distance), f"{kind}:{other.number}")
     warnings = list(latest.values())
     return warnings if earlier.is_complete else [HISTORY_UNKNOWN, *warnings]
 
@@ -82,13 +105,18 @@ def _needs_check(tx: Transaction, case: Case) -> bool:
     return tx.automatic_grounds is None and find_scope(tx.catalogue, case.item).is_indexed
 
 
-def load_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> Holdings | None:
+def load_for_officer(tx: Transaction, found: store.LoadedCase) -> Holdings | None:
     """Return None where nothing is looked up."""
+    case = found.case
     is_deciding = case.status in states.OPEN and states.OFFICER in roles.roles_of(tx.actor, case)
-    if not is_deciding or not find_scope(tx.catalogue, case.item).is_indexed:
+    if not is_deciding:
+        return None
+    scope = find_scope(tx.catalogue, case.item)
+    if not (scope.is_indexed or scope.is_unknown):
         return None
     # an approval probes all open cases, and warns if one is unread
-    return load_for_case(tx, case, find_holder(tx, case, answers), probes_open=False)
+    earlier = load_for_case(tx, case, find_holder(tx, case, find_subject(tx, found)), probes_open=False)
+    return replace(earlier, cases=tuple(earlier.grants)) if scope.is_unknown else earlier
 
 
 def describe_for_officer(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings) -> EarlierCases:
@@ -118,7 +146,7 @@ def _list_findings(tx: Transaction, case: Case, answers: Mapping[str, Any], earl
     for finding, holdings in groups.items():
         for holding in sorted(holdings, key=lambda other: other.granted_at or tx.now, reverse=True):
             findings.setdefault(holding.number, _Found(holding, finding))
-    return sorted(findings.values(), key=lambda found: not found.holding.is_by_id_number)
+    return sorted(findings.values(), key=lambda found: found.distance)
 
 
 def _describe(tx: Transaction, other: Case, found: _Found) -> EarlierCase:
@@ -130,5 +158,6 @@ def _describe(tx: Transaction, other: Case, found: _Found) -> EarlierCase:
             "status": other.decision or other.status,
             "at": time_view(found.holding.granted_at or other.submitted_at),
             "is_by_id_number": found.holding.is_by_id_number,
+            "is_by_name": found.holding.is_by_name,
         }
     return described

@@ -20,7 +20,8 @@ def list_paid(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: 
     if earlier.grants and is_listed(tx.catalogue, tx.item(case.item, case.item_version)):
         ticked = find_other_periods(tx, case.number, [grant.number for grant in earlier.grants])
         return [grant for grant in earlier.grants if grant.number not in ticked]
-    if not find_scope(tx.catalogue, case.item).pays:
+    scope = find_scope(tx.catalogue, case.item)
+    if not (scope.pays or scope.is_unknown):
         return []
     published = tx.catalogue.get(case.item)
     if published.automatic or not any(counted_in(published.description, answers)):

@@ -8,17 +8,20 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Database, Session
 from chassis.db.prepared_statements import Prepared
 from chassis.util import clock
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.encryption import AnswerHashes
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.states import OPEN
 
@@ -70,7 +73,9 @@ _LOCK: Final = text(
     "SELECT pg_advisory_xact_lock(hashtextextended(name, 0)) FROM unnest(CAST(:names AS text[])) AS name"
 )
 _HOLD: Final = text("SELECT number FROM cases WHERE number = ANY (:numbers) FOR SHARE SKIP LOCKED")
-_FORMS: Final = text("SELECT number, item_version, applicant, form, joint FROM cases WHERE number = ANY (:numbers)")
+_FORMS: Final = text(
+    "SELECT number, item_version, applicant, form, joint, for_whom FROM cases WHERE number = ANY (:numbers)"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +84,7 @@ class FiledForm:
     applicant: str
     answers: Mapping[str, Any]
     joint: str | None
+    for_whom: ForWhom = field(default_factory=ForWhom)
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +94,8 @@ class Rule:
     item: ServiceItem
     version: str
     list_texts: Callable[[Session, FiledForm], list[str]]
+    cipher: DataCipher | None = None
+    """Decrypts `FiledForm.for_whom`, if the rule reads it."""
 
 
 class FormIndex:
@@ -160,9 +168,13 @@ class FormIndex:
         changeable = [number for number, status in statuses.items() if status in OPEN]
         held = set(session.execute(_HOLD, {"numbers": changeable}).scalars())
         ready = [number for number, status in statuses.items() if status not in OPEN or number in held]
+        return self.rehash(session, hashes, rule, ready)
+
+    def rehash(self, session: Session, hashes: AnswerHashes, rule: Rule, numbers: Collection[str]) -> int:
+        """The caller keeps these cases from being corrected meanwhile."""
         rows = [
             {"number": number, "hashes": [hashes.hash(answer) for answer in rule.list_texts(session, form)]}
-            for number, form in _load_forms(session, ready).items()
+            for number, form in _load_forms(session, numbers, rule.cipher).items()
         ]
         session.execute(self._save_all, {"made_by": f"{hashes.id}.{rule.version}", "rows": json.dumps(rows)})
         return len(rows)
@@ -184,6 +196,9 @@ def lock_names(session: Session, names: Collection[str]) -> None:
     session.execute(_LOCK, {"names": sorted(names)})
 
 
-def _load_forms(session: Session, numbers: Collection[str]) -> dict[str, FiledForm]:
-    rows = session.execute(_FORMS, {"numbers": list(numbers)})
-    return {row.number: FiledForm(row.item_version, row.applicant, row.form, row.joint) for row in rows}
+def _load_forms(session: Session, numbers: Collection[str], cipher: DataCipher | None) -> dict[str, FiledForm]:
+    forms = {}
+    for row in session.execute(_FORMS, {"numbers": list(numbers)}):
+        for_whom = for_whom_store.decrypt(cipher, row.number, row.for_whom) if cipher else ForWhom()
+        forms[row.number] = FiledForm(row.item_version, row.applicant, row.form, row.joint, for_whom)
+    return forms

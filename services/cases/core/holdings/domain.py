@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final
 
+from chassis.domain.name_comparison import name_key
 from onehall.contracts import id_numbers, identity_documents
+from services.cases.core.for_whom.domain import ConcernedPerson
 
 _FIRST_GENERATION: Final = re.compile("[0-9]{15}")
 _ANY_NUMBER: Final = re.compile("(?=.*[1-9])[A-Z0-9]{6,30}")
@@ -25,6 +27,8 @@ class Holder:
     """A payment is claimed for somebody else, whom an earlier case may name only on an uploaded blank."""
     hides_person: bool = False
     """Such a person's number is missing here, because only an uploaded blank has it."""
+    others: tuple[ConcernedPerson, ...] = ()
+    """Those for whom a payment is said to be. Their names count where one of two cases has no number."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +50,9 @@ class Holding:
     offer_list: str | None
     """The id of the list whose row it has used."""
     is_by_id_number: bool
-    """Its form has one of the holder's ID numbers. Otherwise only the account or the company is the same."""
+    """Its form has one of the holder's ID numbers, or it is for a person with one."""
+    is_by_name: bool = False
+    """It is for a person of the same name. With neither, only the account or the company is the same."""
 
     @property
     def was_granted(self) -> bool:
@@ -98,6 +104,16 @@ def list_numbers(questions: Iterable[str], answers: Mapping[str, Any]) -> list[s
 
 def make_person_text(number: str) -> str:
     return f"holder\0person\0{number}"
+
+
+def make_name_text(name: str, *, has_number: bool) -> str:
+    return f"holder\0{'name' if has_number else 'name-only'}\0{name_key(name)}"
+
+
+def list_namesake_texts(person: ConcernedPerson) -> list[str]:
+    """Return the texts by which a name finds cases. Two people with different numbers are never the same."""
+    kinds = (False,) if normalize_number(person.id_number) else (False, True)
+    return [make_name_text(person.name, has_number=has_number) for has_number in kinds]
 
 
 def make_member_text(number: str) -> str:

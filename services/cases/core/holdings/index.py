@@ -1,4 +1,4 @@
-"""Saves keyed hashes of the numbers in the forms of services that pay or license, and backfills them."""
+"""Saves keyed hashes of those whom the cases of services that pay or license are about, and backfills them."""
 
 from __future__ import annotations
 
@@ -13,8 +13,10 @@ from chassis.db.database import Database, Session
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core.encryption import AnswerHashes
-from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.encryption import Ciphers
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
 from services.cases.core.holdings import domain, store
 from services.cases.core.holdings.questions import (
@@ -83,48 +85,85 @@ def _list_hidden(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, 
     return unread.intersection(list_other_questions(item))
 
 
+def list_paid_for(catalogue: Catalogue, subject: Subject) -> list[ConcernedPerson]:
+    """Like `FormNumbers.others`, they count only where money may be paid."""
+    scope = find_scope(catalogue, subject.item.code)
+    return subject.list_others() if scope.pays or scope.is_unknown else []
+
+
 def index_holder(tx: Transaction, case: Case, answers: Mapping[str, Any], for_whom: ForWhom | None = None) -> None:
-    """Index a new or corrected case. This costs nothing if its service neither pays nor licenses."""
-    if find_scope(tx.catalogue, case.item).is_indexed:
-        form = FiledForm(case.item_version, case.applicant, answers, case.joint)
-        _INDEX.save(tx.session, tx.ciphers.answers, _make_rule(tx.catalogue, case.item), case.number, form)
+    """Index a new or corrected case. `for_whom` is loaded unless it is given. This costs nothing if the service is
+    known neither to pay nor to license."""
+    scope = find_scope(tx.catalogue, case.item)
+    if not (scope.is_indexed or scope.is_unknown):
+        return
+    if for_whom is None:
+        for_whom = for_whom_store.load(tx.session, tx.ciphers.for_whom, case.number)
+    if scope.is_indexed or for_whom != ForWhom():
+        form = FiledForm(case.item_version, case.applicant, answers, case.joint, for_whom)
+        _INDEX.save(tx.session, tx.ciphers.answers, _make_rule(tx.catalogue, tx.ciphers, case.item), case.number, form)
 
 
 def backfill_holders(
     database: Database,
     catalogue: Catalogue,
-    hashes: AnswerHashes,
+    ciphers: Ciphers,
     keys: Collection[str] | None = None,
     read: dict[str, str] | None = None,
 ) -> int:
     """Releases up to 0.6 stored no hashes, and a service may have begun to count (`FormIndex.backfill`)."""
     with database.transaction() as session:
         codes = store.list_items_with_cases(session, [item.code for item in catalogue.all()])
-    return _INDEX.backfill(database, hashes, make_rules(catalogue, codes), keys, read)
+    count = _INDEX.backfill(database, ciphers.answers, make_rules(catalogue, ciphers, codes), keys, read)
+    if keys:
+        unknown = [_make_rule(catalogue, ciphers, code) for code in codes if find_scope(catalogue, code).is_unknown]
+        count += sum(_rotate(database, ciphers, rule, keys) for rule in unknown)
+    return count
 
 
-def make_rules(catalogue: Catalogue, codes: Collection[str]) -> list[Rule]:
-    return [_make_rule(catalogue, code) for code in codes if find_scope(catalogue, code).is_indexed]
+def _rotate(database: Database, ciphers: Ciphers, rule: Rule, keys: Collection[str]) -> int:
+    """A service of unknown effect is not backfilled, but the hashes that it has must follow the key."""
+    count, after = 0, ""
+    while True:
+        with database.transaction() as session:
+            numbers = store.lock_outdated(session, rule.item.code, keys, after)
+            if not numbers:
+                return count
+            count += _INDEX.rehash(session, ciphers.answers, rule, numbers)
+        after = numbers[-1]
 
 
-def _make_rule(catalogue: Catalogue, code: str) -> Rule:
+def make_rules(catalogue: Catalogue, ciphers: Ciphers, codes: Collection[str]) -> list[Rule]:
+    return [_make_rule(catalogue, ciphers, code) for code in codes if find_scope(catalogue, code).is_indexed]
+
+
+def _make_rule(catalogue: Catalogue, ciphers: Ciphers, code: str) -> Rule:
     item = catalogue.get(code)
     others = sorted(list_other_questions(item)) if find_scope(catalogue, code).pays else None
     on_blanks = sorted(online_forms.list_questions(item.form) & set(others)) if others else []
     required = sorted(list_required_others(item)) if on_blanks else []
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
     read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
-    return Rule(item, hashlib.sha256(read.encode()).hexdigest()[:8], partial(_list_texts, catalogue, code))
+    # once the effect is known, the few cases with hashes must not look like a finished backfill
+    version = "unknown" if find_scope(catalogue, code).is_unknown else hashlib.sha256(read.encode()).hexdigest()[:8]
+    return Rule(item, version, partial(_list_texts, catalogue, code), ciphers.for_whom)
 
 
 def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledForm) -> list[str]:
     filed = VERSIONS.get(session, catalogue, code, form.item_version)
     numbers = read_numbers(catalogue, filed, form.answers)
-    make_own_text = domain.make_member_text if is_company(form.applicant) else domain.make_person_text
+    subject = Subject(filed, form.answers, form.for_whom)
+    may_be_handler = is_company(form.applicant) and not subject.has_other_in_form
+    make_own_text = domain.make_member_text if may_be_handler else domain.make_person_text
     texts = [*map(make_own_text, numbers.own), *map(domain.make_person_text, numbers.others)]
+    for person in list_paid_for(catalogue, subject):
+        number = domain.normalize_number(person.id_number)
+        texts.append(domain.make_name_text(person.name, has_number=number is not None))
+        if number:
+            texts.append(domain.make_person_text(number))
     if numbers.credit_code:
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
     if _may_hide_beneficiary(catalogue, filed, form):
         texts.append(domain.make_unread_text(code))
-    return texts
+    return list(dict.fromkeys(texts))

@@ -15,6 +15,8 @@ from sqlalchemy import Row
 
 from onehall.contracts.actors import is_company
 from services.cases.core import form_index
+from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings import domain, index, store
 from services.cases.core.holdings.domain import Holder, Holding, Holdings
 from services.cases.core.holdings.questions import names_employee
@@ -23,35 +25,40 @@ from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
 
-def find_holder(tx: Transaction, case: Case, answers: Mapping[str, Any]) -> Holder:
-    """Return whom a case is about: those whom its form names, and its applicant. A company's costs a statement."""
+def find_holder(tx: Transaction, case: Case, subject: Subject) -> Holder:
+    """Return whom a case is about: those whom it names, and its applicant. A company's costs a statement."""
     accounts = tuple(filter(None, (case.applicant, case.stated_company)))
-    if not find_scope(tx.catalogue, case.item).is_indexed:
+    scope = find_scope(tx.catalogue, case.item)
+    if not (scope.is_indexed or (scope.is_unknown and subject.for_whom != ForWhom())):
         return Holder(accounts=(case.applicant,))
-    item = tx.item(case.item, case.item_version)
+    item, answers = subject.item, subject.answers
     numbers = index.read_numbers(tx.catalogue, item, answers)
     own = numbers.own
     codes = [case.stated_code, numbers.credit_code]
     if is_company(case.applicant):
         company = store.load_of_company(tx.session, case)
         codes.append(company.credit_code)
-        if not names_employee(item, company.differing or ()):
+        if not (subject.has_other_in_form or names_employee(item, company.differing or ())):
             own = []
     elif tx.account and tx.actor.subject == case.applicant:
         # an earlier form may have another of the applicant's documents, which only their own calls bring along
         own = list(dict.fromkeys([*own, *(number for _, number in tx.account.get("documents", ()))]))
+    others = index.list_paid_for(tx.catalogue, subject)
+    of_others = filter(None, (domain.normalize_number(person.id_number) for person in others))
     return Holder(
-        id_numbers=(*own, *numbers.others),
+        id_numbers=(*own, *numbers.others, *of_others),
         credit_codes=tuple(dict.fromkeys(filter(None, codes))),
         accounts=accounts,
         names_others=bool(numbers.others),
         hides_person=index.hides_person(tx.catalogue, item, answers, case.joint),
+        others=tuple(others),
     )
 
 
 def lock_holder(tx: Transaction, holder: Holder) -> None:
     """Wait for whoever is deciding for this holder. This lock comes before those of offers and of certificates."""
     texts = [*map(domain.make_person_text, holder.id_numbers), *map(domain.make_company_text, holder.credit_codes)]
+    texts += [domain.make_name_text(person.name, has_number=False) for person in holder.others]
     hashes = {hashed for text in texts for hashed in tx.ciphers.answers.hashes(text)}
     form_index.lock_names(tx.session, hashes | {f"automatic {account}" for account in holder.accounts})
 
@@ -65,7 +72,7 @@ def load_for_case(tx: Transaction, case: Case, holder: Holder, *, probes_open: b
 def load_holdings(tx: Transaction, item: str, holders: Sequence[Holder], *, probes_open: bool = True) -> list[Holdings]:
     """Return each holder's cases of the item's benefit or family, with one statement however many they are."""
     scope = find_scope(tx.catalogue, item)
-    rules = index.make_rules(tx.catalogue, scope.codes)
+    rules = index.make_rules(tx.catalogue, tx.ciphers, scope.codes)
     keys = [_Keys(tx, holder) for holder in holders]
     unread = []
     if any(holder.names_others for holder in holders):
@@ -73,7 +80,7 @@ def load_holdings(tx: Transaction, item: str, holders: Sequence[Holder], *, prob
     found = store.find(
         tx.session,
         scope.codes,
-        hashes={hashed for own in keys for hashed in (*own.of_person, *own.of_member, *own.of_company)},
+        hashes={hashed for own in keys for hashed in (*own.of_person, *own.of_member, *own.of_company, *own.of_name)},
         accounts={account for holder in holders for account in holder.accounts},
         credit_codes={code for holder in holders for code in holder.credit_codes},
         unread=unread,
@@ -88,6 +95,12 @@ def load_holdings(tx: Transaction, item: str, holders: Sequence[Holder], *, prob
     return [Holdings(_collect(tx, own, by_key), is_complete) for own in keys]
 
 
+def has_unnamed_grants(tx: Transaction, item: str) -> bool:
+    """Return whether this benefit was granted without anybody saying for whom, so that a concerned person does not
+    find that grant. One statement probes each item's first grant and its last 50."""
+    return store.has_unnamed_grants(tx.session, find_scope(tx.catalogue, item).codes)
+
+
 class _Keys:
     def __init__(self, tx: Transaction, holder: Holder) -> None:
         hashes = tx.ciphers.answers.hashes
@@ -95,6 +108,8 @@ class _Keys:
         self.of_person = [hashed for number in numbers for hashed in hashes(domain.make_person_text(number))]
         self.of_member = [hashed for number in numbers for hashed in hashes(domain.make_member_text(number))]
         self.of_company = [hashed for code in holder.credit_codes for hashed in hashes(domain.make_company_text(code))]
+        names = [text for person in holder.others for text in domain.list_namesake_texts(person)]
+        self.of_name = [hashed for text in names for hashed in hashes(text)]
         self.plain = (*holder.accounts, *holder.credit_codes)
 
 
@@ -106,11 +121,14 @@ def _collect(tx: Transaction, keys: _Keys, by_key: Mapping[str, list[Row[Any]]])
     for number, row in find(keys.of_member).items():
         if names_employee(tx.item(row.item, row.item_version), row.differing or ()):
             named[number] = row
-    found = find([*keys.plain, *keys.of_company]) | named
-    return tuple(_make_holding(found[number], number in named) for number in sorted(found, reverse=True))
+    namesakes = find(keys.of_name)
+    found = find([*keys.plain, *keys.of_company]) | namesakes | named
+    return tuple(
+        _make_holding(found[number], number in named, number in namesakes) for number in sorted(found, reverse=True)
+    )
 
 
-def _make_holding(row: Row[Any], is_by_id_number: bool) -> Holding:
+def _make_holding(row: Row[Any], is_by_id_number: bool, is_by_name: bool) -> Holding:
     return Holding(
         number=row.number,
         item=row.item,
@@ -122,4 +140,5 @@ def _make_holding(row: Row[Any], is_by_id_number: bool) -> Holding:
         was_revoked=row.was_revoked,
         offer_list=row.offer_list,
         is_by_id_number=is_by_id_number,
+        is_by_name=is_by_name,
     )

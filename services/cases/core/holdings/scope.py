@@ -22,6 +22,9 @@ class Scope:
     pays: bool
     is_indexed: bool
     """Whether it pays, licenses or takes lists. Other cases are found only by their account and company."""
+    is_unknown: bool = False
+    """Nobody has said what it does, so an officer may enter an amount. Only cases that say for whom they are have
+    hashes."""
 
     @property
     def codes(self) -> list[str]:
@@ -45,7 +48,8 @@ def find_scope(catalogue: Catalogue, code: str) -> Scope:
         stakes = {find_stake(item) for item in items}
         is_listed = any(item.automatic and item.automatic.is_listed for item in items)
         is_indexed = is_listed or any(stake.pays_or_licenses for stake in stakes)
-        scopes[code] = Scope(items, Stake.PAYS in stakes, is_indexed)
+        is_unknown = not is_indexed and find_stake(catalogue.get(code)) is Stake.UNKNOWN
+        scopes[code] = Scope(items, Stake.PAYS in stakes, is_indexed, is_unknown)
     return scopes[code]
 
 

@@ -14,4 +14,4 @@ _READ: dict[str, str] = {}
 class HoldingEntrypoints(CasesBase):
     @timer(interval=300, wakes_on="catalogue_revision")
     def index_older_holders(self) -> None:
-        backfill_holders(self.database, self._newest_catalogue(), ciphers_of(*self._cases_keys).answers, read=_READ)
+        backfill_holders(self.database, self._newest_catalogue(), ciphers_of(*self._cases_keys), read=_READ)

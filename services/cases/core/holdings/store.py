@@ -74,6 +74,26 @@ _WITH_CASES: Final = text(
     "SELECT code FROM unnest(CAST(:codes AS text[])) AS code"
     " WHERE EXISTS (SELECT FROM cases WHERE item = code OFFSET 0)"
 )
+_OUTDATED: Final = text(
+    """
+    SELECT number FROM cases JOIN case_holders USING (number)
+    WHERE item = :item AND number > :after AND split_part(made_by, '.', 1) <> ALL (CAST(:keys AS text[]))
+    ORDER BY number LIMIT 100 FOR SHARE OF cases
+    """
+)
+# the first grant is from before the question, if any is; API clients may still omit the answer
+_HAS_UNNAMED: Final = Prepared(
+    "unnamed_grants",
+    """
+    SELECT EXISTS (
+        SELECT FROM unnest(CAST(:items AS text[])) AS code, LATERAL (
+            (SELECT for_whom FROM cases WHERE item = code AND decision = 'approved' ORDER BY number LIMIT 1)
+            UNION ALL
+            (SELECT for_whom FROM cases WHERE item = code AND decision = 'approved' ORDER BY number DESC LIMIT 50)
+        ) AS probed WHERE for_whom IS NULL
+    )
+    """,
+)
 
 
 class Found(NamedTuple):
@@ -104,6 +124,15 @@ def load_of_company(session: Session, case: Case) -> Row[Any]:
     """Return the `credit_code` of a company that applies, and the answers `differing` from its handler's account."""
     values = {"account": case.applicant, "number": case.joint or case.number, "item": case.item}
     return session.execute(_OF_COMPANY, values).one()
+
+
+def has_unnamed_grants(session: Session, items: Collection[str]) -> bool:
+    return bool(_HAS_UNNAMED.execute(session, {"items": list(items)}).scalar())
+
+
+def lock_outdated(session: Session, item: str, keys: Collection[str], after: str) -> list[str]:
+    """Return the next few cases whose hashes were made with none of these keys."""
+    return list(session.execute(_OUTDATED, {"item": item, "keys": list(keys), "after": after}).scalars())
 
 
 def list_items_with_cases(session: Session, codes: Collection[str]) -> list[str]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from chassis.domain.name_comparison import is_same_name
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MARK, NAME, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.for_whom.subject import find_subject
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store
@@ -21,11 +22,17 @@ def asks_for_handler(item: ServiceItem) -> bool:
 
 
 def has_beneficiary(tx: Transaction, item: ServiceItem, found: LoadedCase) -> bool:
-    """Both the name and the ID number must differ from the member's, because one of them may be a typing error."""
+    """If the company was not asked, both the name and the ID number must differ from the member's, because one of them
+    may be a typing error."""
+    if asks_for_handler(item):
+        return False
+    subject = find_subject(tx, found)
+    if subject.relation:
+        return subject.has_other_in_form
     schema = item.description.get("form", {})
     facts = {name: question.get(MARK) for name, question in schema.get("properties", {}).items()}
     differing = {facts.get(name) for name in found.differing}
-    if asks_for_handler(item) or not differing >= {NAME, ID_NUMBER}:
+    if not differing >= {NAME, ID_NUMBER}:
         return False
     # without a record, the difference may come from a colleague's correction
     record = store.decrypt(tx, found.case.joint or found.case.number, found.filer)

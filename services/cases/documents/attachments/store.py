@@ -101,14 +101,15 @@ _REJECTED = text(f"SELECT CAST(id AS text) FROM attachments WHERE {_OF_CASE} AND
 _FILED = text(
     f"""
     WITH filed AS (
-        SELECT number AS filed, item, item_version, form, {WAS_REFUSED} AS was_refused, (
+        SELECT number AS filed, item, item_version, form, for_whom, {WAS_REFUSED} AS was_refused, (
             SELECT fields FROM account_differences AS differing
             WHERE differing.number = coalesce(cases.joint, cases.number) AND differing.item = cases.item
         ) AS differing
         FROM cases WHERE {in_scope()} AND (status <> 'withdrawn' OR asked_at IS NOT NULL)
         ORDER BY number DESC LIMIT :most
     )
-    SELECT item, item_version, form, differing, was_refused, {_IS_REJECTED} AS is_rejected, {_columns_in("filed")}
+    SELECT item, item_version, form, for_whom, differing, was_refused, {_IS_REJECTED} AS is_rejected,
+        {_columns_in("filed")}
     FROM filed JOIN attachments ON number = filed
     WHERE applicant = :applicant AND status = 'clean' AND created_at >= :since
     ORDER BY filed DESC, created_at, attachments.id
@@ -307,9 +308,11 @@ def list_of_many(
 class FiledFile(NamedTuple):
     """A file with what its case says. `differing` are the answers that differed from the account."""
 
+    number: str
     item: str
     item_version: int
     form: dict[str, Any]
+    for_whom: bytes | None
     differing: list[str] | None
     was_refused: bool
     is_rejected: bool
@@ -326,9 +329,11 @@ def list_filed(session: Session, cipher: DataCipher, scope: Scope, since: dateti
     rows = session.execute(_FILED, scope.values | {"since": since, "most": domain.MAX_EARLIER_CASES})
     return [
         FiledFile(
+            row.number,
             row.item,
             row.item_version,
             row.form,
+            row.for_whom,
             row.differing,
             row.was_refused,
             row.is_rejected,

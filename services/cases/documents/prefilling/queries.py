@@ -13,6 +13,9 @@ from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.applicant_facts import BANK_ACCOUNT, OF_PAYMENT, Known
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.form_fill import Answers, fill
@@ -136,14 +139,28 @@ def _list_stated(tx: Transaction, applicant: str, own: Collection[Known]) -> lis
         rejected += _of(tx, applicant_facts.CASE, case, wrong).facts.items()
         is_readable = is_applicant(tx.actor, Target(applicant, case.item, joint_item=case.joint_item))
         if is_readable and applicant_facts.is_about(known, own):
-            of_cases.append(_without(known, rejected))
+            for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, case.for_whom)
+            subject = Subject(tx.item(case.item, case.item_version), case.form, for_whom)
+            of_cases.append(_keep_own(_without(known, rejected), subject))
     of_certificates = []
     day = filing_day(tx.now)
     for result, content in results.list_valid(tx.session, tx.ciphers.results, applicant, day, MAX_CERTIFICATES):
         known = _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
         if may_file(tx.actor, result.item) and applicant_facts.is_about(known, own):
-            of_certificates.append(_without(known, rejected))
+            said = content.particulars
+            for_whom = ForWhom(said.relation, said.concerned) if said else ForWhom()
+            subject = Subject(tx.item(result.item, result.item_version), content.fields, for_whom)
+            of_certificates.append(_keep_own(_without(known, rejected), subject))
     return [*of_certificates, *of_cases]
+
+
+def _keep_own(known: Known, subject: Subject) -> Known:
+    """Even if the form names the applicant, its bank account may be that of the person for whom they have applied."""
+    if subject.is_somebody_else:
+        return Known(known.source, {})
+    if subject.is_for_other:
+        return Known(known.source, {fact: value for fact, value in known.facts.items() if fact not in OF_PAYMENT})
+    return known
 
 
 def _without(known: Known, rejected: Collection[tuple[str, Any]]) -> Known:

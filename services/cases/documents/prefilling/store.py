@@ -20,7 +20,8 @@ _SAVE = Prepared(
 _LOAD = text("SELECT fields FROM account_differences WHERE number = :number AND item = :item")
 _ANSWERED = text(
     f"""
-    SELECT item, item_version, joint_item, form, {WAS_REFUSED} AS was_refused, CASE WHEN answer_by IS NOT NULL THEN (
+    SELECT number, item, item_version, joint_item, form, for_whom, {WAS_REFUSED} AS was_refused,
+    CASE WHEN answer_by IS NOT NULL THEN (
         SELECT details -> 'missing' FROM case_history
         WHERE number = cases.number AND details -> 'missing' IS NOT NULL ORDER BY sequence DESC LIMIT 1
     ) END AS requested

@@ -15,6 +15,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.document_kinds import HeldBy, shipped_types
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases
+from services.cases.core.for_whom.subject import Subject, find_subject
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary
@@ -66,11 +67,13 @@ def states(item: ServiceItem, answers: Mapping[str, Any], fact: str) -> bool:
     return any(answers.get(name) for name in list_marked(item, [fact]).intersection(stated))
 
 
-def states_applicant(item: ServiceItem, answers: Mapping[str, Any]) -> bool:
+def states_applicant(item: ServiceItem, subject: Subject) -> bool:
     """Return whether the applicant's name in a company's form is that of the person whom the result is about."""
-    if beneficiary.asks_for_handler(item) or states_own_question(item, answers, NAME_OF_PERSON):
+    if subject.for_whom.person:
         return False
-    return states(item, answers, facts.NAME)
+    if beneficiary.asks_for_handler(item) or states_own_question(item, subject.answers, NAME_OF_PERSON):
+        return False
+    return states(item, subject.answers, facts.NAME)
 
 
 def states_own_question(item: ServiceItem, answers: Mapping[str, Any], title: re.Pattern[str]) -> bool:
@@ -99,7 +102,7 @@ def load_at_decision(
         company["is_for_person"] = True
         # the member who renews an employee's licence must not become its holder
         is_named = licence is not None and has_beneficiary(licence.result.company)
-        if not is_named and states_applicant(item, found.form):
+        if not is_named and states_applicant(item, find_subject(tx, found)):
             company["has_beneficiary"] = True
     return company
 

@@ -16,6 +16,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
 from services.cases.core import store as cases
+from services.cases.core.for_whom.subject import find_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary
 from services.cases.documents.results import holder
@@ -43,9 +44,10 @@ def _fit_to_person(tx: Transaction, approval: Approval, case: Case) -> Approval:
     found = cases.load_to_show(tx.session, case.number)
     if found is None or holder.states_own_question(item, found.form, holder.NAME_OF_PERSON):
         return approval
-    if not holder.states_applicant(item, found.form):
+    subject = find_subject(tx, found)
+    if not holder.states_applicant(item, subject):
         return _decide_only(approval)
-    if beneficiary.has_beneficiary(tx, item, found):
+    if subject.relation or beneficiary.has_beneficiary(tx, item, found):
         return approval
     return replace(approval, holder_warning=MEMBER_AS_HOLDER)
 

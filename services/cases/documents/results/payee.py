@@ -9,7 +9,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import BankAccount
-from services.cases.core.origins import State
+from services.cases.core.origins import Origins, State
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
@@ -41,7 +41,7 @@ def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee |
     if account is None:
         return None
     record = filers.decrypt(tx, case.joint or case.number, found.filer)
-    return Payee(account, record["filer"]["route"] if record else None, _is_half_replaced(item, found))
+    return Payee(account, record["filer"]["route"] if record else None, is_half_replaced(item, found.prefilled))
 
 
 def _read_form(item: ServiceItem, found: LoadedCase) -> BankAccount | None:
@@ -56,10 +56,10 @@ def _read_form(item: ServiceItem, found: LoadedCase) -> BankAccount | None:
     return BankAccount(numbers.pop(), bank=facts.find_answer(schema, found.form, facts.BANK))
 
 
-def _is_half_replaced(item: ServiceItem, found: LoadedCase) -> bool:
+def is_half_replaced(item: ServiceItem, prefilled: Origins) -> bool:
     states = {
         origin.state
-        for name, origin in found.prefilled.items()
+        for name, origin in prefilled.items()
         if name in item.form.questions and item.form.questions[name].schema.get(facts.MARK) in facts.OF_PAYMENT
     }
     return states >= {State.KEPT, State.CHANGED}

@@ -15,6 +15,7 @@ from onehall.contracts.events import CaseSubmitted
 from services.cases.casework.one_step_decision import decide_at_once
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
+from services.cases.core.for_whom.subject import load_subject
 from services.cases.core.grounds.domain import Ground, Grounds, Source
 from services.cases.core.holdings.queries import find_holder, lock_holder
 from services.cases.core.responsibility import with_responsible
@@ -41,14 +42,15 @@ def approve_or_refer(
     rule = tx.catalogue.get(case.item).automatic
     if rule is None:
         return case_view(case, tx.catalogue)
-    # this lock comes before all reads, so that one of two simultaneous filings sees the other
-    lock_holder(tx, find_holder(tx, case, form))
+    subject = load_subject(tx, case.number)
+    # this lock comes before all reads of other cases, so that one of two simultaneous filings sees the other
+    lock_holder(tx, find_holder(tx, case, subject))
     listing = claim_listing(tx, case, item, form) if rule.is_listed else Listing()
     if wants_officer:
         listing = replace(listing, reasons=("officer-wanted", *listing.reasons))
     try:
         with tx.session.begin_nested():
-            findings = checks.examine(tx, case, item, form, rule, facts, listing)
+            findings = checks.examine(tx, case, subject, rule, facts, listing)
             reasons = findings.reasons
             if not reasons:
                 return _approve(tx, case, listing.granted, findings.grounds)

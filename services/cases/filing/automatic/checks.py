@@ -14,6 +14,7 @@ from services.cases.catalogue.validation.automatic_rules import list_obstacles
 from services.cases.core.duplicate_claims.commands import is_backfill_behind
 from services.cases.core.duplicate_claims.domain import counted_in
 from services.cases.core.duplicate_claims.queries import lock_repeats
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.grounds.domain import Check, Grounds
 from services.cases.core.holdings.scope import is_payment
 from services.cases.core.transaction import Transaction
@@ -21,6 +22,7 @@ from services.cases.documents.applicant_identity.account_comparison import list_
 from services.cases.documents.applicant_identity.filer import describe_filer
 from services.cases.documents.requirements.ways import Facts
 from services.cases.filing.automatic import history, requirements, store
+from services.cases.filing.automatic.licence_changes import is_changed_by_title
 from services.cases.filing.automatic.listing import Listing
 from services.cases.filing.automatic.proofs import list_confirmed_answers, load_proofs
 from services.cases.filing.automatic.verdict import NOT_RUN, NOTHING_TO_CHECK, PASSED, Verdict, fail, require_all
@@ -42,28 +44,30 @@ class Findings:
 def examine(
     tx: Transaction,
     case: Case,
-    item: ServiceItem,
-    form: Mapping[str, Any],
+    subject: Subject,
     rule: Automatic,
     filed: Facts,
     listing: Listing,
 ) -> Findings:
     """The `listing` was claimed before, because a case holds its row even if a check raises an error."""
+    item, form = subject.item, subject.answers
     identity = _check_identity(tx, rule.assurance)
     proofs = load_proofs(tx, case, item, form, filed)
     verdicts = {
         Check.SERVICE: _check_service(tx, case, item, rule),
         Check.IDENTITY: identity,
-        Check.NAMED_PERSON: _check_named_person(tx, item, form, rule) if identity == PASSED else NOT_RUN,
+        Check.NAMED_PERSON: _check_named_person(tx, subject, rule) if identity == PASSED else NOT_RUN,
         **requirements.check_application(item, form, rule, proofs, filing_day(tx.now)),
         Check.REPEATS: _check_repeats(tx, case, form),
-        Check.EARLIER_CASES: _check_earlier_cases(tx, case, form, rule),
+        Check.EARLIER_CASES: _check_earlier_cases(tx, case, subject, rule),
         Check.LIST: _check_list(rule, listing),
     }
     outcomes = {check: verdict.outcome for check, verdict in verdicts.items() if verdict.outcome}
     reasons = [reason for verdict in verdicts.values() for reason in verdict.reasons]
     if not reasons and outcomes.keys() != set(Check):
         reasons = ["error"]
+    if not reasons and is_changed_by_title(tx, item, case, form):
+        reasons = ["warning"]
     documents = requirements.list_document_grounds(item, form, rule, proofs)
     return Findings(reasons, Grounds(checks=outcomes, documents=documents, answers=proofs.answers))
 
@@ -99,8 +103,9 @@ def _check_identity(tx: Transaction, level: int) -> Verdict:
     return require_all({"level": reached >= level})
 
 
-def _check_named_person(tx: Transaction, item: ServiceItem, form: Mapping[str, Any], rule: Automatic) -> Verdict:
-    if tx.actor.is_company and not rule.is_listed and _may_pay_member(tx, item, form):
+def _check_named_person(tx: Transaction, subject: Subject, rule: Automatic) -> Verdict:
+    item, form = subject.item, subject.answers
+    if subject.is_for_other or (tx.actor.is_company and not rule.is_listed and _may_pay_member(tx, item, form)):
         return fail("other-person")
     identifying = facts.IDENTIFYING if tx.actor.is_company else facts.IDENTIFYING.difference(facts.OF_COMPANY)
     named = {name for name, fact, _ in list_comparable(item.description["form"], form) if fact in identifying}
@@ -125,8 +130,8 @@ def _check_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> Verd
     return PASSED if is_counted else NOTHING_TO_CHECK
 
 
-def _check_earlier_cases(tx: Transaction, case: Case, form: Mapping[str, Any], rule: Automatic) -> Verdict:
-    reasons = list(history.list_reasons(tx, case, form, rule))
+def _check_earlier_cases(tx: Transaction, case: Case, subject: Subject, rule: Automatic) -> Verdict:
+    reasons = list(history.list_reasons(tx, case, subject, rule))
     return fail(*reasons) if reasons else PASSED
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from onehall.contracts.actors import is_company
 from services.cases.casework.earlier_payments import list_paid
 from services.cases.catalogue.automatic_approval import Automatic
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings.domain import Holding
 from services.cases.core.holdings.index import read_numbers
 from services.cases.core.holdings.queries import find_holder, load_for_case
@@ -16,10 +17,11 @@ from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
 
-def list_reasons(tx: Transaction, case: Case, form: Mapping[str, Any], rule: Automatic) -> Iterator[str]:
+def list_reasons(tx: Transaction, case: Case, subject: Subject, rule: Automatic) -> Iterator[str]:
     """Filing again, also in another district or by another account, must not undo or overtake what an officer does.
     Lists recur, so the list says which grants have paid another period."""
-    earlier = load_for_case(tx, case, find_holder(tx, case, form))
+    form = subject.answers
+    earlier = load_for_case(tx, case, find_holder(tx, case, subject))
     if _lacks_number(tx, case, form):
         yield "no-number"
     if not earlier.is_complete:

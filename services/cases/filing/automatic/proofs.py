@@ -23,6 +23,7 @@ from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.ways import Facts
+from services.cases.documents.results.payee import is_half_replaced
 from services.cases.documents.results.queries import list_proved_fields
 from services.cases.filing.automatic.requirements import Proofs, list_proofs
 from services.cases.filing.eligibility.domain import LACKS, certificate_types_of
@@ -30,7 +31,6 @@ from services.cases.filing.eligibility.own_certificates import list_own_certific
 from services.cases.rules.answer_validation import DOCUMENT
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import DocumentComparison, Outcome
-from services.cases.rules.online_forms import is_on_pages
 from services.cases.rules.workflow.case import Case
 
 
@@ -67,12 +67,7 @@ def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[st
 
 
 def _is_account_mixed(tx: Transaction, case: Case, item: ServiceItem) -> bool:
-    """Pages ask for the bank again when a reused number is replaced, but what an API client omits stays."""
-    payment = list_payment_questions(item)
-    if len(payment) < 2 or is_on_pages(tx.actor):
-        return False
-    states = {origin.state for name, origin in origins.load(tx.session, case.number).items() if name in payment}
-    return states >= {origins.State.KEPT, origins.State.CHANGED}
+    return len(list_payment_questions(item)) > 1 and is_half_replaced(item, origins.load(tx.session, case.number))
 
 
 def list_confirmed_answers(tx: Transaction, item: ServiceItem, form: Mapping[str, Any]) -> set[str]:

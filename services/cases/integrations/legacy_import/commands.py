@@ -16,6 +16,7 @@ from services.cases.core.duplicate_claims.commands import index_answers
 from services.cases.core.external_references import store as references
 from services.cases.core.external_references.domain import MAX_LENGTH, require_reference
 from services.cases.core.external_references.store import Reference
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.handling import deadline_timers
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.parties import stated_company
@@ -151,7 +152,7 @@ def take_over(tx: Transaction, ready: Sequence[ImportedCase], applicants: Sequen
     for each in saved:
         case = each.case
         index_answers(tx, case, each.form)
-        index_holder(tx, case, each.form)
+        index_holder(tx, case, each.form, ForWhom())
         stated_company.record(tx, case, stated_company.find_code(each.legacy.item, each.form), notify=False)
         outbox.add(tx.session, with_responsible(tx.session, case.event(CaseTakenOver)), sequence=1, actor=SYSTEM)
         reminders.plan(tx, case, each.legacy.item)

@@ -90,8 +90,8 @@ class City(LiveDriver):
             (other["number"], other["details"]["finding"]) for other in self.read_case(number)["earlier_cases"]["items"]
         ]
 
-    def backfill(self, hashes=CIPHERS.answers, keys=None):
-        return backfill_holders(self.database, self.catalogue, hashes, keys)
+    def backfill(self, ciphers=CIPHERS, keys=None):
+        return backfill_holders(self.database, self.catalogue, ciphers, keys)
 
     def load(self, item, *holders, **fields):
         with opened(self.database, actor=SUPERVISOR, catalogue=self.catalogue) as tx:
@@ -369,8 +369,8 @@ def test_grants_are_found_during_and_after_a_key_rotation(city):
         return [grant.number for grant in found.grants], found.is_complete
 
     assert (find("B" * 43, KEY), find("B" * 43)) == (([number], True), ([], False))
-    rotating = ciphers_of("B" * 43, KEY).answers
-    city.backfill(rotating, [rotating.id])
+    rotating = ciphers_of("B" * 43, KEY)
+    city.backfill(rotating, [rotating.answers.id])
     assert find("B" * 43) == ([number], True)
     city.backfill()
 

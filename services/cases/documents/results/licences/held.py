@@ -11,6 +11,7 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings.domain import Holder, list_numbers
 from services.cases.core.holdings.index import read_numbers
 from services.cases.core.holdings.queries import find_holder, load_for_case
@@ -59,7 +60,7 @@ def load_held(
     An ID number that is `on_paper` names the holder better than the form. Those that are only `mentioned` may be a
     dead holder's or a guardian's, so their licences are listed, but are not `is_of_named`.
     """
-    holder = find_holder(tx, case, answers)
+    holder = find_holder(tx, case, Subject(tx.item(case.item, case.item_version), answers))
     searched = tuple(filter(None, (*holder.id_numbers, on_paper, *mentioned)))
     holdings = load_for_case(tx, case, replace(holder, id_numbers=searched))
     if on_paper:

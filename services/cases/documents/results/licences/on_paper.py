@@ -17,9 +17,12 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.catalogue.licence_change import HELD_NUMBER, is_about_death
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, Fields, granted_in
 from services.cases.core import store as cases
+from services.cases.core.for_whom.domain import Relation
+from services.cases.core.for_whom.subject import find_subject
 from services.cases.core.holdings.domain import list_numbers
 from services.cases.core.holdings.questions import list_other_questions, list_own_questions
 from services.cases.core.transaction import Transaction
+from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.results import domain, number_blind_index
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import choices, family
@@ -117,12 +120,19 @@ def load_paper_case(
 
 
 def may_have_relatives_number(tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> bool:
-    """Return whether the holder has died, and the form's ID number is not known to differ from the applicant's."""
-    if is_company(case.applicant) or not is_about_death(*choices.name_purpose(item, answers)):
-        return False
+    """Return whether the holder has died, and the form's ID number may be the applicant's. The service's name counts
+    only if the applicant was not asked."""
     answered = {name for name in list_own_questions(item) if answers.get(name)}
-    found = cases.load_to_show(tx.session, case.number) if answered else None
-    return found is not None and answered.isdisjoint(found.differing)
+    found = cases.load_to_show(tx.session, case.number) if answered and not is_company(case.applicant) else None
+    if found is None:
+        return False
+    subject = find_subject(tx, found)
+    if subject.relation is None:
+        return is_about_death(*choices.name_purpose(item, answers)) and answered.isdisjoint(found.differing)
+    if subject.relation is not Relation.DECEASED:
+        return False
+    comparisons = get_filed_by(tx, found)["comparisons"]
+    return not subject.has_other_in_form or any(comparisons.get(name) == "same" for name in answered)
 
 
 def _find_entered(granted: Mapping[str, Any]) -> object:

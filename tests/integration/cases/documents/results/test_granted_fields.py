@@ -139,7 +139,7 @@ def limited_by(cases_database, limit, stated=("own",)):
     item = compile_item(source, "subsidy", online=True) | own | {"online": True}
     catalogue = Catalogue([ServiceItem(item)])
     # other tests have filed cases under this code with another form
-    backfill_holders(cases_database, catalogue, CIPHERS.answers)
+    backfill_holders(cases_database, catalogue, CIPHERS)
     return GrantDriver(cases_database, catalogue)
 
 
