@@ -1,4 +1,7 @@
-"""The warnings that an approval names in `confirmed`. Some have a colon and then what they are about."""
+"""The warnings that an approval names in `confirmed`. Some have a colon and then what they are about.
+
+The kinds are frozen: none is added, and none is removed.
+"""
 
 from typing import Final
 

@@ -1,0 +1,28 @@
+"""The kinds of warnings before an approval are frozen."""
+
+from onehall.contracts import approval_warnings
+
+KINDS = {
+    "cancelled-before", "dead-applicant", "deemed-renewed", "deregistered", "earlier-case", "employee",
+    "extends-licence", "form-missing", "granted-before", "history-unknown", "holds-licence", "late-renewal",
+    "listed-name", "member-as-holder", "negative", "no-change", "no-holder", "not-listed", "not-passed", "not-recorded",
+    "other-holder", "other-person", "period-over", "placeholder", "renewal-changes", "renewal-early", "renewal-expired",
+    "renewal-gap", "renewal-undated", "repeat", "revoked-before", "same-licence", "shortens-licence", "stated-company",
+    "unknown-limit", "unknown-value", "unread-form", "unused-answer", "unverified",
+}  # fmt: skip
+NO_WARNINGS = {approval_warnings.POINTER, approval_warnings.REASON, approval_warnings.PRINT_REASON}
+
+
+def list_declared():
+    constants = (value for name, value in vars(approval_warnings).items() if name.isupper())
+    return {value for value in constants if isinstance(value, str)} - NO_WARNINGS
+
+
+def test_no_kind_is_added():
+    assert not list_declared() - KINDS, (
+        "Officers who confirm many warnings stop reading them. Ask whoever knows, or show it in the result's draft."
+    )
+
+
+def test_no_kind_is_removed_or_renamed():
+    assert not KINDS - list_declared(), "Released clients confirm these codes, and stored grounds name them."
