@@ -46,26 +46,19 @@ def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
     return found
 
 
-def list_licence_numbers(description: Mapping[str, Any], stated: Mapping[str, dict[str, Any]]) -> list[str]:
-    """Return the granted fields that are the result's own number. The editor invents the names of its fields, so the
-    title tells. A successor has `stated` fields of another service, which may use the same name for something else."""
-    result_name = description.get("result", {}).get("name", {}).get("zh-Hans", "")
-    names = []
-    for name, field in granted_in(description).items():
-        title = stated.get(name, field)["x-title"].get("zh-Hans", "")
-        ending = _TITLE_OF_NUMBER.search(title)
-        # 负责人资格证书编号 is the number of another document, and a person's
-        if name == LICENCE_NUMBER or (ending and title[: ending.start()] in result_name):
-            names.append(name)
-    return names
-
-
 def list_office_numbers(description: Mapping[str, Any], stated: Mapping[str, dict[str, Any]]) -> set[str]:
-    """Return the result's own numbers, and other references that only the office gives. These are not public."""
-    names = set(list_licence_numbers(description, stated))
+    """Return the result's own numbers, and other references that only the office gives. The editor invents the names
+    of its fields, so the title tells. A successor has `stated` fields of another service, which may use the same name
+    for something else."""
+    result_name = description.get("result", {}).get("name", {}).get("zh-Hans", "")
+    names = set()
     for name, granted in granted_in(description).items():
         field = stated.get(name, granted)
-        if NUMBER in field or _TITLE_OF_REFERENCE.search(field["x-title"].get("zh-Hans", "")):
+        title = field["x-title"].get("zh-Hans", "")
+        ending = _TITLE_OF_NUMBER.search(title)
+        # 负责人资格证书编号 is the number of another document
+        is_own = name == LICENCE_NUMBER or (ending and title[: ending.start()] in result_name)
+        if is_own or NUMBER in field or _TITLE_OF_REFERENCE.search(title):
             names.add(name)
     return names
 

@@ -22,7 +22,6 @@ from services.cases.catalogue.result_fields import (
     granted_in,
     known_in,
     label_of,
-    list_licence_numbers,
 )
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
@@ -247,7 +246,7 @@ def verified_view(
     A revocation reason such as "false statement" would harm the holder with everybody who has ever seen the
     certificate.
     """
-    public = stated_fields(_with_public_number(result, content, item), item, is_public=True)
+    public = stated_fields(_with_family_number(result, content, item), item, is_public=True)
     return _public(result, content, item, day, issuer) | {
         "fields": [*_list_result_name(result, content, item), *public],
         "documents": [{"language": row.language, "sha256": row.sha256} for row in documents],
@@ -256,24 +255,32 @@ def verified_view(
     }
 
 
-def _with_public_number(result: Result, content: Content, item: ServiceItem) -> Content:
-    """An inspector compares the number of a company's licence. That of a person's may contain their ID number, or lead
-    to their full name in a public register."""
-    if result.company is None or holder.has_beneficiary(result.company):
+def _with_family_number(result: Result, content: Content, item: ServiceItem) -> Content:
+    """Confirming a family declares the number of a company's licence public, because inspectors compare it. The field's
+    own `x-public: false` wins."""
+    if item.result is None or item.result.effect is None or LICENCE_NUMBER not in content.fields:
         return content
-    is_licence = result.form == domain.CERTIFICATE and item.result is not None and item.result.effect is not None
-    names = [LICENCE_NUMBER] if is_licence else []
-    known = {**known_in(item.description), **content.schemas}
-    stated = (known[name] for name in content.fields if name in known)
-    if _is_new(content) and not any(holder.is_own_question(field, holder.NAME_OF_PERSON) for field in stated):
-        names += list_licence_numbers(item.description, content.schemas)
-    schemas = dict(content.schemas)
-    for name in content.fields.keys() & names:
-        if any(map(id_number, re.findall("(?=([0-9]{17}[0-9Xx]))", as_typed(str(content.fields[name]))))):
-            continue
-        number = schemas.get(name) or known[name] | {"x-title": label_of(item.description, name)}
-        schemas[name] = {PUBLIC: True} | number
-    return replace(content, schemas=schemas)
+    if result.form != domain.CERTIFICATE and not (_is_new(content) and LICENCE_NUMBER in granted_in(item.description)):
+        return content
+    if _may_be_personal_number(result, content, item):
+        return content
+    schema = content.schemas.get(LICENCE_NUMBER)
+    if schema is None:
+        schema = known_in(item.description)[LICENCE_NUMBER] | {"x-title": label_of(item.description, LICENCE_NUMBER)}
+    return replace(content, schemas={**content.schemas, LICENCE_NUMBER: {PUBLIC: True} | schema})
+
+
+def _may_be_personal_number(result: Result, content: Content, item: ServiceItem) -> bool:
+    """Nobody has said who holds a city's own type. A person's number may contain their ID number, or lead to their full
+    name in a public register."""
+    if result.company is None or holder.has_beneficiary(result.company):
+        return True
+    if result.form != domain.CERTIFICATE:
+        known = {**known_in(item.description), **content.schemas}
+        if any(holder.is_own_question(known[name], holder.NAME_OF_PERSON) for name in content.fields if name in known):
+            return True
+    number = as_typed(str(content.fields[LICENCE_NUMBER]))
+    return any(map(id_number, re.findall("(?=([0-9]{17}[0-9Xx]))", number)))
 
 
 def _list_result_name(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:

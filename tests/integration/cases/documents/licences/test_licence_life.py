@@ -457,7 +457,12 @@ def test_a_companys_licence_names_it_once_and_only_its_number_is_public(cases_da
     [("driver", "资3"), ("company_name", "川11010118900101014701"), ("company_name", "110101 18900101 0147")],
 )
 def test_a_persons_number_is_not_public_if_a_company_has_applied(cases_database, stated, value):
-    result = {"name": "驾驶员从业资格证", "fields": [stated], "asks": {"q1": "从业资格证号"}}
+    result = {
+        "name": "驾驶员从业资格证",
+        "effect": "issues",
+        "fields": [stated],
+        "asks": {"licence_number": "从业资格证号"},
+    }
     keys = {"applicant": ["company_name", "credit_code"], "asks": {"驾驶员": {"driver": "驾驶员姓名"}}}
     office = Ponds(cases_database, [service("pond-driver", result, audience="any", **keys)])
     company = {"name": "东塘公司", "credit_code": new_credit_code(), "is_deregistered": False}
@@ -465,14 +470,25 @@ def test_a_persons_number_is_not_public_if_a_company_has_applied(cases_database,
     office.citizen = replace(office.citizen, subject=f"company:{uuid.uuid4()}", act="bob")
     office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
     number = office.accepted("pond-driver", company_name=company["name"], credit_code=company["credit_code"])
-    office.act(number, "approve", granted={"q1": value})
+    office.act(number, "approve", granted={"licence_number": value})
     ((_, verified),) = office.documents(number)
     assert [field["value"] for field in verified["fields"]] == [result["name"]]
 
 
-@pytest.mark.parametrize("is_company", [False, True])
-def test_a_result_on_paper_is_named_and_only_a_companys_number_is_public(cases_database, is_company):
-    result = {"name": "养殖证", "asks": {"q9": "许可证编号", "q8": "负责人资格证书编号"}}
+@pytest.mark.parametrize(
+    ("is_company", "family", "declared", "public"),
+    [
+        (False, {"effect": "issues"}, {}, []),
+        (True, {"effect": "issues"}, {}, ["养7"]),
+        (True, {"effect": "issues"}, {"public": False}, []),
+        (True, {}, {}, []),
+    ],
+)
+def test_a_result_on_paper_is_named_and_no_title_makes_a_number_public(
+    cases_database, is_company, family, declared, public
+):
+    asks = {"licence_number": {"title": "许可证编号", **declared}, "q8": "养殖证号"}
+    result = {"name": "养殖证", "asks": asks, **family}
     office = Ponds(
         cases_database, [service("pond-paper", result, audience="any", applicant=["company_name", "credit_code"])]
     )
@@ -484,12 +500,12 @@ def test_a_result_on_paper_is_named_and_only_a_companys_number_is_public(cases_d
         office.account = ACCOUNT | {"company": company, "agent": ACCOUNT}
         answers = {"company_name": company["name"], "credit_code": company["credit_code"]}
     number = office.accepted("pond-paper", **answers)
-    office.act(number, "approve", granted={"q9": "养7", "q8": "资3"})
+    office.act(number, "approve", granted={"licence_number": "养7", "q8": "E12345678"})
 
     ((printed, verified),) = office.documents(number)
     document = template_data(printed, CATALOGUES["zh-Hans"], "https://hall.example")
     assert (document["title"], document["rows"][-1]) == ("准予办理决定书", ("办理结果", "养殖证"))
-    assert [field["value"] for field in verified["fields"]] == (["养殖证", "养7"] if is_company else ["养殖证"])
+    assert [field["value"] for field in verified["fields"]] == ["养殖证", *public]
 
     with cases_database.transaction() as session:
         session.execute(text("DELETE FROM decision_grounds WHERE result = :id"), {"id": printed["result"]})
