@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
-from typing import Final, get_args
+from typing import Final
 
-from chassis.domain.paper_forms.layout import Signer, Span
+from chassis.domain.paper_forms.layout import Span
 from chassis.domain.paper_forms.proposal import Part
 from chassis.formats.word.blank import BOX
 from gateway.pages.item_editor import conditions, questions
@@ -15,6 +15,7 @@ from gateway.pages.item_editor.fields import Action, Card, Field, Refused, chine
 from gateway.pages.online_forms import layout_edits
 from gateway.pages.online_forms.form_editing import FormEditing
 from gateway.pages.online_forms.places import Place, Places, name_signer_card
+from gateway.pages.online_forms.signers import signers_card
 from gateway.pages.online_forms.targets import Target, list_targets
 
 _USES: Final = ("applicant", "office", "dropped")
@@ -22,7 +23,7 @@ _SIGNATURE: Final = "signature"
 
 
 def list_cards(e: FormEditing) -> list[Card]:
-    cards = [*list_part_cards(e), _signers_card(e), _statement_card(e)]
+    cards = [*list_part_cards(e), signers_card(e), _statement_card(e)]
     if place := find_open_place(e):
         cards.append(_place_card(e, place))
     return cards
@@ -81,7 +82,7 @@ def _set_use(e: FormEditing, part: Part, use: str, _: str) -> str:
     e.change_part(part.code, use=use)
     for signature in e.layout.signatures:
         if use == "office" and signature.signer == "applicant" and signature.span.paragraph in part.paragraphs:
-            _set_signer(e, signature.span, "")
+            e.layout = layout_edits.change_signature(e.layout, signature.span, signer=None)
     return ""
 
 
@@ -119,26 +120,6 @@ def _add_optional_toggle(e: FormEditing, card: Card) -> None:
     )
     card.actions = [*card.actions, toggle]
     card.tags = [tag for tag in card.tags if tag != toggle.label]
-
-
-def _signers_card(e: FormEditing) -> Card:
-    names = e.name_signatures()
-    uses = e.map_uses()
-    cards = []
-    for signature in e.list_signatures():
-        options = {signer: e.t(f"online-forms.signer-{signer}") for signer in get_args(Signer)}
-        if uses.get(signature.span.paragraph) == "office":
-            del options["applicant"]
-        label = f"{names[signature.span]} · {signature.label}"
-        write = partial(_set_signer, e, signature.span)
-        field = Field((), label, "radios", options=options, value=signature.signer, write=write, name="signer")
-        cards.append(Card(name_signer_card(signature.span), label, fields=[field]))
-    hint = e.t("online-forms.signers-hint" if cards else "online-forms.no-signatures")
-    return Card("signers", e.t("online-forms.who-signs"), ("signatures",), cards=cards, hint=hint)
-
-
-def _set_signer(e: FormEditing, span: Span, signer: str) -> None:
-    e.layout = layout_edits.change_signature(e.layout, span, signer=signer or None)
 
 
 def _statement_card(e: FormEditing) -> Card:

@@ -71,6 +71,10 @@ class _CheckPage:
         outcome.typed.pop(pressed, None)
         if opened is not None:
             self.opened = opened
+        if pressed == "submit" and e.has_unseen_marks:
+            # without scripts, one post both chooses the signer and submits
+            outcome.notice = e.t("online-forms.signer-known-unseen")
+            return self.render()
         if pressed == "submit" and not self._has_errors:
             return RedirectResponse(f"{PATH}/{self.view['file']}/review", 303)
         if pressed == "submit":

@@ -28,12 +28,21 @@ class FormEditing(Editing):
         self.layout = self.proposal.layout
         self.parts = {part.code: part for part in self.proposal.parts}
         self._targets = list_targets(self)
+        self.has_unseen_marks = False
+        """Whether this request has proposed questions as known."""
 
     def name_section(self, key: str) -> str:
         return self.parts[key].title
 
     def map_uses(self) -> dict[int, str]:
         return {paragraph: part.use for part in self.parts.values() for paragraph in part.paragraphs}
+
+    def list_asked(self) -> list[ProposedQuestion]:
+        return [
+            ProposedQuestion(code=code, part=part, source=source)
+            for part in self.get(("asks",), ())
+            for code, source in questions_at(self, ("asks", part)).items()
+        ]
 
     def number_questions(self) -> dict[str, int]:
         codes = (code for part in self.get(("asks",), ()) for code in questions_at(self, ("asks", part)))

@@ -12,7 +12,7 @@ from gateway.pages.online_forms.proposals.outline import Outline
 from gateway.pages.online_forms.proposals.titles import list_subjects
 from gateway.pages.online_forms.proposals.words import make_title
 
-_OF_PERSON: Final = {
+OF_PERSON: Final = {
     "name": "姓名",
     "id-number": "(?:[公居]民)?身份(?:证|证?件?号码?)(?:（社会保障号码?）)?|证件号码?|社会保障号码?",
     "phone": "(?:联系|移动)?(?:电话|手机)(?:号码?)?|联系方式",
@@ -25,18 +25,19 @@ _OF_PERSON: Final = {
     "postal-address": "(?:通[讯信]|联系)地址",
     "employer": "工作单位",
 }
-_OF_COMPANY: Final = {
+OF_COMPANY: Final = {
     "company-name": "(?:申[请报])?(?:企业|公司|单位|机构)(?:名称|全称)|申[请报](?:单位|企业)",
     "credit-code": "(?:企业|公司|单位)?(?:注册号/)?(?:统一)?社会信用代码",
     "company-address": "(?:企业|公司)?(?:住所|注册地址)",
     "representative": "(?:企业|公司|单位)?(?:法定代表人|法人代表)(?:姓名)?",
 }
-_SELF: Final = re.compile("^(?:申[请报领]人|本人|个人)")
+SELF: Final = re.compile("^(?:申[请报领]人|本人|个人)")
 _OWN_SUBJECT: Final = re.compile("联系方式|申[请报领]人?|本人|个人|(?:申[请报])?(?:企业|公司|单位|机构)")
 _ABOUT_OTHERS: Final = re.compile(
     "死亡|丧葬|抚恤|遗[属体]|火化|儿|出生|子女|学生|入[学园]|转学|未成年|工伤|收养|[员人]信息"
 )
-_LOOKALIKE: Final = re.compile("出生日期|出生年月|邮箱|电子邮件|(?i:e-?mail)")
+LOOKALIKE: Final = re.compile("出生日期|出生年月|邮箱|电子邮件|(?i:e-?mail)")
+"""The catalogue refuses an unmarked birthday or email address in a section about the applicant."""
 _FOUNDING: Final = re.compile("设立|开办|开业|名称预先")
 
 
@@ -51,7 +52,7 @@ def mark_known_facts(fields: Sequence[Field], outline: Outline, signatures: Sequ
     if first and is_person and re.search("姓名|人$", first.title):
         _mark_person(own, outline)
     elif first and not first.title.endswith("人") and not _may_be_about_other_company(fields, outline):
-        _mark_once([(field, _find_fact(field.title, _OF_COMPANY)) for field in own])
+        _mark_once([(field, find_fact(field.title, OF_COMPANY)) for field in own])
         _mark_builder(fields, signatures)
     _mark_lookalikes(fields, outline)
 
@@ -59,7 +60,7 @@ def mark_known_facts(fields: Sequence[Field], outline: Outline, signatures: Sequ
 def _mark_builder(fields: Sequence[Field], signatures: Sequence[Signature]) -> None:
     """The 建设单位 applies if it is named first, no applicant is named, and no other company seals the form."""
     sealing = {body[0] for signature in signatures if (body := re.match(r"\w{2,6}单位", signature.label))}
-    if sealing != {"建设单位"} or any(field.known == "company-name" or _SELF.match(field.title) for field in fields):
+    if sealing != {"建设单位"} or any(field.known == "company-name" or SELF.match(field.title) for field in fields):
         return
     first = next((field for field in fields if "单位" in field.title), None)
     if first and first.title in ("建设单位", "建设单位名称") and not first.columns:
@@ -75,12 +76,11 @@ def _may_be_about_other_company(fields: Sequence[Field], outline: Outline) -> bo
 
 
 def _mark_lookalikes(fields: Sequence[Field], outline: Outline) -> None:
-    """The catalogue refuses an unmarked birthday or email address in a section about the applicant."""
     personal = {outline.positions[field.paragraph].section for field in fields if field.known in ("name", "id-number")}
     for field in fields:
         section = outline.positions[field.paragraph].section
         is_personal = section in personal or re.match("申[请报领]人|办理人|本人", make_title(section.heading))
-        if is_personal and not field.known and not field.columns and _LOOKALIKE.search(field.title):
+        if is_personal and not field.known and not field.columns and LOOKALIKE.search(field.title):
             field.known = "somebody-else"
 
 
@@ -99,7 +99,7 @@ def _is_own(field: Field, outline: Outline) -> bool:
     if (
         field.columns
         or field.condition
-        or (field.owner and not re.fullmatch(_OF_COMPANY["representative"], field.owner))
+        or (field.owner and not re.fullmatch(OF_COMPANY["representative"], field.owner))
     ):
         return False
     return all(map(_OWN_SUBJECT.fullmatch, list_subjects(outline.positions[field.paragraph], field)))
@@ -112,17 +112,17 @@ def _mark_person(fields: Sequence[Field], outline: Outline) -> None:
     )
     for field in fields:
         subjects = list_subjects(outline.positions[field.paragraph], field)
-        title = _SELF.sub("", field.title) or "姓名"
-        if any(map(_SELF.match, [field.title, *subjects])):
+        title = SELF.sub("", field.title) or "姓名"
+        if any(map(SELF.match, [field.title, *subjects])):
             is_applicant = True
         elif re.search(".姓名|姓名.|名称", title) and not re.search("银行|开户", title):
             is_applicant = False
         if is_applicant:
-            facts.append((field, _find_fact(title, _OF_PERSON)))
+            facts.append((field, find_fact(title, OF_PERSON)))
     _mark_once(facts)
 
 
-def _find_fact(title: str, patterns: Mapping[str, str]) -> str:
+def find_fact(title: str, patterns: Mapping[str, str]) -> str:
     return next((fact for fact, pattern in patterns.items() if re.fullmatch(pattern, title)), "")
 
 

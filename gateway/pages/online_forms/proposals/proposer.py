@@ -17,6 +17,7 @@ from gateway.pages.online_forms.proposals.known_facts import mark_known_facts
 from gateway.pages.online_forms.proposals.outline import FORM_NAME, Outline, Section, read_outline
 from gateway.pages.online_forms.proposals.repeats import merge_cover, merge_repeats
 from gateway.pages.online_forms.proposals.running_text import TextReader
+from gateway.pages.online_forms.proposals.signer_facts import find_signer_facts
 from gateway.pages.online_forms.proposals.situations import add_situations
 from gateway.pages.online_forms.proposals.sources import is_exclusion_unclear, iter_slots, make_code, write_source
 from gateway.pages.online_forms.proposals.titles import make_distinct, name_fields
@@ -41,7 +42,7 @@ def propose(blank: Blank) -> Proposal:
     parts = _make_parts(outline, fields)
     codes = {paragraph: part.code for part in parts for paragraph in part.paragraphs}
     proposed = [*fields, *_list_office_fields(outline, fields)]
-    return Proposal(
+    proposal = Proposal(
         title=outline.title,
         layout=Layout(
             blank=blank,
@@ -56,6 +57,25 @@ def propose(blank: Blank) -> Proposal:
         signed_on_paper=_asks_for_handwriting(blank, parts),
         doubts=(*_iter_form_doubts(blank, contents, parts), *_iter_question_doubts(fields)),
     )
+    return _mark_only_signer(proposal)
+
+
+def _mark_only_signer(proposal: Proposal) -> Proposal:
+    """The only signer is most likely the applicant. The marks go if the editor, who must say who signs, disagrees."""
+    parts = {part.code: part for part in proposal.parts if part.use == "applicant"}
+    paragraphs = {paragraph for part in parts.values() for paragraph in part.paragraphs}
+    labels = {signature.label for signature in proposal.layout.signatures if signature.span.paragraph in paragraphs}
+    if len(labels) != 1:
+        return proposal
+    person = find_signer_facts(labels.pop(), [question for question in proposal.questions if question.part in parts])
+    if person is None:
+        return proposal
+    marks = person.propose(proposal.layout.signatures)
+    questions = list(proposal.questions)
+    for index, question in enumerate(questions):
+        if known := marks.get(question.code):
+            questions[index] = question.model_copy(update={"source": question.source | {"known": known}})
+    return proposal.model_copy(update={"questions": tuple(questions)})
 
 
 def propose_question(proposal: Proposal, paragraph: int) -> tuple[ProposedQuestion, tuple[Slot, ...]]:

@@ -33,6 +33,12 @@ def is_signature_label(text: str) -> bool:
     return len(text) <= _MAX_LABEL and bool(re.search(f"{_SIGN}$", text)) and not _SEALED_NAME.search(text)
 
 
+def list_roles(label: str) -> list[str]:
+    """Return what a signature's label calls the signer: 申请人 and 经营者 for 申请人（经营者）签字."""
+    signer = re.split(_VERB, compact(label))[0]
+    return re.findall(r"[^\W或]{2,}", signer)
+
+
 def is_date_label(text: str) -> bool:
     return bool(re.fullmatch(f"{_DATE}：?", text))
 

@@ -5,6 +5,9 @@ import pytest
 from chassis.domain.paper_forms.layout import Layout, Signature, Slot, Span
 from chassis.domain.paper_forms.proposal import Part, Proposal, ProposedQuestion
 from chassis.formats.word.blank import Blank, Cell, Paragraph, Table
+from gateway.pages.online_forms.proposals.proposer import propose
+from services.cases.item_editing.paper_forms.proposals import list_question_problems
+from tests.support.drawn_blanks import draw_blank
 from tests.support.gateway.item_editor import EditorPage
 from tests.support.gateway.sessions import signed_in
 
@@ -187,3 +190,68 @@ def test_a_misread_choice_keeps_its_box_when_it_gets_the_words_of_the_blank(draf
     draft.proposal.questions[0].source["choices"]["b"] = "场名"
     draft.open("question-breed").send({"question-breed.choices": "中蜂\n意蜂"})
     assert draft.proposal.questions[0].source["choices"][draft.slots[1].choice] == "意蜂"
+
+
+STALL = "|摊主姓名|\n|摊主身份证号|\n|摊主电子邮箱|\n|摊主配偶姓名|\n|帮工姓名|\n|帮工电子邮箱|"
+OF_STALLHOLDER = {"摊主姓名": "name", "摊主身份证号": "id-number", "摊主电子邮箱": "mail"}
+
+
+def open_blank(draft, table, *labels):
+    """Return the page, and the control of each signature."""
+    draft.proposal = propose(draw_blank("\n".join(["#登记申请书", table, *(f"{label}：____" for label in labels)])))
+    page = draft.open()
+    return page, *(name for name in page.values if name.endswith(".signer"))
+
+
+def map_known(draft):
+    assert list_question_problems(draft.proposal) == []
+    marks = {question.source["title"]: question.source.get("known") for question in draft.proposal.questions}
+    return {title: known for title, known in marks.items() if known not in (None, "somebody-else")}
+
+
+@pytest.mark.parametrize("label", ["摊主签字", "摊主（签章）", "申请人（摊主）签名"])
+def test_the_questions_about_whoever_signs_as_the_applicant_are_known(draft, label):
+    page, holder, helper = open_blank(draft, STALL, label, "帮工签字")
+    assert map_known(draft) == {}
+    page = page.send({holder: "applicant", helper: "other"})
+    assert map_known(draft) == OF_STALLHOLDER
+    page.send({holder: "other"})
+    assert map_known(draft) == {}
+
+
+def test_the_only_signer_counts_as_the_applicant_until_the_editor_disagrees(draft):
+    page, signer = open_blank(draft, STALL, "摊主签字")
+    assert (map_known(draft), page.values[signer]) == (OF_STALLHOLDER, [])
+    page.send({signer: "office"})
+    assert map_known(draft) == {}
+
+
+@pytest.mark.parametrize("second_signer", ["applicant", "office"])
+def test_a_second_signature_of_the_same_person_keeps_the_editors_ticks(draft, second_signer):
+    page, first, second = open_blank(draft, STALL, "摊主签字", "摊主签名")
+    page = page.send({first: "applicant"})
+    ticks = first.replace(".signer", ".known")
+    page.send({ticks: page.values[ticks][:1]}).send({second: second_signer})
+    assert map_known(draft) == {"摊主姓名": "name"}
+
+
+@pytest.mark.parametrize(
+    ("first", "role"), [("姓名", "监护人"), ("学员姓名", "家长"), ("企业名称", "法定代表人"), ("申请人名称", "店长")]
+)
+def test_the_questions_about_who_signs_for_another_are_offered_unticked(draft, first, role):
+    page, signer = open_blank(draft, f"|{first}|\n|{role}姓名|\n|{role}身份证号|", f"{role}签字")
+    questions = draft.proposal.questions
+    assert page.send({signer: "applicant"}).values[signer.replace(".signer", ".known")] == []
+    assert draft.proposal.questions == questions
+
+
+@pytest.mark.parametrize(("asked", "facts"), [("身份证号", ["name", "id-number"]), ("电话", [])])
+def test_a_bare_role_asks_for_a_name_only_if_it_is_a_persons(draft, asked, facts):
+    open_blank(draft, f"|承包方|\n|承包方{asked}|", "承包方签章")
+    assert list(map_known(draft).values()) == facts
+
+
+def test_nobody_submits_marks_that_they_have_not_seen(draft):
+    page, holder, helper = open_blank(draft, STALL, "摊主签字", "帮工签字")
+    page = page.send({holder: "applicant", helper: "other"}, do="submit")
+    assert len(page.values[holder.replace(".signer", ".known")]) == len(OF_STALLHOLDER)
