@@ -45,6 +45,7 @@ _FAMILIES: Final = {
     "handling": "handling",
     "retention": "retention",
     "collection": "item-collection",
+    "concerns": "item-concerns",
     "effect": "result-effect",
     "holder": "document-holder",
     "verified_identity": "verified-identity",

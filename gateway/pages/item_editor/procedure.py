@@ -8,7 +8,14 @@ from functools import partial
 from typing import Any, Final
 
 from gateway import city
-from gateway.pages.item_editor import conditions, paste_parser, result_effect, result_validity, router_factory
+from gateway.pages.item_editor import (
+    conditions,
+    paste_parser,
+    public_values,
+    result_effect,
+    result_validity,
+    router_factory,
+)
 from gateway.pages.item_editor.automatic import automatic_card
 from gateway.pages.item_editor.fields import Action, Card, Editing, Field, Refused, chinese
 from gateway.pages.item_editor.item_fields import (
@@ -194,9 +201,19 @@ def _result(e: Editing) -> Iterator[Field]:
     )
     if columns(e) or e.get(("result", "annex")):
         yield field(e, "result.annex", "checks", options=columns(e))
+    yield from public_values.fields(e)
+    yield _concerns(e)
     yield from _delivery(e)
     yield field(e, "result.photo", "select", options={"": "–"} | documents, is_rare=True)
     yield field(e, "result.renewable_days_before_end", "number", is_rare=True)
+
+
+def _concerns(e: Editing) -> Field:
+    """Any service may turn out to pay, so the field is only folded for the others."""
+    effects = [e.get(result_effect.EFFECT), *e.get(("result", "situation_effects"), {}).values()]
+    pays = "pays" in effects or e.get(("result", "form")) == "payment" or e.get(("kind",)) in ("benefit", "award")
+    choices = {"": e.t("item-concerns.unsettled")} | options(e, "item-concerns.", "applicant other")
+    return field(e, "result.concerns", "select", options=choices, is_rare=not (pays or e.get(("result", "concerns"))))
 
 
 def _delivery(e: Editing) -> Iterator[Field]:

@@ -65,7 +65,7 @@ def fields(e: Editing, path: Path, question: dict[str, Any], earlier: Questions)
 
 
 def kept(e: Editing, path: Path, question: dict[str, Any]) -> dict[str, Any]:
-    edited = [*_OF_ANY_KIND, "kind", "several", "known", "example", "identifies"]
+    edited = [*_OF_ANY_KIND, "kind", "several", "known", "example", "identifies", "public"]
     if path[0] == "result" and not e.rest((*path, "schema"), [safeguards.UNIQUE]):
         edited.append("schema")
     return e.rest(path, (*edited, *KINDS.get(kind_of(question), "").split()))

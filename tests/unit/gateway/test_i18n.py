@@ -120,7 +120,7 @@ KEY_PREFIXES = (
     "preview.", "help.", "privacy.", "accessibility.", "staff-guide.",
     "entries.", "checklist.step.", "checklist.setting.", "checklist.connection.", "checklist.without.",
     "verified-identity.", "link-state.", "document-holder.", "result-effect.", "changed-fact.", "change-failed.",
-    "item-field.", "item-hint.", "item-option.", "item-answer.", "item-refused.",
+    "item-field.", "item-hint.", "item-option.", "item-answer.", "item-refused.", "item-concerns.",
     "costs.per-", "editor.tab-", "editor.kind-", "editor.label-", "editor.known-", "editor.group-",
     "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
