@@ -113,7 +113,7 @@ class Actor:
     - `client_name`: the name of a department's case system, for the people who work beside it.
     - `represents`: the accounts of which this member of staff is a guardian or an agent, and the companies to which
       they belong or belonged within a year. It gives no right: their cases count as the actor's own.
-    - `visitor`: the member who is at the counter while a clerk acts for their company.
+    - `visitor`: the member or guardian who is at the counter while a clerk acts for their company or ward.
     - `successors`: who has inherited whose work. Like `region`, it comes from the services and not from the request.
     - `leader_region`: the city or district whose report a leader reads. It comes from the token. Ask `is_leader` first.
     """
@@ -195,9 +195,16 @@ class Actor:
 
     @property
     def is_absent(self) -> bool:
-        """Whether a clerk acts for somebody who is not at the counter. Somebody else has brought a written authority,
-        so the level of assurance is lower than for people whom the clerk sees."""
+        """Whether a clerk acts for somebody who is not at the counter. Their guardian has come, or somebody with a
+        written authority, for which the level of assurance is lower than for people whom the clerk sees."""
+        if self.guardian_at_counter:
+            return True
         return self.act is not None and self.mandate is None and self.channel == "hall" and self.acr in (1, 2)
+
+    @property
+    def guardian_at_counter(self) -> str | None:
+        """The guardian who is at the counter while a clerk acts for their ward."""
+        return None if self.is_company else self.visitor
 
     @property
     def assignee(self) -> str:

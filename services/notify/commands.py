@@ -235,7 +235,7 @@ def welcome(session: Session, envelope: Envelope) -> None:
 
 def notify_account(session: Session, envelope: Envelope) -> None:
     """Notify the owner of an account by inbox and mail that somebody else has claimed to have their personal details,
-    or that their report about this was answered."""
+    that their report about this was answered, or that a guardianship has changed."""
     store.add_notification(session, _about_account(envelope), DEFAULT_CHANNELS)
 
 

@@ -20,7 +20,15 @@ from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
-from services.notify.preferences.topics import CALLED_OFF, ITEM_WITHDRAWN, OF_CASES, OF_TICKETS, PLEASE_COME, UNSTAFFED
+from services.notify.preferences.topics import (
+    CALLED_OFF,
+    ITEM_WITHDRAWN,
+    OF_CASES,
+    OF_GUARDIANSHIPS,
+    OF_TICKETS,
+    PLEASE_COME,
+    UNSTAFFED,
+)
 
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
@@ -111,7 +119,11 @@ are."""
 _WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opinion-ended-department": "opinions"}
 """Events whose link leads to a worklist. Whoever was asked for an opinion may no longer open the case."""
 
-_LISTS: Final = {"rectification.escalated": "work/rectifications", **dict.fromkeys(OF_TICKETS, "bookings")}
+_LISTS: Final = {
+    "rectification.escalated": "work/rectifications",
+    **dict.fromkeys(OF_TICKETS, "bookings"),
+    **dict.fromkeys(OF_GUARDIANSHIPS, "account/mandates"),
+}
 
 APPLY_NOW: Final = "reminder.apply-now"
 OFFER_MADE: Final = "offer.made"

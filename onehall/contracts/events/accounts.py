@@ -38,6 +38,24 @@ class DetailsClaimed(AccountEvent):
     type = "account.details-claimed"
 
 
+class GuardianAdded(AccountEvent):
+    """A clerk has recorded a guardian for the owner of this account."""
+
+    type = "account.guardian-added"
+
+
+class CoGuardianAdded(AccountEvent):
+    """A clerk has recorded a further guardian for a ward of this account's owner."""
+
+    type = "account.co-guardian-added"
+
+
+class GuardianshipEnded(AccountEvent):
+    """A clerk has ended a guardianship. The owner of this account is the ward, or was one of the ward's guardians."""
+
+    type = "account.guardianship-ended"
+
+
 class AccountClosed(AccountEvent):
     """The account was closed: nobody can sign in to it, and nothing more is sent to its owner."""
 

@@ -72,7 +72,7 @@ def _filed(filing: Filing, tx: Transaction) -> Case:
         papers=AT_HALL if filing.filed_hall else None,
         system=tx.catalogue.systems.get(item.code),
         partner=filing.partner,
-        agents=filing.agents,
+        agents=filing.agents or filing.by.guardian_at_counter,
         is_identified=filing.is_identified,
         language=filing.language or (tx.account or {}).get("language"),
     )

@@ -68,7 +68,7 @@ class ContactDetails(NamedTuple):
 
 
 def find_counter_contact(actor: Actor, item: ServiceItem, answers: Mapping[str, Any]) -> CounterContact | None:
-    if actor.visitor is None:
+    if actor.visitor is None or not actor.is_company:
         return None
     phone = of_answers(CASE, item.description["form"], answers).facts.get(PHONE)
     return CounterContact(member=actor.visitor, phone=str(phone or ""))

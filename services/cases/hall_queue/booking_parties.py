@@ -38,7 +38,7 @@ _OPEN_CASES: Final = text(
 
 def find_agent(tx: Transaction) -> str | None:
     """Return the relative or member who acts for the applicant now. A clerk is no party."""
-    return tx.actor.member if tx.actor.channel == "hall" else tx.actor.act
+    return tx.actor.visitor if tx.actor.channel == "hall" else tx.actor.act
 
 
 def load_targets(tx: Transaction, found: Collection[Ticket]) -> dict[Ticket, Target]:

@@ -447,6 +447,7 @@ CREATE TABLE mandates (
     ended_by text,
     confirmed_by text,
     client text,
+    proof text,
     CONSTRAINT mandates_check CHECK ((agent <> principal)),
     CONSTRAINT mandates_kind_check CHECK ((kind = ANY (ARRAY['authorisation'::text, 'guardianship'::text]))),
     CONSTRAINT mandates_scope CHECK ((((item IS NULL) AND (number IS NULL) AND (confirmed_by IS NOT NULL)) OR ((kind = 'authorisation'::text) AND ((item IS NULL) <> (number IS NULL)) AND (confirmed_by IS NULL))))
@@ -833,7 +834,8 @@ CREATE TABLE visits (
     began_at timestamp with time zone NOT NULL,
     ends_at timestamp with time zone NOT NULL,
     checks text[] DEFAULT '{}'::text[] NOT NULL,
-    membership uuid
+    membership uuid,
+    guardianship uuid
 );
 
 CREATE TABLE web_sessions (
@@ -848,7 +850,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0058');
+INSERT INTO alembic_version VALUES ('0059');
 
 INSERT INTO history VALUES (0);
 

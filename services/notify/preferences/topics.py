@@ -154,7 +154,12 @@ OF_MESSAGES: Final = {
 }
 """Events about which people who have written to a department get a message, with their topics."""
 
-OF_ACCOUNTS: Final = {"account.details-claimed": ACTION, "account.look-answered": ACTION}
+OF_GUARDIANSHIPS: Final = {
+    "account.guardian-added": ACTION,
+    "account.co-guardian-added": ACTION,
+    "account.guardianship-ended": ACTION,
+}
+OF_ACCOUNTS: Final = {"account.details-claimed": ACTION, "account.look-answered": ACTION} | OF_GUARDIANSHIPS
 
 COMPANY_INVITED: Final = "company.invited"
 NEW_REPRESENTATIVE: Final = "company.representative-changed"

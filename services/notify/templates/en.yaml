@@ -133,6 +133,9 @@ short-subjects:
   account.registered: Welcome
   account.details-claimed: Check your account
   account.look-answered: Report answered
+  account.guardian-added: Guardian recorded
+  account.co-guardian-added: New guardian added
+  account.guardianship-ended: Guardianship ended
   company.stated: Company was named
   company.invited: Invited by a company
   company.representative-replaced: Your role has ended
@@ -1108,6 +1111,24 @@ events:
     subject: "The legal representative of your company was updated"
     body: |
       "My companies" shows your companies and your role in each. If this is wrong, take your identity card and the business licence to a service hall.
+  account.guardian-added:
+    subject: "A guardian was recorded for you"
+    body: |
+      A service hall has recorded a guardian for you. They can apply in your name and see your applications. The page "Acting for others" shows who it is.
+
+      If this is wrong, take your identity document to a service hall.
+  account.co-guardian-added:
+    subject: "Another guardian was recorded for somebody in your care"
+    body: |
+      A service hall has recorded another guardian for somebody in your care. You remain a guardian. Messages about that person's applications may now go to the new guardian.
+
+      If you did not expect this, take your identity card to a service hall. The clerk can tell you who it is, and correct a mistake.
+  account.guardianship-ended:
+    subject: "The record of a guardian was ended"
+    body: |
+      A service hall has ended the record of a guardian for you, or for somebody in your care. That guardian can no longer act for them here. The page "Acting for others" shows which of your own records are still valid.
+
+      If this is wrong, take your identity card and the proof of guardianship to a service hall.
   account.look-answered:
     subject: "We have answered your report about who viewed your data"
     body: |

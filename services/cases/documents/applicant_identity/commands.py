@@ -25,7 +25,7 @@ def record_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
     filer = describe_filer(tx.actor, tx.account, tx.now)
     if filer["route"] is None:
         return
-    record = store.FilerRecord(filer=filer, subject=tx.actor.hand, matches=_matches(tx, item, answers))
+    record = store.FilerRecord(filer=filer, subject=_filing_account(tx), matches=_matches(tx, item, answers))
     if contact := find_counter_contact(tx.actor, item, answers):
         record["counter_contact"] = contact
     store.save(tx, number, record)
@@ -45,7 +45,7 @@ def update_filer(tx: Transaction, number: str, item: ServiceItem, answers: Mappi
         record["counter_contact"] = contact
         store.save(tx, number, record)
     filer = record["filer"]
-    is_same_agent = current["route"] == "agent" and record["subject"] == tx.actor.hand
+    is_same_agent = current["route"] == "agent" and record["subject"] == _filing_account(tx)
     if filer["company"] is not None and not is_same_agent:
         # the personal facts are those of another member than the one whom the record names
         return
@@ -69,6 +69,10 @@ def list_confirmed_fields(tx: Transaction, number: str, item: ServiceItem, answe
 def lock_identity_status(tx: Transaction, case: Case) -> Status:
     record = store.lock(tx, case.joint or case.number)
     return record["filer"]["identity"] if record else "not-recorded"
+
+
+def _filing_account(tx: Transaction) -> str:
+    return tx.actor.guardian_at_counter or tx.actor.hand
 
 
 def _is_verified(person: Person | None) -> bool:

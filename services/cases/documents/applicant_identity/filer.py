@@ -60,6 +60,8 @@ def _route(actor: Actor) -> Route:
         return "partner"
     if actor.act is None:
         return "self"
+    if actor.guardian_at_counter:
+        return "agent"
     if actor.is_absent:
         return "written-authority"
     return "counter" if actor.channel == "hall" else "agent"

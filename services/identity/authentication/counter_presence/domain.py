@@ -40,6 +40,20 @@ class Presence:
     expires_at: datetime
 
 
+@dataclass(frozen=True, slots=True)
+class Visit:
+    """An open visit. With a `membership` or a `guardianship`, its holder is at the counter for `subject`."""
+
+    subject: str
+    checks: list[str]
+    membership: str | None
+    guardianship: str | None
+
+    @property
+    def is_in_person(self) -> bool:
+        return not (self.membership or self.guardianship or AUTHORITY in self.checks)
+
+
 def require_clerk(actor: Actor) -> None:
     """Raise `NotPermitted` unless the caller is a clerk who has signed in at a hall and does not act for another
     person."""

@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlalchemy import delete, exists, insert, or_, select
 
 from chassis.db.database import Session
-from services.identity.authentication.counter_presence.domain import AUTHORITY, Presence
+from services.identity.authentication.counter_presence.domain import AUTHORITY, Presence, Visit
 from services.identity.authentication.counter_presence.tables import presences, visits
 
 _ROW = [presences.c[field.name] for field in fields(Presence)]
@@ -32,13 +32,17 @@ def remove_expired(session: Session, now: datetime) -> None:
 
 def is_served(session: Session, clerk: str, subject: str, now: datetime) -> bool:
     """Return whether this clerk serves this person now: the clerk has proved that the person stands at the counter, and
-    the visit has not ended. Somebody who has only sent a written authority is not there."""
+    the visit has not ended. Somebody who has only sent a written authority or a guardian is not there."""
     proof, visit = presences.c, visits.c
     proved = exists().where(
         proof.clerk == clerk, proof.subject == subject, proof.expires_at > now, proof.way != AUTHORITY
     )
     visits_now = exists().where(
-        visit.clerk == clerk, visit.subject == subject, visit.ends_at > now, ~visit.checks.contains([AUTHORITY])
+        visit.clerk == clerk,
+        visit.subject == subject,
+        visit.ends_at > now,
+        ~visit.checks.contains([AUTHORITY]),
+        visit.guardianship.is_(None),
     )
     return bool(session.execute(select(or_(proved, visits_now))).scalar_one())
 
@@ -46,9 +50,14 @@ def is_served(session: Session, clerk: str, subject: str, now: datetime) -> bool
 def find_visitor(session: Session, secret_hash: str, clerk: str, now: datetime) -> str | None:
     """Return the person who stands at this clerk's counter in an open visit. Return None if the visit has ended, or if
     it is that of a company or of somebody who is not there."""
-    row = visits.c
-    is_it = (row.secret_hash == secret_hash, row.clerk == clerk, row.ends_at > now, ~row.checks.contains([AUTHORITY]))
-    return session.execute(select(row.subject).where(*is_it, row.membership.is_(None))).scalar_one_or_none()
+    visit = find_visit(session, secret_hash, clerk, now)
+    return visit.subject if visit and visit.is_in_person else None
+
+
+def find_visit(session: Session, secret_hash: str, clerk: str, now: datetime) -> Visit | None:
+    is_it = (visits.c.secret_hash == secret_hash, visits.c.clerk == clerk, visits.c.ends_at > now)
+    row = session.execute(select(*(visits.c[field.name] for field in fields(Visit))).where(*is_it)).first()
+    return Visit(**row._mapping) if row else None
 
 
 def is_visit_live(session: Session, secret_hash: str, now: datetime) -> bool:

@@ -31,4 +31,5 @@ visits = Table(
     Column("began_at", Moment, nullable=False),
     Column("ends_at", Moment, nullable=False),
     Column("membership", UUID(as_uuid=False)),  # of the person at the counter, if the subject is a company
+    Column("guardianship", UUID(as_uuid=False)),  # of the person at the counter, if the subject is their ward
 )

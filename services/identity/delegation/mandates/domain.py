@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, timezone
 from typing import Final
 
+from chassis.domain.responses.guardianships import Proof
 from chassis.domain.working_days import birthday
 from onehall.contracts import typed
 from onehall.contracts.actors import MANDATE, Actor
@@ -66,6 +67,8 @@ class Mandate:
     ended_by: str | None = None
     confirmed_by: str | None = None
     client: str | None = None
+    proof: Proof | None = None
+    """Only the guardianship of a minor has one."""
 
     @property
     def details(self) -> dict[str, str] | None:
@@ -124,7 +127,7 @@ def end_of(until: object, now: datetime) -> datetime:
     if day is None:
         raise InvalidInput([Fault(pointer="/until", rule="format", value="date")])
     last = date.fromisoformat(day)
-    today = now.astimezone(_LOCAL).date()
+    today = local_day(now)
     if last < today:
         raise InvalidInput([Fault(pointer="/until", rule="formatMinimum", value=today.isoformat())])
     if last > today + MAX_LIFETIME:
@@ -135,6 +138,15 @@ def end_of(until: object, now: datetime) -> datetime:
 def majority(born: date) -> datetime:
     """Return the moment at which a person becomes an adult: the beginning of their 18th birthday."""
     return _begin(birthday(born, MAJORITY))
+
+
+def is_adult(born: date, now: datetime) -> bool:
+    # a typed day may be so late that its 18th birthday would overflow
+    return born < local_day(now) and majority(born) <= now
+
+
+def local_day(now: datetime) -> date:
+    return now.astimezone(_LOCAL).date()
 
 
 def _begin(day: date) -> datetime:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from chassis.runtime.rpc import rpc
-from services.identity.core.base import IdentityBase, rpc_in_transaction
+from services.identity.core.base import IdentityBase, rpc_in_transaction, rpc_with_call
 from services.identity.delegation.mandates import commands as mandate_commands
-from services.identity.delegation.mandates import granted_via_apps
+from services.identity.delegation.mandates import counter_guardianships, granted_via_apps, guardianships
 from services.identity.delegation.mandates import queries as mandate_queries
 
 
@@ -18,6 +18,9 @@ class MandateEntrypoints(IdentityBase):
     end_mandate = rpc_in_transaction(mandate_commands.end)
     get_app = rpc_in_transaction(granted_via_apps.get_app)
     end_app_and_mandates = rpc_in_transaction(granted_via_apps.end_app)
+    list_guardianships = rpc_in_transaction(counter_guardianships.list_guardianships)
+    record_guardianship = rpc_with_call(counter_guardianships.record_guardianship)
+    end_guardianship = rpc_in_transaction(counter_guardianships.end_guardianship)
 
     @rpc
     def confirm_guardianship(
@@ -29,8 +32,8 @@ class MandateEntrypoints(IdentityBase):
         ward_birth_date: str | None = None,
         guardian_birth_date: str | None = None,
     ) -> dict[str, Any]:
-        seen = mandate_commands.Guardianship(
+        seen = guardianships.Guardianship(
             ward_id_number, ward_name, guardian_id_number, until, ward_birth_date, guardian_birth_date
         )
         with self._transaction() as tx:
-            return mandate_commands.confirm_guardianship(tx, seen)
+            return guardianships.confirm_guardianship(tx, seen)

@@ -8,7 +8,7 @@ from dataclasses import asdict, dataclass, fields
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Select, Text, cast, func, insert, select, update
+from sqlalchemy import ColumnElement, Select, Text, cast, func, insert, select, update
 
 from chassis.db.database import Session
 from services.identity.core import tables as identity_tables
@@ -45,7 +45,18 @@ def load(session: Session, mandate_id: object, *, lock: bool = False) -> Mandate
     return Mandate(**row._mapping) if row else None
 
 
-def list_of(session: Session, subject: str) -> list[NamedMandate]:
+def load_guardianship(session: Session, mandate_id: object, now: datetime) -> Mandate | None:
+    """Return the guardianship with this id, unless it has ended."""
+    mandate = load(session, mandate_id)
+    return mandate if mandate and mandate.kind == GUARDIANSHIP and mandate.is_live(now) else None
+
+
+def list_guardianships(session: Session, subject: str, now: datetime) -> list[NamedMandate]:
+    """Return the live guardianships in which this person is the guardian or the ward."""
+    return list_of(session, subject, _is_live_guardianship(now))
+
+
+def list_of(session: Session, subject: str, *conditions: ColumnElement[bool]) -> list[NamedMandate]:
     """Return the permissions to act that this person has given or received, the newest first."""
     principal, agent = (identity_tables.accounts.alias(name) for name in ("principal", "agent"))
     joined = mandates.join(principal, principal.c.subject == mandates.c.principal).outerjoin(
@@ -55,7 +66,7 @@ def list_of(session: Session, subject: str) -> list[NamedMandate]:
     found = select(*_ROW, principal.c.name.label("principal_name"), agent.c.name.label("agent_name"))
     found = (
         found.select_from(joined)
-        .where(is_mine)
+        .where(is_mine, *conditions)
         .order_by(mandates.c.created_at.desc(), mandates.c.id)
         .limit(_MAX_LISTED)
     )
@@ -79,9 +90,18 @@ def count_open(session: Session, principal: str, now: datetime) -> int:
 
 
 def has_guardian(session: Session, subject: str, now: datetime) -> bool:
+    return bool(list_guardians(session, subject, now))
+
+
+def list_guardians(session: Session, ward: str, now: datetime) -> list[str]:
+    """They are sorted, so that callers lock their accounts in the same order."""
+    found = select(mandates.c.agent).where(mandates.c.principal == ward, _is_live_guardianship(now))
+    return sorted(set(session.execute(found).scalars()))
+
+
+def _is_live_guardianship(now: datetime) -> ColumnElement[bool]:
     row = mandates.c
-    live = (row.principal == subject, row.kind == GUARDIANSHIP, row.ended_at.is_(None), row.ends_at > now)
-    return session.execute(select(row.id).where(*live).limit(1)).first() is not None
+    return (row.kind == GUARDIANSHIP) & row.ended_at.is_(None) & (row.ends_at > now)
 
 
 def select_principals(agent: str, now: datetime) -> Select[Any]:

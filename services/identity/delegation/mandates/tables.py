@@ -27,6 +27,7 @@ mandates = Table(
     Column("confirmed_by", Text),  # the clerk who has confirmed the mandate
     # the client with which it was given. Null if a release up to 0.3 has saved it
     Column("client", Text),
+    Column("proof", Text),  # the kind of document by which a clerk has recorded a guardian
     Index("mandates_of_principal", "principal", "created_at"),
     Index("mandates_of_agent", "agent", "created_at"),
 )

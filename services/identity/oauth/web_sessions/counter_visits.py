@@ -35,6 +35,8 @@ from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.transaction import Transaction
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.mandate_requests.store import list_first
+from services.identity.delegation.mandates import store as mandates
+from services.identity.delegation.mandates.counter_guardianships import require_guardian
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ExchangeRequest, exchange
 from services.identity.oauth.server import Provider
@@ -82,20 +84,37 @@ def open_company_visit(tx: Transaction, visit: str, membership: str) -> str:
     """
     require_clerk(tx.actor)
     person = find_visitor(tx.session, hash_secret(visit), tx.actor.subject, tx.now)
-    row = tx.session.execute(select(visits).where(visits.c.secret_hash == hash_secret(visit))).first()
-    if person is None or row is None:
+    if person is None:
         raise SessionEnded
     member = companies.load_accepted(tx.session, membership, person, tx.now)
     if member is None:
         raise NotFound("company")
     if member.items or companies.has_conflict(tx.session, tx.actor.subject, member.company, tx.now):
         raise NotPermitted("open_company_visit")
+    return _open_on_behalf(tx, visit, member.company, membership=member.id)
+
+
+def open_ward_visit(tx: Transaction, visit: str, guardianship: str) -> str:
+    """Begin a visit for a ward whose guardian is at the counter in the visit `visit`, and return its secret."""
+    guardian = require_guardian(tx, visit)
+    mandate = mandates.load_guardianship(tx.session, guardianship, tx.now)
+    if mandate is None or mandate.agent != guardian or mandate.principal == tx.actor.subject:
+        raise NotFound("mandate")
+    # the guardian's card must not pass for the ward's
+    return _open_on_behalf(tx, visit, mandate.principal, guardianship=mandate.id, checks=[])
+
+
+def _open_on_behalf(tx: Transaction, visit: str, subject: str, **columns: object) -> str:
+    """Copy a person's visit for the account that they represent, and name them and the clerk in its access log."""
+    row = tx.session.execute(select(visits).where(visits.c.secret_hash == hash_secret(visit))).first()
+    if row is None:
+        raise SessionEnded
     secret = new_secret()
-    changes = {"secret_hash": hash_secret(secret), "subject": member.company, "membership": member.id}
-    tx.session.execute(insert(visits).values(row._asdict() | changes | {"ends_at": tx.now + MAX_DURATION}))
-    served = DataAccess.by(tx.actor, member.company, access.IDENTITY, role=CLERK, purpose=access.COUNTER)
+    changes = {"secret_hash": hash_secret(secret), "subject": subject, "ends_at": tx.now + MAX_DURATION}
+    tx.session.execute(insert(visits).values(row._asdict() | changes | columns))
+    served = DataAccess.by(tx.actor, subject, access.IDENTITY, role=CLERK, purpose=access.COUNTER)
     record_action(tx, served)
-    record_action(tx, replace(served, viewer=person, role=access.AGENT, department=None, purpose=access.ON_BEHALF))
+    record_action(tx, replace(served, viewer=row.subject, role=access.AGENT, department=None, purpose=access.ON_BEHALF))
     return secret
 
 
@@ -112,11 +131,11 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
     is_clerk = clerk is not None and CLERK in clerk.usable_roles
     if family is None or family.revoked_at is not None or clerk is None or citizen is None or not is_clerk:
         raise SessionEnded
-    member = companies.load(provider.session, row.membership, provider.now) if row.membership else None
-    if row.membership and member is None:
-        raise SessionEnded
     actor = {"sub": row.clerk, "jti": f"{row.family_id}."}
     level, is_absent = level_at_counter(row.checks, citizen.assurance), AUTHORITY in row.checks
+    if row.guardianship:
+        # as online, a guardian does not lend the ward their own level
+        level, is_absent = citizen.assurance, True
     exchanged = ExchangedToken(
         row.subject,
         actor,
@@ -125,7 +144,7 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
         hall=clerk.hall,
         visit=row.secret_hash,
         checks=row.checks,
-        visitor=member.person if member else None,
+        visitor=_require_representative(provider, row),
     )
     token = issue_exchanged_token(provider, client.registration, exchanged)
     return {
@@ -136,6 +155,21 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
         # these can be confirmed only by somebody who is there
         **({"family": [], "companies": []} if is_absent else list_first(provider.session, row.subject, provider.now)),
     }
+
+
+def _require_representative(provider: Provider, visit: Any) -> str | None:
+    """Return the member or guardian who is at the counter, if any. Raise `SessionEnded` once that role has ended."""
+    if visit.membership:
+        member = companies.load(provider.session, visit.membership, provider.now)
+        if member is None:
+            raise SessionEnded
+        return member.person
+    if visit.guardianship:
+        mandate = mandates.load_guardianship(provider.session, visit.guardianship, provider.now)
+        if mandate is None:
+            raise SessionEnded
+        return mandate.agent
+    return None
 
 
 def _is_verified(session: Session, visit: Any) -> bool | None:

@@ -50,6 +50,7 @@ class WebSessionEntrypoints(ProviderBase):
         return secret
 
     open_company_visit = rpc_in_transaction(counter_visits.open_company_visit)
+    open_ward_visit = rpc_in_transaction(counter_visits.open_ward_visit)
     get_visit = rpc_with_provider(counter_visits.get_visit)
 
     @rpc

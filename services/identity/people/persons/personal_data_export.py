@@ -50,11 +50,11 @@ _TABLES: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
     "endpoints": (endpoints.c.subject, ("channel", "browser", "added_at")),
     "mandates_given": (
         mandates.c.principal,
-        ("kind", "named", "item", "number", "created_at", "accepted_at", "ends_at", "ended_at"),
+        ("kind", "named", "item", "number", "proof", "created_at", "accepted_at", "ends_at", "ended_at"),
     ),
     "mandates_taken": (
         mandates.c.agent,
-        ("kind", "item", "number", "created_at", "accepted_at", "ends_at", "ended_at"),
+        ("kind", "item", "number", "proof", "created_at", "accepted_at", "ends_at", "ended_at"),
     ),
     "memberships": (company_members.c.person, ("company", "role", "items", "offered_at", "accepted_at", "ended_at")),
     "mandate_requests": (mandate_requests.c.agent, ("named", "item", "asked_at", "answered_at", "answer")),

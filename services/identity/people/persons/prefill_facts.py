@@ -81,7 +81,7 @@ def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str,
 
 def _find_agent(actor: Actor) -> str | None:
     """Return the account of the person who acts for the applicant. A clerk only types what somebody else says."""
-    return actor.member if actor.channel == "hall" else actor.act
+    return actor.visitor if actor.channel == "hall" else actor.act
 
 
 def _verification(rows: Sequence[Row[Any]]) -> Verification | None:

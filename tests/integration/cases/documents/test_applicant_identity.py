@@ -40,6 +40,7 @@ COMPANY = {
 }
 AS_AGENT = {"act": "son", "mandate": Mandate(item=ITEM)}
 AT_COUNTER = {"act": "carol", "channel": "hall", "acr": 3}
+BY_GUARDIAN = AT_COUNTER | {"visitor": "mother"}
 
 
 class Filer(Driver):
@@ -89,6 +90,7 @@ def agent(verification):
         (UNVERIFIED | agent(BY_REGISTRY), AS_AGENT, "agent", "unverified", "not-compared", VERIFIED_APPLICANT),
         (VERIFIED, AT_COUNTER | {"checks": ("id-number",)}, "counter", "verified", "same", None),
         (UNVERIFIED, AT_COUNTER | {"checks": ("code",)}, "counter", "unverified", "not-compared", VERIFIED_IDENTITY),
+        (VERIFIED | agent(BY_REGISTRY), BY_GUARDIAN, "agent", "verified", "same", None),
         (ABSENT, AT_COUNTER | {"acr": 2}, "written-authority", "unverified", "not-compared", VERIFIED_APPLICANT),
         (None, {}, None, "not-recorded", "not-compared", VERIFIED_IDENTITY),
     ],
@@ -102,6 +104,13 @@ def test_each_way_to_file_is_recorded_and_meets_the_demand_or_not(office, accoun
         return
     with pytest.raises(NotPermitted, match=refusal):
         office.file_with(account, **how)
+
+
+def test_a_guardian_who_has_filed_at_a_counter_cannot_decide_the_case(office):
+    number = office.file_with(VERIFIED | agent(BY_REGISTRY), **BY_GUARDIAN)
+    with pytest.raises(NotPermitted):
+        office.act(number, "accept", replace(OFFICER, subject="mother"))
+    office.act(number, "accept", OFFICER)
 
 
 def test_a_repeated_filing_gets_its_case_although_the_city_has_changed_its_choice(office):

@@ -13,8 +13,8 @@ from services.identity.core.audit_log import store as access_log
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.delegation.mandates import commands, domain, queries
-from services.identity.delegation.mandates.commands import Guardianship
 from services.identity.delegation.mandates.domain import TOKEN_TYPE
+from services.identity.delegation.mandates.guardianships import Guardianship, confirm_guardianship
 from services.identity.oauth.web_sessions.commands import save_web_session
 from services.identity.oauth.web_sessions.delegation import act_for
 from services.identity.people.persons import contacts
@@ -300,7 +300,7 @@ def at_counter(driver, **changes):
 def confirm(driver, ward_number, actor=None, name="A Child", until=None, guardian_number=None):
     seen = Guardianship(ward_number, name, guardian_number or driver.guardian_number, until)
     with driver.database.transaction() as session:
-        return commands.confirm_guardianship(driver.tx(session, actor or at_counter(driver)), seen)
+        return confirm_guardianship(driver.tx(session, actor or at_counter(driver)), seen)
 
 
 def test_a_guardian_acts_for_a_child_in_everything_until_it_comes_of_age(people, guardian):

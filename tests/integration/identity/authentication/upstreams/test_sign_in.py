@@ -20,7 +20,7 @@ from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.core.identifiers import store as persons
-from services.identity.delegation.mandates import commands as mandates
+from services.identity.delegation.mandates import guardianships
 from services.identity.login import two_factor
 from services.identity.people.account_recovery import dispute_change
 from services.identity.people.account_recovery.store import find_person
@@ -188,7 +188,7 @@ def test_a_child_does_not_open_the_account_that_a_guardian_has(upstream, clerk):
     _, number = with_number(d)
     child = new_id_number((d.now - timedelta(days=4_000)).date())
     with d.database.transaction() as session:
-        mandates.confirm_guardianship(d.tx(session, clerk), mandates.Guardianship(child, "王小雨", number))
+        guardianships.confirm_guardianship(d.tx(session, clerk), guardianships.Guardianship(child, "王小雨", number))
     arrival = upstream.come_back(upstream.person(document=("id_number", child), has_shown_face=True))["arrival"]
     assert upstream.why(arrival) == "counter"
 

@@ -20,7 +20,7 @@ from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.rate_limits import store as limit_store
 from services.identity.core.rate_limits.domain import COUNTER_ACCOUNT
-from services.identity.delegation.mandates import commands as mandates
+from services.identity.delegation.mandates import guardianships
 from services.identity.delegation.mandates import store as mandate_store
 from services.identity.delegation.postal_addresses import commands as postal
 from services.identity.login import by_password
@@ -261,8 +261,8 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
     ward = new_id_number((driver.now - timedelta(days=3_000)).date())
     with driver.database.transaction() as session:
         store.save(session, driver.vault, guardian.subject, Particulars(id_number=its_number), driver.now)
-        seen = mandates.Guardianship(ward, "陈小雨", its_number)
-        mandates.confirm_guardianship(driver.tx(session, clerk), seen)
+        seen = guardianships.Guardianship(ward, "陈小雨", its_number)
+        guardianships.confirm_guardianship(driver.tx(session, clerk), seen)
     with pytest.raises(NotFound):
         assisted.begin_at_counter(driver.as_call(clerk), ward)
     with driver.database.transaction() as session:
@@ -296,7 +296,9 @@ def test_what_was_done_at_the_counter_comes_to_the_account_that_the_person_made_
 def test_a_guardian_stays_one(driver, clerk, opened):
     account, ward = driver.register(), new_id_number((driver.now - timedelta(days=3_000)).date())
     with driver.database.transaction() as session:
-        mandates.confirm_guardianship(driver.tx(session, clerk), mandates.Guardianship(ward, "陈小雨", opened))
+        guardianships.confirm_guardianship(
+            driver.tx(session, clerk), guardianships.Guardianship(ward, "陈小雨", opened)
+        )
     save_unverified_id_number(driver, account, opened)
     assert join(driver, clerk, account, opened)["joined"]
     with driver.database.transaction() as session:

@@ -16,6 +16,7 @@ from services.identity.core.assurance import CHECKED, REGISTRY
 from services.identity.core.identifiers import store
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.delegation.mandates import commands as mandates
+from services.identity.delegation.mandates import guardianships
 from services.identity.people.account_recovery.store import find_person
 from services.identity.people.person_search.commands import find_applicants
 from services.identity.people.person_search.listed_accounts import get_listed_accounts
@@ -131,9 +132,9 @@ def test_a_guardian_and_a_ward_without_id_numbers(driver):
     child = (driver.now - timedelta(days=3_000)).date().isoformat()
 
     def confirm(**fields):
-        seen = mandates.Guardianship(permit, "林小雨", passport, **fields)
+        seen = guardianships.Guardianship(permit, "林小雨", passport, **fields)
         with driver.database.transaction() as session:
-            return mandates.confirm_guardianship(driver.tx(session, CLERK), seen)
+            return guardianships.confirm_guardianship(driver.tx(session, CLERK), seen)
 
     with pytest.raises(InvalidInput) as refused:
         confirm()
