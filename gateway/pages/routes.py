@@ -67,6 +67,7 @@ from gateway.pages.counter import (
     account_recovery,
     application_form,
     booking_list,
+    guardianships,
     identity_check,
     queue,
     receipt,
@@ -252,6 +253,7 @@ for prefix in ("", APP_CHANNEL.base):
     _add(memberships.router, prefix)
     _add(members.router, prefix)
     _add(postal_address.router, prefix + members.router.prefix)
+_add(guardianships.router, VISIT_CHANNEL.base)
 _add(counter_companies.router, VISIT_CHANNEL.base)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base):
     _add(halls.router, prefix)

@@ -373,6 +373,9 @@ routes:
   POST /account/mandates/asked/{request}/end: {names: mandate-request, may: citizen, once: true}
   POST /agree/{request}: {names: mandate-request, may: stranger agent, once: true}
   POST /agree/{request}/decline: {names: mandate-request, may: stranger agent, once: true}
+  POST /hall/visit/guardianships/{mandate}/serve: {names: mandate, may: ""}
+  GET /hall/visit/guardianships/{mandate}/end: {names: mandate, may: ""}
+  POST /hall/visit/guardianships/{mandate}/end: {names: mandate, may: ""}
   POST /hall/visit/family/{request}: {names: mandate-request, may: ""}
 
   GET /messages/{message}: {names: message, tells: handed-on}

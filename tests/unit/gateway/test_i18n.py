@@ -87,6 +87,7 @@ KEY_PREFIXES = (
     "queue.state-",
     "lines.field-",
     "company-role.", "company-rights.", "company-done.", "company-fault.", "company-stage.", "company-stage-query.",
+    "guardian-done.", "guardian-obstacle.", "guardian-proof.",
     "counter-next.", "counter-button.", "counter-done.",
     "not-sent.", "stands.", "pause.", "happened.", "way.",
     "opinion-column.", "opening-",
