@@ -58,7 +58,7 @@ def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
     return [
         {
             **listed_view(draft, tx),
-            "form": draft.form,
+            "form": draft.form | draft.for_whom,
             "left_over": dict(draft.left_over),
             "is_lost": draft.is_lost,
             "absent_documents": absent[draft.id],

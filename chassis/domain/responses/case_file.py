@@ -6,6 +6,7 @@ from typing import Annotated, Any, NotRequired, TypedDict
 from chassis.domain.responses.cases import CaseDetail, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView, DocumentsView, DocumentView
 from chassis.domain.responses.earlier_cases import EarlierCases
+from chassis.domain.responses.for_whom import ForWhomQuestion
 from chassis.domain.responses.held_licences import HeldLicenceList
 from chassis.domain.responses.renewals import CaseRenewal
 from onehall.contracts.identity_verification import FiledBy, Party
@@ -122,6 +123,8 @@ class CaseFile(StaffFields):
     """Everything that a page about a case shows: the response of `get_case_file`."""
 
     case: CaseDetail
+    for_whom_question: NotRequired[ForWhomQuestion | None]
+    """for a reader who may correct the case"""
     history: list[HistoryEntry]
     item: dict[str, Any]
     documents: DocumentsView

@@ -4,6 +4,7 @@ from datetime import date, datetime
 from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from chassis.domain.responses import LanguageText
+from chassis.domain.responses.for_whom import ForWhomView
 from onehall.contracts.actors import CHANNELS
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.bookings import OwnBooking
@@ -110,6 +111,8 @@ class CaseDetail(CaseView):
     """A case with its form: the response of `get_case`."""
 
     form: dict[str, Any]
+    for_whom: NotRequired[ForWhomView]
+    """in the response to `GET /cases/{number}`, if the applicant has said it"""
     repeats: NotRequired[list[dict[str, Any]]]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the same
     answers, by whomever. Look at them before you decide"""

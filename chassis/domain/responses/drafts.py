@@ -8,6 +8,7 @@ from uuid import UUID
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.cases import Channel
 from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.for_whom import DraftForWhom
 from onehall.contracts.errors import Fault
 
 Source = Literal["account", "register", "certificate", "case"]
@@ -106,6 +107,7 @@ class DraftFile(TypedDict):
     """Everything that the pages of a filing show: the response of `get_draft`."""
 
     draft: DraftView
+    for_whom: NotRequired[DraftForWhom | None]
     is_new_to_member: NotRequired[bool]
     earlier_answers: NotRequired[list[EarlierAnswer]]
     item: dict[str, Any]

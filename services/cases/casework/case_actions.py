@@ -33,6 +33,7 @@ from services.cases.documents.confirmations.commands import CorrectedAnswers
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import commands as evidence
 from services.cases.documents.evidence import invalidation_on_form_change, joint_sharing
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling import licence_correction
 from services.cases.documents.requirements import confirming, correction_effects, outstanding_requests
@@ -105,6 +106,8 @@ def act_on_case(
         raise type(error)(*error.args, list_offered_actions(tx, case, procedure, named)) from error
     if rule.brings_form:
         change = _apply_answer(tx, item, case, change, form, handler.list_missing_errors(form))
+        if parsed.for_whom is not None and for_whom_answer.correct(tx, item, case, parsed.for_whom):
+            change = replace(change, details={**change.details, "for_whom_changed": True})
         if parsed.confirmations and form is None and versions in (None, ANY_VERSION):
             raise VersionNeeded(action)
         correction_effects.set_aside_unwanted(tx, case, item.description)

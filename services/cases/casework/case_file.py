@@ -31,6 +31,7 @@ from services.cases.city.cross_region.views import cross_region_view, offices_vi
 from services.cases.core import access_log, store
 from services.cases.core.beneficiary_name import named_view
 from services.cases.core.duplicate_claims import queries as duplicate_claims
+from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.holdings.domain import Holdings
@@ -46,6 +47,8 @@ from services.cases.documents.attachments.views import attachment_view
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import queries as declaration_queries
 from services.cases.documents.evidence.queries import evidence_of
+from services.cases.documents.for_whom import answer as for_whom_answer
+from services.cases.documents.for_whom.question import find_for_page
 from services.cases.documents.requirements import loaders, outstanding_requests
 from services.cases.documents.requirements.checklist import Bring, Checklist
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule, waivers_view
@@ -84,6 +87,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     access_log.log_access(tx, case, access.CASE, purpose)
     assignable_officers.remember_system(tx)
     shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form, found.company)}
+    _add_for_whom(tx, shown, found)
     if repeated := duplicate_claims.list_repeats(tx, case, form):
         shown["repeats"] = repeated
     if doubts := _plausibility_warnings(tx, case, form):
@@ -97,6 +101,12 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     if tx.actor.is_case_system and (photo := photos.list_states(tx, [case]).get(case.number)):
         shown["photo"] = photo
     return shown
+
+
+def _add_for_whom(tx: Transaction, shown: CaseDetail, found: store.LoadedCase) -> None:
+    stored = for_whom_store.decrypt(tx.ciphers.for_whom, found.case.number, found.for_whom)
+    if given := for_whom_answer.describe(stored):
+        shown["for_whom"] = given
 
 
 def _works_on(tx: Transaction, case: Case) -> bool:
@@ -237,6 +247,7 @@ def file_of(
         "steps": _steps(tx, case, procedure, attached, rows),
         **_for_staff(tx, found, item, actions, names, language, earlier),
     }
+    _add_for_whom(tx, file["case"], found)
     if case_opinions:
         file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names, rows) for each in case_opinions]
     if tx.actor.subject != case.applicant:
@@ -249,6 +260,7 @@ def file_of(
     if case.status in AWAITING:
         file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files, tx.actor.member)
         file["outstanding"] = list(checklist.requested)
+        file["for_whom_question"] = find_for_page(tx, item, form) if {"correct", "supply"} & set(actions) else None
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:

@@ -8,16 +8,19 @@ second one sees the result of the first.
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from onehall.contracts.actors import SYSTEM, Actor
 from services.cases.core.case_creation import file_case
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.joint_parts import domain, store
 from services.cases.core.joint_parts.domain import JointCase, Part
-from services.cases.core.store import Filing
+from services.cases.core.store import Filing, load_many_to_show
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import joint as joint_declarations
+from services.cases.documents.for_whom.question import narrow_to_part
 from services.cases.rules.workflow.case import Case
 
 
@@ -34,12 +37,14 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
     language = next((part.case.language for part in all_parts if part.case), None)
     agents = {agent for part in all_parts if part.case for agent in (part.case.agents or "").split()}
     stated_code = next((part.case.stated_code for part in all_parts if part.case and part.case.stated_code), None)
+    for_whom = _load_for_whom(tx, all_parts) if parts else ForWhom()
     for part in parts:
         case = begin_part(
             tx,
             joint,
             part,
             by=platform,
+            for_whom=for_whom,
             language=language,
             agents=" ".join(sorted(agents)) or None,
             stated_code=stated_code,
@@ -48,12 +53,21 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
     return bool(parts)
 
 
+def _load_for_whom(tx: Transaction, parts: Sequence[Part]) -> ForWhom:
+    """Return the bundle's answer. Each part that has begun holds as much of it as it would have asked."""
+    begun = load_many_to_show(tx.session, [part.case.number for part in parts if part.case])
+    records = [for_whom_store.decrypt(tx.ciphers.for_whom, number, found.for_whom) for number, found in begun.items()]
+    chosen = next((record for record in records if record.relation), ForWhom())
+    return replace(chosen, account=next((record.account for record in records if record.account), None))
+
+
 def begin_part(
     tx: Transaction,
     joint: JointCase,
     part: Part,
     *,
     by: Actor,
+    for_whom: ForWhom,
     filed_hall: str | None = None,
     unused_consents: Mapping[str, str] | None = None,
     language: str | None = None,
@@ -68,8 +82,10 @@ def begin_part(
     this part does not begin later.
     """
     form, seen = store.load_held(tx.session, joint.number, part.item)
+    item = tx.item(part.item, part.item_version)
     filing = Filing(
-        item=tx.item(part.item, part.item_version),
+        item=item,
+        for_whom=narrow_to_part(tx.catalogue, item, for_whom),
         applicant=joint.applicant,
         by=by,
         form=json.dumps(form, ensure_ascii=False),

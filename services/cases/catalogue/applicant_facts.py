@@ -65,6 +65,8 @@ OF_PAYMENT: Final = frozenset({BANK, BANK_ACCOUNT})
 """The facts that are only true together."""
 OF_FILER: Final = frozenset({PHONE, MAIL, POSTAL_ADDRESS, POSTAL_CODE})
 """How to reach whoever files. This also holds if the form is about a relative."""
+OF_PERSON: Final = OF_AGENT - OF_FILER - {DOCUMENT}
+"""What is no longer true if the form is about somebody else."""
 
 FOR_EVERY_CLIENT: Final = frozenset(OF_COMPANY).union(
     {NAME, MAIL, ADDRESS, POSTAL_ADDRESS, POSTAL_CODE, "registered-address", "here-since", "employer"}

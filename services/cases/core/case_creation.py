@@ -11,6 +11,7 @@ from onehall.contracts.region_code import RegionCode
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.commands import index_answers
+from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.handling import applicant_step_reminders, deadline_timers
 from services.cases.core.holdings.index import index_holder
@@ -38,7 +39,9 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
         code = stated_company.find_code(filing.item, answers) or filing.stated_code
         filed = filed._replace(case=stated_company.record(tx, filed.case, code))
         index_answers(tx, filed.case, answers)
-        index_holder(tx, filed.case, answers, ForWhom())
+        if filing.for_whom != ForWhom():
+            for_whom_store.save(tx.session, tx.ciphers.for_whom, filed.case.number, filing.for_whom)
+        index_holder(tx, filed.case, answers, filing.for_whom)
         filed_with = filing.joint_item if filing.is_filed_with_joint else None
         store.add_events(tx.session, actions.submitted(filed.case, filing.by, filed_with))
         deadline_timers.schedule_next(tx, filed.case)

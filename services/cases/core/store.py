@@ -45,6 +45,7 @@ from onehall.contracts.events import DocumentsUndone
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import origins, responsibility
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import OPEN
@@ -284,6 +285,7 @@ class Filing:
     confirmations: Sequence[str] | None = None
     partner: str | None = None
     partner_name: Mapping[str, str] = field(default_factory=dict)
+    for_whom: ForWhom = field(default_factory=ForWhom)
 
     @property
     def uploader(self) -> str:

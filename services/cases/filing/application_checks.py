@@ -17,6 +17,7 @@ from services.cases.core.store import Filing
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_declarable
 from services.cases.documents.evidence.fetchable_documents import require_consents
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
@@ -75,6 +76,7 @@ def _prepared(
     resolved = conditional_documents.resolve(offered.description, form)
     named = attachment_rules.require_named(application.documents)
     declared = require_declarable(attachment_rules.declarable(resolved), application.declarations)
+    for_whom = for_whom_answer.parse(application.for_whom)
     return Filing(
         item=offered,
         applicant=applicant.subject,
@@ -90,6 +92,7 @@ def _prepared(
             declared,
             wants_officer=application.wants_officer,
             confirmations=application.confirmations,
+            for_whom=for_whom,
         ),
         documents=named,
         declarations=declared,
@@ -98,6 +101,7 @@ def _prepared(
         seen=require_originals(applicant, resolved, application.seen),
         wants_officer=application.wants_officer,
         confirmations=application.confirmations,
+        for_whom=for_whom,
     )
 
 

@@ -37,3 +37,4 @@ class Application:
     confirmations: Sequence[str] | None = None
     """The forms whose statements were ticked. A sender who gives this list, even an empty one, fills all forms in
     online. Without it, they may upload a form instead of answering its questions."""
+    for_whom: object = None

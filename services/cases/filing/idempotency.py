@@ -12,6 +12,7 @@ from typing import TypeVar
 
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from services.cases.core import store as cases
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.joint_parts import domain as joint_rules
 from services.cases.core.joint_parts import store as joint_cases
 from services.cases.core.joint_parts.domain import JointCase
@@ -19,6 +20,7 @@ from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain as attachment_rules
 from services.cases.documents.declarations.domain import require_codes
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.application_payload import Application
 from services.cases.rules import validation
@@ -50,6 +52,7 @@ def digest_of(
     *,
     wants_officer: bool = False,
     confirmations: Sequence[str] | None = None,
+    for_whom: ForWhom | None = None,
 ) -> bytes:
     """Return a digest that is equal for equal requests. The version of the item does not count."""
     request = f"{item}\n{canonical}" + ("" if documents is None else f"\n{sorted(documents)}")
@@ -59,6 +62,8 @@ def digest_of(
         request += "\nofficer"
     if confirmations:
         request += f"\nconfirmations {sorted(confirmations)}"
+    if for_whom and (given := for_whom_answer.describe(for_whom)):
+        request += f"\nfor {given}"
     return hashlib.sha256(request.encode()).digest()
 
 
@@ -98,6 +103,7 @@ def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase
         declared,
         wants_officer=application.wants_officer,
         confirmations=application.confirmations,
+        for_whom=for_whom_answer.parse(application.for_whom),
     )
 
 

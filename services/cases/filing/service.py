@@ -10,6 +10,7 @@ from chassis.util import clock
 from onehall.contracts.errors import InvalidInput, ItemVersionOutdated
 from services.cases.casework.progress.service import ProgressEntrypoints
 from services.cases.core.external_references.domain import require_reference
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.filing import application_checks, partner_filing, submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts.service import DraftEntrypoints
@@ -35,6 +36,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         wants_officer: bool = False,
         offer: str | None = None,
         confirmations: list[str] | None = None,
+        for_whom: dict[str, Any] | None = None,
     ) -> CaseView:
         """File a case. `seen` are the documents whose originals the clerk at the counter has seen. `revision` is the
         one of the draft in which the same answers are saved. `offer` is the fingerprint of the offer that was shown.
@@ -53,6 +55,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
             seen=seen or (),
             wants_officer=wants_officer,
             confirmations=confirmations,
+            for_whom=for_whom,
         )
         begun = self._open_item(item, item_version)
         try:
@@ -79,6 +82,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         documents: list[str] | None = None,
         consents: list[str] | None = None,
         declarations: list[str] | None = None,
+        for_whom: dict[str, Any] | None = None,
     ) -> CaseView | None:
         """Return the case that the partner has filed with this application and reference, or None if it may file it.
 
@@ -87,7 +91,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         """
         roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [document_number] if document_number else [])
-        application = Application(item, form, None, item_version, documents, consents, declarations)
+        application = Application(item, form, None, item_version, documents, consents, declarations, for_whom=for_whom)
         with self.transaction() as tx:
             before = partner_filing.find_filed_for(tx, application, None, known)
             if before is not None:
@@ -96,6 +100,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         begun = self._open_item(item, item_version)
         filing = application_checks.prepare_for_applicant(self.catalogue, self.actor, application, "", name, begun)
         with self.transaction() as tx:
+            for_whom_answer.require_fitting(tx, filing.item, filing.applicant, form, filing.for_whom)
             try:
                 require_uploads(tx, filing)
             except InvalidInput:
@@ -118,6 +123,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         documents: list[str] | None = None,
         consents: list[str] | None = None,
         declarations: list[str] | None = None,
+        for_whom: dict[str, Any] | None = None,
     ) -> CaseView:
         """File a case as a partner. `reference` is the partner's own number for it: the same one never files twice.
 
@@ -125,7 +131,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         """
         roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [number for _, number in account["documents"]])
-        application = Application(item, form, None, item_version, documents, consents, declarations)
+        application = Application(item, form, None, item_version, documents, consents, declarations, for_whom=for_whom)
         with self.transaction() as tx:
             before = partner_filing.find_filed_for(tx, application, applicant, known)
             if before is not None:
@@ -158,6 +164,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
         wants_officer: bool = False,
         offer: str | None = None,
         confirmations: list[str] | None = None,
+        for_whom: dict[str, Any] | None = None,
     ) -> CaseView:
         """File a draft. `account` is the response of `identity.get_known_facts` for the applicant."""
         kwargs: dict[str, Any] = {
@@ -168,6 +175,7 @@ class FilingEntrypoints(DraftEntrypoints, JointEntrypoints, ProgressEntrypoints)
             "wants_officer": wants_officer,
             "offer": offer,
             "confirmations": confirmations,
+            "for_whom": for_whom,
         }
         with self.transaction(account=account) as tx:
             return submission.submit_draft(tx, id, **kwargs, seen=seen or ())

@@ -18,6 +18,7 @@ from services.cases.documents.applicant_identity.commands import record_filer
 from services.cases.documents.declarations import commands as declaration_commands
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.unusable_consents import find_unused
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.results.licences.choices import require_choice
@@ -64,6 +65,7 @@ def submit_case(
         return _filed_before(tx, before)
     case, draft = filed
     require_choice(tx, item, case, form)
+    for_whom_answer.require_fitting(tx, item, case.applicant, form, filing.for_whom)
     record_filer(tx, case.number, item, form)
     new = NewApplication(filing, item.description, form, draft, {case.item: case})
     new.attach_files(tx)
@@ -97,6 +99,7 @@ def submit_draft(
     wants_officer: bool = False,
     offer: str | None = None,
     confirmations: Sequence[str] | None = None,
+    for_whom: object = None,
 ) -> CaseView:
     """File a draft as it is and delete it. If it was filed already, return its case.
 
@@ -105,7 +108,7 @@ def submit_draft(
     """
     key = draft_access.require_id(draft_id)
     application = drafts.lock_application(
-        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen
+        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen, sent_for_whom=for_whom
     )
     if application is None:
         found = case_filed_with(tx, key)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
+from chassis.domain import for_whom as for_whom_fields
 from onehall.contracts.questions import Form
 from services.cases.catalogue.question_meaning import carry_answer, has_new_meaning, keeps_rows
 from services.cases.filing.drafts.domain import TTL, Draft, Entry
@@ -19,7 +20,7 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
     for key in dict.fromkeys([*draft.entries, *(answer.key for answer in before.walk(draft.form))]):
         if "-" in key and key.partition("-")[0] not in groups:
             continue
-        if key.count("-") == 1:
+        if key.count("-") == 1 or key in for_whom_fields.FIELDS:
             entries[key] = draft.entries[key]
             continue
         old = before.question(key)
@@ -58,6 +59,7 @@ def carry_over(draft: Draft, version: int, form: Form, before: Form, *, channel:
         entries=entries,
         members=members,
         prefills=prefills,
+        own_facts={},
         left_over={**draft.left_over, **left},
         left_over_versions={**draft.left_over_versions, **dict.fromkeys(left, draft.item_version)},
     )

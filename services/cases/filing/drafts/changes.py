@@ -7,6 +7,7 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.question_kinds import as_meant
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import ROW_ID, Form, Question, cell_key
@@ -35,7 +36,7 @@ def split(
     can send back a form that it has read and changed. Raise `InvalidInput` for what has no place in the form."""
     form = validator.form
     validation.require_storable(changes, "/form", validator.max_bytes)
-    if errors := [error for key, value in changes.items() for error in _errors(form, key, value)]:
+    if errors := [error for key, value in changes.items() for error in _errors(form, draft, key, value)]:
         raise InvalidInput(errors[: validation.MAX_ERRORS])
     values: dict[str, Any] = {}
     for key, value in changes.items():
@@ -59,7 +60,11 @@ def require_within_limits(draft: Draft, before: Draft, validator: FormValidator)
     validation.require_storable(draft.form, "/form", validator.max_bytes)
 
 
-def _errors(form: Form, key: str, value: object) -> Iterator[Fault]:
+def _errors(form: Form, draft: Draft, key: str, value: object) -> Iterator[Fault]:
+    if key in for_whom_fields.FIELDS and draft.asks_for_whom:
+        if not isinstance(value, str | None):
+            yield field_error(f"/form/{key}", "type", "string")
+        return
     name, *within = key.split("-", 2)
     question, pointer = form.questions.get(name), f"/form/{escaped(key)}"
     if question is None or (within and not _is_row_or_cell(question, *within)):

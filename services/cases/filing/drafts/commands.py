@@ -26,7 +26,15 @@ from services.cases.documents.applicant_identity.requirement import require_veri
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
 from services.cases.documents.prefilling.queries import identify_subject, known_answers
 from services.cases.filing.application_payload import Application
-from services.cases.filing.drafts import bank_accounts, domain, licence_prefill, member_answers, prefills, store
+from services.cases.filing.drafts import (
+    bank_accounts,
+    domain,
+    for_whom,
+    licence_prefill,
+    member_answers,
+    prefills,
+    store,
+)
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.changes import require_object, require_within_limits, split
 from services.cases.filing.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
@@ -54,6 +62,7 @@ def save_draft(
     save: object = None,
     item_version: int | None = None,
     about: tuple[Known, ...] = (),
+    asks_for_whom: bool = False,
 ) -> SavedDraft:
     """Save changed answers in a draft, in their canonical spelling.
 
@@ -64,12 +73,13 @@ def save_draft(
     The only check is that the fields exist. Other errors are reported when the form is filed. `sources` maps fields
     that no person has typed to the source of their value, one of `applicant_facts.SOURCES`.
 
-    `save` is the id of this save (`domain.SaveId`), if the sender gives it one. `about` is only for a new draft.
+    `save` is the id of this save (`domain.SaveId`), if the sender gives it one. `about` and `asks_for_whom` are only
+    for a new draft.
     """
     applicant = roles.applicant_of(tx.actor)
     values, filled, save_id = require_object(changes), _require_sources(sources or {}), _require_save(save)
     before = lock_draft(tx, draft_access.require_id(draft_id))
-    draft = before or replace(_begin(tx, draft_id, item, base, item_version), about=about)
+    draft = before or replace(_begin(tx, draft_id, item, base, item_version), about=about, asks_for_whom=asks_for_whom)
     offered = tx.item(draft.item, draft.item_version)
     validator = offered.validator
     if masked := handler_id_masking.masked_fields(tx, offered):
@@ -82,6 +92,7 @@ def save_draft(
         raise DraftChanged(draft.id, draft.revision)
     merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
     saved = prefills.record(draft, merge.draft, filled)
+    saved = for_whom.follow_choice(tx, offered, draft, saved)
     saved = licence_prefill.follow_choice(tx, offered, draft, saved)
     saved = prefills.drop_unfitting(tx, offered, draft, saved, values.keys() - filled.keys())
     merge = replace(merge, draft=bank_accounts.record_authors(tx.actor, offered, draft, saved))
@@ -103,6 +114,7 @@ def begin_draft(
     save: object = None,
     item_version: int | None = None,
     stated: Mapping[str, Any] | None = None,
+    asks_for_whom: bool = False,
 ) -> SavedDraft:
     """Begin a draft that is filled in with what the platform knows. Answers in `form` replace known ones.
 
@@ -127,7 +139,16 @@ def begin_draft(
     sources = {name: source for name, (_, source) in found.items()}
     about = identify_subject(tx.actor, account, tx.catalogue.get_online(item), stated)
     return save_draft(
-        tx, draft_id, item, answers | given, 0, sources=sources, save=save, item_version=item_version, about=about
+        tx,
+        draft_id,
+        item,
+        answers | given,
+        0,
+        sources=sources,
+        save=save,
+        item_version=item_version,
+        about=about,
+        asks_for_whom=asks_for_whom,
     )
 
 
@@ -221,6 +242,7 @@ def lock_application(
     declarations: object,
     consents: Sequence[str] | None,
     seen: Sequence[str],
+    sent_for_whom: object = None,
 ) -> Application | None:
     """Lock a draft to file it, and return it as an application with the answers that the form still asks for.
 
@@ -233,7 +255,8 @@ def lock_application(
     if revision is not None and revision != draft.revision:
         raise DraftChanged(draft.id, draft.revision)
     draft = member_answers.prefill(tx, draft, tx.account)
-    answers = validation.only_asked(draft.form, tx.item(draft.item, draft.item_version).validator)
+    item = tx.item(draft.item, draft.item_version)
+    answers = validation.only_asked(draft.form, item.validator)
     return Application(
         item=draft.item,
         form=answers,
@@ -243,6 +266,7 @@ def lock_application(
         declarations=declarations,
         draft=draft.id,
         seen=seen,
+        for_whom=sent_for_whom or for_whom.to_request(tx, item, draft),
     )
 
 

@@ -15,6 +15,7 @@ from datetime import datetime, timedelta
 from types import MappingProxyType
 from typing import Any, Final
 
+from chassis.domain import for_whom as for_whom_fields
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.applicant_facts import Known
 
@@ -152,12 +153,23 @@ class Draft:
     """By the name of the question or the group."""
     about: tuple[Known, ...] = ()
     """The name and the ID numbers of the person for whom it was prefilled."""
+    asks_for_whom: bool = False
+    """Whether it was begun on a page that asks. Those of API clients, offers and renewals were not."""
+    own_facts: Mapping[str, Mapping[str, Prefill]] = field(default_factory=dict)
+    """What was prefilled before the form came to be about somebody else, by member. A person has the empty key."""
+
+    @property
+    def for_whom(self) -> dict[str, str]:
+        """The answers to "for whom?". They are entries, but no part of the form."""
+        return {
+            key: entry.value for key, entry in self.entries.items() if key in for_whom_fields.FIELDS and entry.value
+        }
 
     @property
     def answers(self) -> dict[str, Any]:
         """The values of fields and cells, by their keys."""
         filled = ((key, entry.value) for key, entry in self.entries.items() if entry.value is not None)
-        return {key: value for key, value in filled if key.count("-") != 1}
+        return {key: value for key, value in filled if key.count("-") != 1 and key not in for_whom_fields.FIELDS}
 
     @property
     def form(self) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from services.cases.core.for_whom.subject import Subject, load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import reusable_files
 from services.cases.documents.attachments.access import require_target
-from services.cases.filing.drafts import prefills
+from services.cases.filing.drafts import for_whom, prefills
 from services.cases.filing.drafts.queries import load_draft
 
 
@@ -21,7 +21,7 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     if upload_target.draft:
         draft = load_draft(tx, upload_target.draft)
         item = tx.item(draft.item, draft.item_version)
-        subject = Subject(item, draft.form, differs_from_account=prefills.names_somebody_else(item, draft))
+        subject = Subject(item, draft.form, for_whom.read(tx, item, draft), prefills.names_somebody_else(item, draft))
     else:
         subject = load_subject(tx, upload_target.number or "")
     return reusable_files.list_reusable(tx, upload_target, subject)

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.working_days import day_of
 from services.cases.catalogue import applicant_facts
 from services.cases.core import handler_id_masking
@@ -24,7 +25,8 @@ def switch_to_actor(tx: Transaction, draft: Draft) -> Draft:
     member = tx.actor.member
     if draft.members is None or member is None or member == draft.members.current:
         return draft
-    personal = _list_personal_fields(tx, draft.item, draft.item_version)
+    # the choice says whom the personal answers are about
+    personal = {for_whom_fields.CHOICE, *_list_personal_fields(tx, draft.item, draft.item_version)}
     set_aside = dict(draft.members.set_aside)
     set_aside[draft.members.current] = {key: entry for key, entry in draft.entries.items() if key in personal}
     entries = {key: entry for key, entry in draft.entries.items() if key not in personal}

@@ -25,7 +25,7 @@ from services.cases.documents.requirements.views import waivers_view
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.documents.results.licences import renewal_views
 from services.cases.filing.automatic.promise import is_instant_for_actor
-from services.cases.filing.drafts import bank_accounts, evidence, member_answers, prefills, store
+from services.cases.filing.drafts import bank_accounts, evidence, for_whom, member_answers, prefills, store
 from services.cases.filing.drafts.already_filed import not_found
 from services.cases.filing.drafts.documents import DraftDocuments, load_documents
 from services.cases.filing.drafts.domain import MAX_DRAFTS, Draft
@@ -86,8 +86,11 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     foreign_accounts = []
     if "list_offer" in description:
         foreign_accounts = bank_accounts.list_foreign(tx, item, answers, draft.sources, draft)
+    # an offer is the applicant's own, but an answer that they gave before it came must stay visible
+    is_asked = "list_offer" not in description or bool(draft.for_whom)
     return {
         "draft": draft_view(draft, tx),
+        "for_whom": for_whom.describe(tx, item, draft) if is_asked else None,
         "is_new_to_member": member_answers.needs_prefill(tx, draft),
         "earlier_answers": list_earlier_answers(tx, draft),
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),

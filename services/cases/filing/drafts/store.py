@@ -4,6 +4,7 @@ when."""
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from dataclasses import asdict, fields
 from datetime import datetime
 from typing import Any
@@ -44,6 +45,8 @@ _NON_COLUMNS = (
     "authors",
     "prefills",
     "about",
+    "asks_for_whom",
+    "own_facts",
 )
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
@@ -190,8 +193,10 @@ def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
             "sources": sources,
             "members": asdict(draft.members) if draft.members else None,
             "authors": dict(draft.authors),
-            "prefills": {name: asdict(prefill) for name, prefill in draft.prefills.items()},
+            "prefills": _dump_prefills(draft.prefills),
             "about": list(map(asdict, draft.about)),
+            "asks_for_whom": draft.asks_for_whom,
+            "own_facts": {owner: _dump_prefills(facts) for owner, facts in draft.own_facts.items()},
             "array_saves": dict(draft.array_saves),
             "pages": {name: each for name, each in pages.items() if each["page"]},
         },
@@ -222,9 +227,19 @@ def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
         left_over_versions=content.get("left_over_versions", {}),
         members=_read_members(content.get("members")),
         authors=content.get("authors", {}),
-        prefills={name: Prefill(**prefill) for name, prefill in content.get("prefills", {}).items()},
+        prefills=_read_prefills(content.get("prefills", {})),
+        asks_for_whom=content.get("asks_for_whom", False),
+        own_facts={owner: _read_prefills(facts) for owner, facts in content.get("own_facts", {}).items()},
         about=tuple(Known(**known) for known in content.get("about", ())),
     )
+
+
+def _dump_prefills(prefills: Mapping[str, Prefill]) -> dict[str, Any]:
+    return {name: asdict(prefill) for name, prefill in prefills.items()}
+
+
+def _read_prefills(stored: Mapping[str, Any]) -> dict[str, Prefill]:
+    return {name: Prefill(**prefill) for name, prefill in stored.items()}
 
 
 def _read_members(stored: dict[str, Any] | None) -> Members | None:

@@ -5,12 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.question_kinds import as_meant
 from chassis.domain.responses.drafts import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
 from chassis.util.timestamps import time_view
 from services.cases.core import handler_id_masking
 from services.cases.core.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results.licences.choices import is_page
 from services.cases.filing.drafts import domain, member_answers, store
 from services.cases.filing.drafts.carry_over import carry_over
 from services.cases.filing.drafts.domain import Draft, Merge
@@ -97,6 +99,8 @@ def saved_view(merge: Merge, tx: Transaction, base: int, sent: dict[str, Any]) -
         for name, entry in draft.entries.items()
         if base < entry.revision and name not in conflicting and not domain.is_order(name)
     }
+    if not is_page(tx.actor):
+        changed = for_whom_fields.without_fields(changed)
     return {
         **listed_view(draft, tx),
         "form": shown(_with_computed(draft, tx)),

@@ -22,6 +22,7 @@ from services.cases.documents.attachments import joint_documents
 from services.cases.documents.attachments.domain import declarable
 from services.cases.documents.declarations.domain import require_codes, require_declarable
 from services.cases.documents.evidence.fetchable_documents import require_consents
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.filing.application_checks import require_offered, require_originals
 from services.cases.filing.application_payload import Application
 from services.cases.filing.idempotency import digest_of, require_key
@@ -69,6 +70,7 @@ def prepare(
     foreign = frozenset(each.code for each in items if is_foreign(each, applicant.counter, places))
     held = _held(selected_parts, items, form)
     seen = require_originals(applicant, description, application.seen)
+    for_whom = for_whom_answer.parse(application.for_whom)
     return JointFiling(
         item=offered,
         applicant=applicant.subject,
@@ -78,7 +80,12 @@ def prepare(
         parts=tuple(_with_originals(part, item, seen) for part, item in zip(held, items, strict=True)),
         idempotency_key=require_key(application.idempotency_key),
         request_digest=digest_of(
-            offered.code, canonical, named, application.consents, require_codes(application.declarations)
+            offered.code,
+            canonical,
+            named,
+            application.consents,
+            require_codes(application.declarations),
+            for_whom=for_whom,
         ),
         description=description,
         documents=named,
@@ -86,6 +93,7 @@ def prepare(
         declarations=declared,
         foreign=foreign,
         draft=application.draft,
+        for_whom=for_whom,
     )
 
 

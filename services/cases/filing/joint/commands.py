@@ -54,6 +54,7 @@ def submit_joint_draft(
     seen: Sequence[str] = (),
     revision: int | None = None,
     is_whole: bool = True,
+    for_whom: object = None,
 ) -> dict[str, Any]:
     """File the draft of a joint item as it is and delete it. If it was filed already, return its joint case.
 
@@ -62,7 +63,7 @@ def submit_joint_draft(
     """
     key = draft_access.require_id(draft_id)
     application = drafts.lock_application(
-        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen
+        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen, sent_for_whom=for_whom
     )
     if application is None:
         found = joint_case_filed_with(tx, key)

@@ -24,12 +24,15 @@ class JointEntrypoints(CasesBase):
         consents: list[str] | None = None,
         declarations: list[str] | None = None,
         account: dict[str, Any] | None = None,
+        for_whom: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
         """File a joint case.
 
         `account` is the response of `identity.get_known_facts` for the applicant.
         """
-        application = Application(item, form, idempotency_key, item_version, documents, consents, declarations)
+        application = Application(
+            item, form, idempotency_key, item_version, documents, consents, declarations, for_whom=for_whom
+        )
         begun = self._open_item(item, item_version)
         try:
             joint_filing = application_checks.prepare(self.catalogue, self.actor, application, self.places, begun)
@@ -53,12 +56,14 @@ class JointEntrypoints(CasesBase):
         is_whole: bool = True,
         seen: list[str] | None = None,
         account: dict[str, Any] | None = None,
+        for_whom: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
         kwargs: dict[str, Any] = {
             "declarations": declarations,
             "consents": consents,
             "revision": revision,
             "is_whole": is_whole,
+            "for_whom": for_whom,
         }
         with self.transaction(account=account) as tx:
             return commands.submit_joint_draft(tx, id, **kwargs, seen=seen or ())

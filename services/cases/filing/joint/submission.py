@@ -19,6 +19,7 @@ from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.unusable_consents import LATER_PART, NOT_FETCHED, find_unused
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
@@ -51,6 +52,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     if number is None:
         return require_repeat(filing, store.load_filed(tx.session, filing.applicant, filing.idempotency_key))
     joint = replace(joint, number=number)
+    for_whom_answer.require_fitting(tx, item, filing.applicant, filing.answers, filing.for_whom)
     record_filer(tx, number, item, filing.answers)
     ready = domain.ready(store.load_parts(tx.session, number))
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}
@@ -116,6 +118,7 @@ def _begin_parts(
             joint,
             part,
             by=filing.by,
+            for_whom=filing.for_whom,
             filed_hall=hall,
             unused_consents=unused.get(part.item),
             stated_code=stated_company.find_code(filing.item, filing.answers),

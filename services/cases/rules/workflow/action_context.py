@@ -90,6 +90,8 @@ class Details:
     confirmed_reason: str | None = None
     confirmations: tuple[str, ...] | None = None
     """The forms whose statements the applicant has ticked with a correction."""
+    for_whom: object = None
+    """The answer to "for whom?" that a correction brings, unchecked."""
 
 
 NO_DETAILS: Final = Details()

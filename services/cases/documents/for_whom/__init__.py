@@ -1,0 +1,1 @@
+"""Asks applicants for whom they apply, and checks the answer. `core.for_whom` stores it."""

@@ -1,0 +1,142 @@
+"""Checks, corrects and shows the member `for_whom`. Naming a person looks nothing up about them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from chassis.domain import for_whom as fields
+from chassis.domain.responses.for_whom import ForWhomView
+from onehall.contracts.actors import is_company
+from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core import store as cases
+from services.cases.core.for_whom import store
+from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson, ForWhom, Relation
+from services.cases.core.holdings.index import index_holder
+from services.cases.core.transaction import Transaction
+from services.cases.documents.for_whom import question
+from services.cases.rules import validation
+from services.cases.rules.validation import field_error
+from services.cases.rules.workflow.case import Case
+
+_POINTER: Final = "/for_whom"
+
+
+def _describe_part(part: str, *required: str) -> dict[str, Any]:
+    members = {member: fields.SCHEMAS[field] for member, field in fields.PARTS[part].items()}
+    return {"type": "object", "additionalProperties": False, "required": list(required), "properties": members}
+
+
+_VALIDATOR: Final = validation.validator(
+    {
+        "type": "object",
+        "additionalProperties": False,
+        "properties": {
+            "relation": {"enum": [relation.value for relation in Relation]},
+            "person": _describe_part("person", "name"),
+            "account": _describe_part("account", "number", "holder"),
+        },
+    }
+)
+
+
+def parse(sent: object) -> ForWhom:
+    """Raise `InvalidInput` for what fits no service."""
+    if sent is None:
+        return ForWhom()
+    validation.require_storable(sent, _POINTER)
+    given = validation.normalize(sent, _VALIDATOR)
+    if errors := validation.errors_in(given, _VALIDATOR, _POINTER):
+        raise InvalidInput(errors)
+    return ForWhom(
+        relation=Relation(given["relation"]) if "relation" in given else None,
+        person=ConcernedPerson(**given["person"]) if "person" in given else None,
+        account=BankAccount(**given["account"]) if "account" in given else None,
+    )
+
+
+def require_fitting(
+    tx: Transaction, item: ServiceItem, applicant: str, form: Mapping[str, Any], for_whom: ForWhom
+) -> None:
+    """Raise `InvalidInput` if the answer does not go with this service, applicant and form."""
+    if for_whom == ForWhom():
+        return
+    if not question.is_enabled(tx):
+        raise InvalidInput([field_error(_POINTER, "notYetEnabled", True)])
+    errors = list_own_identity_errors(item, form, for_whom, list(facts.of_account(tx.account or {})))
+    allowed = _list_relations(item, applicant)
+    if for_whom.relation not in (None, *allowed):
+        errors.append(field_error(f"{_POINTER}/relation", "enum", [relation.value for relation in allowed]))
+    elif for_whom.relation in (None, Relation.SELF):
+        if for_whom.person:
+            errors.append(field_error(f"{_POINTER}/person", "additionalProperties", False))
+    elif for_whom.person is None and not question.can_name_in_form(tx.catalogue, item):
+        errors.append(field_error(f"{_POINTER}/person/name", "required", True))
+    if for_whom.account and not question.takes_account(tx.catalogue, item):
+        errors.append(field_error(f"{_POINTER}/account", "additionalProperties", False))
+    if errors:
+        raise InvalidInput(errors)
+
+
+def _list_relations(item: ServiceItem, applicant: str) -> list[Relation]:
+    if is_company(applicant) or item.description["audience"] == "organisation":
+        return [Relation.SELF, Relation.EMPLOYEE]
+    return [Relation.SELF, Relation.CHILD, Relation.ADULT, Relation.DECEASED]
+
+
+def list_own_identity_errors(
+    item: ServiceItem, form: Mapping[str, Any], for_whom: ForWhom, own: Collection[facts.Known]
+) -> list[Fault]:
+    """Return an error if the applicant is entered as the other person. A member may well be the employee."""
+    if for_whom.relation in (None, Relation.SELF, Relation.EMPLOYEE):
+        return []
+    if for_whom.person:
+        entered = {facts.ID_NUMBER: (f"{_POINTER}/person/id_number", for_whom.person.id_number)}
+    else:
+        entered = {
+            asked.schema.get(facts.MARK, ""): (f"/form/{name}", form[name])
+            for name, asked in item.form.questions.items()
+            if name in form
+        }
+    # two people can have the same name, so it counts only if there are no numbers to compare
+    for fact in (facts.ID_NUMBER, facts.NAME):
+        pointer, value = entered.get(fact, ("", None))
+        if isinstance(value, str) and any(fact in known.facts for known in own):
+            is_own = facts.is_about(facts.Known(facts.CASE, {fact: value}), own)
+            return [field_error(pointer, "otherPerson", True)] if is_own else []
+    return []
+
+
+def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> bool:
+    """Replace the answer of a locked case whose corrected form is saved. Return whether it has changed."""
+    form = cases.load_form(tx.session, case.number)
+    given = parse(sent)
+    require_fitting(tx, item, case.applicant, form, given)
+    before = store.load(tx.session, tx.ciphers.for_whom, case.number)
+    after = replace(before, relation=given.relation, person=given.person, account=given.account)
+    if after == before:
+        return False
+    store.save(tx.session, tx.ciphers.for_whom, case.number, after)
+    index_holder(tx, case, form, after)
+    return True
+
+
+def describe(for_whom: ForWhom) -> ForWhomView:
+    """Return the applicant's answer as they would send it."""
+    view: ForWhomView = {}
+    if for_whom.relation:
+        view["relation"] = for_whom.relation.value
+    if person := for_whom.person:
+        view["person"] = {"name": person.name}
+        if person.id_number:
+            view["person"]["id_number"] = person.id_number
+    if account := for_whom.account:
+        view["account"] = {"number": account.number}
+        if account.holder:
+            view["account"]["holder"] = account.holder
+        if account.bank:
+            view["account"]["bank"] = account.bank
+    return view

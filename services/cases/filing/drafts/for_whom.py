@@ -1,0 +1,117 @@
+"""The question "for whom?" in a draft. The prefilled facts follow its answer."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from chassis.domain import for_whom as fields
+from chassis.domain.responses.for_whom import DraftForWhom, ForWhomQuestion
+from onehall.contracts.errors import InvalidInput
+from services.cases.catalogue import applicant_facts as facts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
+from services.cases.core.transaction import Transaction
+from services.cases.documents.for_whom import answer
+from services.cases.documents.for_whom.question import find_question
+from services.cases.filing.drafts import domain
+from services.cases.filing.drafts.domain import Draft, Prefill
+from services.cases.rules.validation import field_error
+
+_OWN_SOURCES: Final = (facts.ACCOUNT, facts.CASE, facts.CERTIFICATE)
+
+
+def describe(tx: Transaction, item: ServiceItem, draft: Draft) -> DraftForWhom | None:
+    """Return what pages ask. A missing choice is a fault only for them: a filing without one means unknown."""
+    question = _find_question(tx, item, draft)
+    if question is None:
+        return None
+    answers = _list_asked(question, draft)
+    try:
+        given = answer.parse(fields.to_request(answers))
+        faults = answer.list_own_identity_errors(item, draft.form, given, draft.about)
+    except InvalidInput as error:
+        faults = list(error.faults)
+    if question["choices"] and fields.CHOICE not in answers:
+        faults.append(field_error("/for_whom/relation", "required", True))
+    return {"question": question, "answers": answers, "faults": faults}
+
+
+def to_request(tx: Transaction, item: ServiceItem, draft: Draft) -> dict[str, Any] | None:
+    question = _find_question(tx, item, draft)
+    return fields.to_request(_list_asked(question, draft)) if question else None
+
+
+def read(tx: Transaction, item: ServiceItem, draft: Draft) -> ForWhom:
+    """Return the relation and the person as far as they are typed."""
+    given = to_request(tx, item, draft) or {}
+    if "relation" not in given:
+        return ForWhom()
+    person = ConcernedPerson(**{"name": "", **given["person"]}) if "person" in given else None
+    return ForWhom(Relation(given["relation"]), person)
+
+
+def _find_question(tx: Transaction, item: ServiceItem, draft: Draft) -> ForWhomQuestion | None:
+    return find_question(tx, item, draft.form) if draft.asks_for_whom else None
+
+
+def _list_asked(question: ForWhomQuestion, draft: Draft) -> dict[str, str]:
+    """The service may have changed since the answers were typed."""
+    answers = draft.for_whom
+    if answers.get(fields.CHOICE) not in question["choices"]:
+        answers.pop(fields.CHOICE, None)
+    if not question["has_account"]:
+        for name in fields.PARTS["account"].values():
+            answers.pop(name, None)
+    return answers
+
+
+def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
+    """Set the applicant's prefilled facts aside while the form is about somebody else, and restore them afterwards.
+
+    A page without scripts posts them together with the choice. They keep their source then, so they are emptied, too.
+    """
+    if _is_about_other(tx, item, draft):
+        return _set_aside(tx, item, draft)
+    if _is_about_other(tx, item, before):
+        return _restore(tx, item, before, draft)
+    return draft
+
+
+def _is_about_other(tx: Transaction, item: ServiceItem, draft: Draft) -> bool:
+    return draft.for_whom.get(fields.CHOICE) in fields.OTHERS_IN_FORM and _find_question(tx, item, draft) is not None
+
+
+def _set_aside(tx: Transaction, item: ServiceItem, draft: Draft) -> Draft:
+    personal = _list_personal(tx, item)
+    sources = draft.sources
+    own = {name: Prefill(sources[name], draft.form[name]) for name in personal if sources.get(name) in _OWN_SOURCES}
+    if not own:
+        return draft
+    owner = tx.actor.member or ""
+    return replace(
+        _change(tx, draft, dict.fromkeys(own), {}),
+        prefills={name: prefill for name, prefill in draft.prefills.items() if name not in personal},
+        own_facts={**draft.own_facts, owner: {**draft.own_facts.get(owner, {}), **own}},
+    )
+
+
+def _restore(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
+    """What was typed about the other person goes. What the same save has changed stays, unless the fact is known."""
+    own_facts = dict(draft.own_facts)
+    stale = [name for name in _list_personal(tx, item) if draft.form.get(name) == before.form.get(name)]
+    own = own_facts.pop(tx.actor.member or "", {})
+    values = dict.fromkeys(stale) | {name: prefill.value for name, prefill in own.items()}
+    restored = _change(tx, draft, values, {name: prefill.source for name, prefill in own.items()})
+    return replace(restored, prefills={**draft.prefills, **own}, own_facts=own_facts)
+
+
+def _change(tx: Transaction, draft: Draft, values: Mapping[str, Any], sources: Mapping[str, str]) -> Draft:
+    return domain.merge(draft, values, draft.revision, channel=draft.channel, at=tx.now, sources=sources).draft
+
+
+def _list_personal(tx: Transaction, item: ServiceItem) -> list[str]:
+    """The kind of document has a default, so it is not emptied. A company's account stays the company's."""
+    personal = facts.OF_PERSON if tx.actor.is_company else facts.OF_PERSON | facts.OF_PAYMENT
+    return [name for name, question in item.form.questions.items() if question.schema.get(facts.MARK) in personal]
