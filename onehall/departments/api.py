@@ -456,6 +456,28 @@ class Item(TypedDict):
     """documents that the platform can get with the applicant's consent, and who has them"""
 
 
+class NewNamedPerson(TypedDict):
+    name: str
+    id_number: NotRequired[str | None]
+
+
+class NewNamedAccount(TypedDict):
+    number: str
+    """10 to 25 digits"""
+    holder: str
+    bank: NotRequired[str | None]
+
+
+class NewForWhom(TypedDict):
+    relation: NotRequired[Literal["self", "child", "adult", "deceased", "employee"] | None]
+    """`child` includes a ward. A company sends `self` or `employee`"""
+    person: NotRequired[NewNamedPerson | None]
+    """the other person, if the form's name and ID number are not theirs: somebody who has died, a child without
+    an ID number, or an employee where the form asks for the handler"""
+    account: NotRequired[NewNamedAccount | None]
+    """only for a service that pays, and whose form asks for no account"""
+
+
 class IdentityDocument(TypedDict):
     """The identity document of a person without a citizen ID number."""
 
@@ -500,6 +522,8 @@ class CaseFiling(TypedDict):
     list, even an empty one, the `questions` of all forms must be answered"""
     wants_officer: NotRequired[bool]
     """true if the applicant wants an officer to decide, and no automatic approval"""
+    for_whom: NotRequired[NewForWhom | None]
+    """for whom the application is made. Without it, that is unknown"""
     applicant: NotRequired[NewPerson | None]
     """for partners: the person for whom you file. You have checked their identity document"""
     reference: NotRequired[str | None]
@@ -561,6 +585,23 @@ class StillMissing(TypedDict):
     """the name of the document or field"""
     text: str | None
     """what staff have written about it"""
+
+
+class NamedPerson(TypedDict):
+    name: str
+    id_number: NotRequired[str | None]
+
+
+class NamedAccount(TypedDict):
+    number: str
+    holder: NotRequired[str | None]
+    bank: NotRequired[str | None]
+
+
+class ForWhom(TypedDict):
+    relation: NotRequired[Literal["self", "child", "adult", "deceased", "employee"] | None]
+    person: NotRequired[NamedPerson | None]
+    account: NotRequired[NamedAccount | None]
 
 
 class Repeat(TypedDict):
@@ -742,6 +783,8 @@ class Case(TypedDict):
     missing: NotRequired[list[StillMissing] | None]
     """for partners, in lists: what must still be handed in"""
     form: NotRequired[dict[str, Any] | None]
+    for_whom: NotRequired[ForWhom | None]
+    """in the response to `GET /cases/{number}`, if the applicant has said it"""
     repeats: NotRequired[list[Repeat] | None]
     """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the
     same answers, by whomever. Look at them before you decide"""
@@ -843,6 +886,8 @@ class CaseAction(TypedDict):
     `return_papers`, `return_to_step`, `take_back` and `reopen`, with `request_correction` without `missing`,
     and with `suspend` without `appointment`"""
     form: NotRequired[dict[str, Any] | None]
+    for_whom: NotRequired[NewForWhom | None]
+    """with `correct` and `supply`: replaces the earlier answer as a whole"""
     missing: NotRequired[list[MissingThing] | None]
     """with `request_correction` and `accept_provisionally`: everything that is missing, in one list. A second
     request for a correction can only name things from the first, and answers changed unasked"""

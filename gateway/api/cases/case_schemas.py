@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses import cases as responses
 from chassis.domain.responses.cases import CaseStatus, Decision
+from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.response_models import describes
@@ -55,6 +56,7 @@ class CaseFiling(Body):
     wants_officer: bool = Field(
         default=False, description="true if the applicant wants an officer to decide, and no automatic approval"
     )
+    for_whom: NewForWhom | None = Field(default=None, description=FOR_WHOM)
     applicant: NewPerson | None = Field(
         default=None, description="for partners: the person for whom you file. You have checked their identity document"
     )
@@ -106,6 +108,7 @@ class Appointment(Body):
 
 
 _DETAILS = {
+    "for_whom",
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
     *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations"),
 }
@@ -128,6 +131,9 @@ class CaseAction(Body):
         " with `request_correction` without `missing`, and with `suspend` without `appointment`",
     )
     form: Form | None = None
+    for_whom: NewForWhom | None = Field(
+        default=None, description="with `correct` and `supply`: replaces the earlier answer as a whole"
+    )
     missing: list[MissingThing] | None = Field(
         default=None,
         max_length=50,

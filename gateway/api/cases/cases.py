@@ -28,6 +28,7 @@ from gateway.api.cases.case_schemas import (
     NextCase,
     PersonCases,
 )
+from gateway.api.cases.for_whom_schemas import as_option
 from gateway.api.person_id_schemas import PersonSearch, number_of
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Code, Cursor, IdempotencyKeyHeader, Limit, Text
@@ -50,7 +51,7 @@ from onehall.contracts.errors import Fault, InvalidInput
 
 router = make_router("cases", "/cases")
 
-_NOT_OPTIONS: Final = {"item", "form", "applicant", "reference", "wants_officer", "confirmations"}
+_NOT_OPTIONS: Final = {"item", "form", "applicant", "reference", "wants_officer", "confirmations", "for_whom"}
 
 IdempotencyKey = Annotated[
     Text | None,
@@ -91,6 +92,7 @@ async def submit_case(
         return await _submit_for_applicant(request, services, actor, filing)
     key = idempotency_key or new_idempotency_key()
     options = await filing_options(services, actor, **filing.model_dump(exclude=_NOT_OPTIONS))
+    options |= as_option(filing.for_whom)
     if filing.wants_officer:
         options["wants_officer"] = True
     if filing.confirmations is not None:
@@ -108,7 +110,7 @@ async def _submit_for_applicant(request: Request, services: Services, actor: Act
     if filing.confirmations:
         raise InvalidInput([Fault(pointer="/confirmations", rule="not", value="partner")])
     identified = number_of(person.id_number, person.document, pointer="/applicant"), person.name
-    supplied = filing.model_dump(exclude=_NOT_OPTIONS) | {"reference": reference}
+    supplied = filing.model_dump(exclude=_NOT_OPTIONS) | {"reference": reference} | as_option(filing.for_whom)
     case = await file_for(services, actor, identified, filing.item, filing.form, supplied)
     link = case.pop("progress_link")
     progress = f"{get_state(request).settings.base_url}/progress#{link}" if link else None
@@ -238,7 +240,8 @@ async def act_on_case(
         return JSONResponse(case, headers=etags.etag(case))
     arguments = (number, action.action, action.note, action.form, action.details(), etags.parse_if_match(if_match))
     more: dict[str, Any] = {"idempotency_key": idempotency_key} if idempotency_key else {}
-    account = await account_of(services, actor) if action.form is not None or action.confirmations else None
+    is_correction = action.form is not None or action.confirmations or action.for_whom
+    account = await account_of(services, actor) if is_correction else None
     case = await services.by(actor).call(cases.act_on_case, *arguments, account=account, **more)
     return JSONResponse(case, headers=etags.etag(case))
 

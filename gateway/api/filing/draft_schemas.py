@@ -7,6 +7,7 @@ from typing import Annotated, Any
 from pydantic import BaseModel, Field
 
 from chassis.domain.responses import drafts as responses
+from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, Code, Form
 
@@ -70,6 +71,7 @@ class DraftSubmission(Body):
     revision: int | None = Field(
         default=None, ge=0, description="the revision that the person has read. A newer draft is not filed"
     )
+    for_whom: NewForWhom | None = Field(default=None, description=FOR_WHOM)
     wants_officer: bool = Field(
         default=False, description="true if the applicant wants an officer to decide, and no automatic approval"
     )

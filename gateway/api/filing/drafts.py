@@ -12,6 +12,7 @@ from chassis.domain.responses.drafts import DraftSummary
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.case_schemas import Case
+from gateway.api.cases.for_whom_schemas import as_option
 from gateway.api.filing.draft_schemas import Draft, DraftBeginning, DraftList, DraftSaving, DraftSubmission, SavedDraft
 from gateway.api.joint.joint_schemas import WholeJoint
 from gateway.api.router_factory import make_router
@@ -87,6 +88,7 @@ async def submit_draft(
     body = submission or DraftSubmission()
     declared: list[Any] = [body.declarations] if body.declarations else []
     options = await filing_options(services, actor, **({"consents": body.consents} if body.consents else {}))
+    options |= as_option(body.for_whom)
     if body.revision is not None:
         options["revision"] = body.revision
     # officers decide every part of a joint case anyway

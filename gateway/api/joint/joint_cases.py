@@ -7,6 +7,7 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import IdempotencyKey
+from gateway.api.cases.for_whom_schemas import as_option
 from gateway.api.joint.joint_schemas import JointAction, JointFiling, JointList, WholeJoint
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import Cursor, Limit
@@ -22,7 +23,8 @@ async def submit_joint_case(
 ) -> Response:
     """File a joint case. If you may have to retry the request, send an `Idempotency-Key`, as for `POST /cases`."""
     key = idempotency_key or new_idempotency_key()
-    options = await filing_options(services, actor, **filing.model_dump(exclude={"item", "form"}))
+    options = await filing_options(services, actor, **filing.model_dump(exclude={"item", "form", "for_whom"}))
+    options |= as_option(filing.for_whom)
     filed = await services.by(actor).call(cases.submit_joint_case, filing.item, filing.form, key, **options)
     joint = with_consent_explanations(filed)
     return JSONResponse(joint, status_code=201, headers={"Location": f"/api/v1/joint-cases/{joint['number']}"})

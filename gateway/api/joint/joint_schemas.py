@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses.cases import CaseStatus, Decision
 from gateway.api.cases.case_schemas import TASKS, Due, HistoryEntry, Task, UnusedConsent
+from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
 from gateway.api.documents.document_schemas import Documents
 from gateway.api.item_schemas import ItemDocument, NamedItem
 from gateway.api.schemas import Body, Code, Form, Ids
@@ -18,6 +19,7 @@ from gateway.api.schemas import Body, Code, Form, Ids
 class JointFiling(Body):
     item: Code = Field(description="the code of a joint item, which has `parts`")
     form: Form
+    for_whom: NewForWhom | None = Field(default=None, description=FOR_WHOM)
     item_version: int | None = Field(
         default=None,
         ge=1,
