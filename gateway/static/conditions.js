@@ -1,6 +1,6 @@
 // Shows a question when the answers require it, and removes it from the form when they do not. Without scripts, the
 // page is shown again with the missing questions. A question that is always there says which answers make it necessary,
-// until it is.
+// until it is. Titles follow the answer to "for whom?".
 (() => {
   const parts = [...document.querySelectorAll("fieldset[data-show-if]")];
   const notes = [...document.querySelectorAll("[data-needed-if]")];
@@ -10,6 +10,18 @@
       filled.getAll(name).some((value) => values.includes(value)),
     );
   };
+  const choice = document.querySelector('input[type="radio"][name="forWhom"]');
+  const retitle = () => {
+    const chosen = new FormData(choice.form).get(choice.name);
+    for (const title of document.querySelectorAll("[data-titles]")) {
+      const titles = JSON.parse(title.dataset.titles);
+      const text = titles[chosen] ?? titles[""];
+      if (title.textContent === text) continue;
+      title.textContent = text;
+      choice.form.dispatchEvent(new Event("retitled"));
+    }
+  };
+  choice?.form.addEventListener("change", retitle);
   const update = () => {
     for (const note of notes) note.hidden = isMet(note.dataset.neededIf, note.closest("form"));
     // a question may depend on another conditional one, so repeat this until nothing changes

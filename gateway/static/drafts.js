@@ -39,6 +39,8 @@
       if (control.type === "radio" || control.type === "checkbox") control.checked = values.includes(control.value);
       else control.value = value;
     }
+    document.getElementById(`${name}-source`)?.toggleAttribute("hidden", value === "");
+    controls(name)[0]?.dispatchEvent(new Event("answer-shown", { bubbles: true }));
     // other questions may depend on it
     form.dispatchEvent(new Event("change"));
   };
@@ -227,6 +229,8 @@
     changed.add(name);
     plan();
   });
+  // the form is about somebody else now, and the response empties or restores the applicant's facts
+  form.addEventListener("retitled", () => { plan(0); });
   form.addEventListener("submit", () => {
     isLeaving = true;
     clearTimeout(timer);

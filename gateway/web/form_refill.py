@@ -25,6 +25,7 @@ VERSION = "version"
 In any other form, it is the revision that the page shows now."""
 
 OF_QUESTIONS = BASE | {
+    "_for_whom",
     *("acting", "back", "begun_offline", "idempotency_key", "item", "item_version", "later", "leave", "wish"),
 }
 """The names of hidden fields and buttons in forms with the questions of a service item. Departments choose the names of

@@ -74,6 +74,7 @@ def test_the_tours_outage_goes_as_its_page_says(platform: Platform, browser: Bro
         try:
             run(newcomer.copy("stop"))
             web = newcomer.open("file")
+            newcomer.choose("Myself")
             newcomer.press("Continue")
             newcomer.press("Submit application")
             expect(web.get_by_text(translate("automatic.decided"))).to_be_visible()

@@ -122,6 +122,7 @@ def apply_and_correct(newcomer: Newcomer, folder: Path) -> str:
     counter.get_by_label("Read the ID card").fill(newcomer.copy("counter"))
     newcomer.follow(counter.get_by_role("button", name="Begin"))
     newcomer.press("Elderly concession card")
+    newcomer.choose("The applicant")
     counter.get_by_label("Current address").fill("5 Xingfu Road")
     newcomer.choose("Collect it at the hall")
     newcomer.press("Submit only")
@@ -208,6 +209,7 @@ def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platfo
         expect(library.get_by_text("Hello, 陈晓明")).to_be_visible()
 
         web = newcomer.open("file")
+        newcomer.choose("Myself")
         newcomer.press("Continue")
         newcomer.press("Submit application")
         expect(web.get_by_text(translate("automatic.decided"))).to_be_visible()

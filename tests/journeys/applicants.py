@@ -59,6 +59,21 @@ class Citizen(Applicant):
         return [Agent(person, person)]
 
 
+class Parent(Citizen):
+    """Somebody who applies for their child. The case is in their account, and its result names the child."""
+
+    name = "parent"
+
+    def arrive(self, journey: Journey) -> list[Agent]:
+        journey.child = Person.new()
+        return super().arrive(journey)
+
+    def why_not(self, combination: Combination) -> str | None:
+        if combination.service.name not in ("imported", "inperson", "township", "lacking"):
+            return "the other services are about a business, or about the account's own person"
+        return None
+
+
 class Unverified(Applicant):
     """Somebody who has registered with a phone, and whose identity nobody has checked."""
 
@@ -171,4 +186,4 @@ class Outsider(Applicant):
         return None if combination.service.asks_for_company else "the form has no question for a credit code"
 
 
-APPLICANTS = (Citizen(), Unverified(), Offline(), Family(), Representative(), Owner(), Handler(), Outsider())
+APPLICANTS = (Citizen(), Parent(), Unverified(), Offline(), Family(), Representative(), Owner(), Handler(), Outsider())

@@ -87,6 +87,8 @@ class Service(Value):
         answers["post_to"] = journey.company.address if journey.company else person.street
         if company:
             answers |= {"company_name": company.name, "credit_code": company.code}
+        if journey.child:
+            answers |= {"full_name": journey.child.name, "id_number": journey.child.id_number}
         if journey.line:
             answers["held_licence"] = f"{journey.line[0]}-1"
         return answers | self.own_answers(company or Company.new())

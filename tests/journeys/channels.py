@@ -68,7 +68,7 @@ class Application:
         if self.reasons or journey.combination.is_confirmed_online:
             self.uploaded = {*self.documents, *(f"_file.{document}" for document in self.documents)}
         self.journey = journey
-        self.answers: dict[str, str] = {}
+        self.answers = {"forWhom": "child" if journey.child else "self"}
         self.empty_lists: set[str] = set()
         for name, answer in journey.combination.service.answers(journey, agent).items():
             if isinstance(answer, list):
@@ -138,7 +138,8 @@ class Pages(Channel):
     def fill_in(self, application: Application, page: Page) -> str:
         """Go through the pages of an application, in whatever order they come, until it is filed."""
         for _ in range(_MAX_PAGES):
-            if page.status not in (200, 422):
+            # without scripts, the counter shows the form again when it has emptied the parent's answers
+            if page.status not in (200, 422) and translate("for-whom.followed") not in page.text:
                 break
             if filed := _FILED.search(page.path):
                 is_decided = translate("automatic.decided") in page.text and "/result" in page.html
@@ -320,7 +321,7 @@ class Client(Channel):
         api = self.api(journey, agent)
         item = journey.item
         known = api.read(f"/items/{item.code}/known-answers")["answers"]
-        form = {name: value for name, value in _form(journey, agent).items() if name not in known}
+        form = {name: value for name, value in _form(journey, agent).items() if journey.child or name not in known}
         draft = api.send("/drafts", {"item": item.code, "form": form, "prefill": True})["id"]
         path = f"/drafts/{draft}"
         documents = api.read(f"{path}/documents")
@@ -338,8 +339,8 @@ class Client(Channel):
                 api.send(f"/drafts/{draft}/documents", {"absent": {document: ABSENCE}}, "PATCH")
             elif document not in spared:
                 api.upload(f"/drafts/{draft}", document, _scan(agent, document))
-        wish = {"wants_officer": True} if journey.combination.course.wants_officer else None
-        return str(api.send(f"/drafts/{draft}/submission", wish)["number"])
+        wish = {"wants_officer": True} if journey.combination.course.wants_officer else {}
+        return str(api.send(f"/drafts/{draft}/submission", wish | _for_whom(journey) or None)["number"])
 
     def correct(self, journey: Journey, agent: Agent, changes: Mapping[str, str], document: str = "") -> None:
         api = self.api(journey, agent)
@@ -362,6 +363,10 @@ class Client(Channel):
 
     def renew(self, journey: Journey, agent: Agent) -> str:
         return WEB.renew(journey, agent)
+
+
+def _for_whom(journey: Journey) -> dict[str, Any]:
+    return {"for_whom": {"relation": "child"}} if journey.child else {}
 
 
 def _compare_with_page(journey: Journey, agent: Agent, draft: str) -> None:
@@ -412,7 +417,7 @@ class Partner(Client):
         applicant = {"name": agent.person.name, "id_number": agent.person.id_number}
         application = {"item": item.code, "form": form, "documents": documents, "applicant": applicant}
         journey.reference = f"{agent.person.username}-{journey.step}"
-        return str(api.send("/cases", application | {"reference": journey.reference})["number"])
+        return str(api.send("/cases", application | {"reference": journey.reference} | _for_whom(journey))["number"])
 
     def read_form(self, journey: Journey, agent: Agent) -> dict[str, Any]:
         """A partner cannot read the form, and has kept what it sent."""

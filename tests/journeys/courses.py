@@ -96,6 +96,11 @@ def _approve_on_page(journey: Journey) -> None:
         journey.city.desk.submit(page.form("/actions"), reason).require_ok()
         _require_status(journey, "closed")
         return
+    if journey.child and not is_approved:
+        # nobody has verified the child, so the officer may have to confirm the name
+        journey.city.desk.submit(page.form("/actions")).require_ok()
+        _require_status(journey, "closed")
+        return
     if journey.doubt:
         journey.record("identity.confirmation", not is_approved, f"one press approves, although {journey.doubt}")
     elif not is_approved:

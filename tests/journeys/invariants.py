@@ -151,7 +151,7 @@ def results_name_the_applicant(journey: Journey) -> None:
     if not journey.is_approved or journey.step != decided_in:
         return
     staff = journey.city.staff_api
-    name = journey.applicant.name
+    name = (journey.child or journey.applicant).name
     for number in journey.numbers:
         result = staff.read(f"/cases/{number}/result/details")
         verified = str(staff.read(f"/verify/{result['code']}"))
@@ -176,6 +176,16 @@ def a_line_of_licences_has_at_most_one_valid_result(journey: Journey) -> None:
     last_days = {certificate["valid_until"] for certificate in certificates}
     journey.record("identity.line-last-day", len(last_days) == 1, last_days)
     journey.record("identity.line-holder", journey.applicant.name in str(results[-1]), results[-1])
+
+
+@after("file", "decide")
+def a_case_for_a_child_names_the_child(journey: Journey) -> None:
+    if journey.child:
+        case = journey.city.staff_api.read(f"/cases/{journey.number}")
+        filed = (case.get("for_whom"), case["form"]["full_name"], case["form"]["id_number"])
+        journey.record(
+            "identity.child", filed == ({"relation": "child"}, journey.child.name, journey.child.id_number), case
+        )
 
 
 @after("file")

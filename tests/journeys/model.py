@@ -120,6 +120,8 @@ class Journey:
     """The browser in which the leaver has acted."""
     conflicted: Person | None = None
     """An officer who belongs to the company."""
+    child: Person | None = None
+    """For whom the filer applies. They have no account."""
     representative: Agent | None = None
     stated: Agent | None = None
     """The representative of the company whose code the filer types without being a member."""

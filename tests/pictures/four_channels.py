@@ -10,7 +10,7 @@ from playwright.sync_api import ViewportSize
 from tests.pictures.camera import Camera, capture
 from tests.support.browsers.kiosks import at_kiosk
 from tests.support.e2e.counter import CARD, Work
-from tests.support.e2e.pages import follow, open_signed_in, press, speak
+from tests.support.e2e.pages import choose_myself, follow, open_signed_in, press, speak
 from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until
 
@@ -36,6 +36,7 @@ def _file_at_counter(camera: Camera) -> tuple[str, bytes]:
         clerk.read(CARD)
         screen = capture(page)
         clerk.open_form()
+        choose_myself(page)
         page.locator("[name=address]").fill(camera.pick("North Street, Guang'an", "广安市广安区北街"))
         page.locator("[name=delivery][value=hall]").check()
         page.locator("#file-identity").check()

@@ -11,6 +11,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
@@ -31,6 +32,7 @@ from gateway.pages.documents.attachments import (
     url_after_upload,
 )
 from gateway.pages.documents.correction_documents import with_answers
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.full_form_parser import passed_on, posted_over
 from gateway.pages.forms.repeating_groups import page_of_row, pressed_row, row_of, with_lists
@@ -54,7 +56,7 @@ FROM_ROW: Final = "_from_row"
 
 @router.get("/{number:code}/correct")
 async def show_correction(page: ThisPage, number: str) -> Response:
-    file = await page.call(cases.get_case_file, number)
+    file = await read_to_correct(page, number)
     if _answer_action(file) is None:
         return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
     form = FilledForm.filled(file["item"], file["case"]["form"], page.translate)
@@ -64,6 +66,10 @@ async def show_correction(page: ThisPage, number: str) -> Response:
     return await correction_page(page, file, form)
 
 
+async def read_to_correct(page: Page, number: str) -> CaseFile:
+    return for_whom.add_to_correction(page, await page.call(cases.get_case_file, number))
+
+
 def corrected_form(page: Page, file: CaseFile, posted: FormData) -> FilledForm:
     return posted_over(file["item"], file["case"]["form"], posted, page.translate)
 
@@ -71,7 +77,7 @@ def corrected_form(page: Page, file: CaseFile, posted: FormData) -> FilledForm:
 @router.post("/{number:code}/correct")
 async def correct_case(page: ThisPage, number: str) -> Response:
     posted = await save_uploads(page, lambda _: {"number": number})
-    file = await page.call(cases.get_case_file, number)
+    file = await read_to_correct(page, number)
     form, seen = corrected_form(page, file, posted), action_forms.seen_in(posted)
     if are_refused(page):
         return await correction_page(page, file, form, 422, posted=posted)
@@ -83,11 +89,14 @@ async def correct_case(page: ThisPage, number: str) -> Response:
         return await correction_page(page, file, more, posted=posted)
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
         return await correction_page(page, file, with_warnings, 422, posted=posted)
-    details = {"seen": seen} if page.channel is VISIT_CHANNEL else None
+    details: dict[str, Any] | None = {"seen": seen} if page.channel is VISIT_CHANNEL else None
     if confirmed := online_forms.read_ticked(posted):
         details = {**(details or {}), "confirmations": confirmed}
+    if any(name in posted for name in for_whom_fields.FIELDS):
+        details = {**(details or {}), "for_whom": for_whom_fields.to_request(form.content)}
+    answers = for_whom_fields.without_fields(form.content)
     account = await account_of(page.rpc, page.actor)
-    args = (text_in(posted, REPLY) or None, form.content, details, evidence.version_in(posted))
+    args = (text_in(posted, REPLY) or None, answers, details, evidence.version_in(posted))
     try:
         await page.call(cases.act_on_case, number, _answer_action(file) or "correct", *args, account=account)
     except InvalidInput as error:
@@ -99,7 +108,7 @@ async def correct_case(page: ThisPage, number: str) -> Response:
         form = form.with_errors(others, document_names(file["item"], page.translate))
         return await correction_page(page, file, form, 422, at=at, posted=posted)
     except (ActionNotAllowed, CaseChanged):
-        file = await page.call(cases.get_case_file, number)
+        file = await read_to_correct(page, number)
         return await _show_changed(page, file, form, posted)
     return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
 
@@ -141,7 +150,7 @@ async def add_to_correction(page: ThisPage, number: str, document: str) -> Respo
     """Hand in a file from the page of a correction. Without scripts, the answers on the page are posted, too. They are
     only saved when the correction is sent, so the page shows them again."""
     posted = await save_document_uploads(page, {"number": number}, document)
-    file = await page.call(cases.get_case_file, number)
+    file = await read_to_correct(page, number)
     if "_version" not in posted:
         return RedirectResponse(url_after_upload(page, f"{page.channel.base}/cases/{number}/correct", document), 303)
     return await _show_again(page, file, posted)
@@ -153,7 +162,7 @@ async def add_earlier_to_correction(page: ThisPage, number: str, document: str) 
     too, and the page shows them again."""
     posted = await save_uploads(page, lambda _: {"number": number})
     await hand_in_earlier(page, {"number": number}, document)
-    return await _show_again(page, await page.call(cases.get_case_file, number), posted)
+    return await _show_again(page, await read_to_correct(page, number), posted)
 
 
 @router.post("/{number:code}/correct/remove-document")
@@ -186,7 +195,7 @@ async def _without(page: Page, number: str, posted: FormData) -> CaseFile:
     submitted in the meantime, the page shows what is there now."""
     with suppress(NotFound, ActionNotAllowed):
         await change_files(page, posted)
-    return await page.call(cases.get_case_file, number)
+    return await read_to_correct(page, number)
 
 
 def _answer_action(file: CaseFile) -> str | None:

@@ -23,6 +23,7 @@ from gateway.pages.cases import (
     staff_view,
     step_records,
 )
+from gateway.pages.cases.for_whom import describe_for_whom, is_corrected
 from gateway.pages.cases.held_licence import describe_held, describe_licence
 from gateway.pages.cases.next_step import is_replaced
 from gateway.pages.documents import declarations, evidence, online_forms
@@ -90,6 +91,8 @@ async def show_page(
         "checks_in_words": action_forms.checks_in_words,
         "cross_region": action_forms.cross_region_of(file, page.translate),
         "is_mine": is_mine,
+        "for_whom": describe_for_whom(file, page.translate, masked=is_mine),
+        "is_for_whom_corrected": is_corrected(file),
         "partner": applicant_view.partner_of(page, file),
         "fault": error,
         "fault_at": error_at,

@@ -19,6 +19,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
@@ -42,8 +43,9 @@ from gateway.pages.filing.costs import costs_in
 from gateway.pages.filing.decision import OFFICER, deciding
 from gateway.pages.filing.document_offers import OFFER, choose_documents, describe_offers
 from gateway.pages.filing.draft_context import ALL, IMPORTED, DraftContext, draft_url, open_draft, url_after_row_button
-from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
+from gateway.pages.filing.review import AnsweredTwice, OtherPersonChosen, Ticks, where_to_go
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.full_form_parser import posted_over
 from gateway.pages.forms.repeating_groups import changes_in, pressed_row, with_lists
@@ -212,8 +214,8 @@ async def _show_changed(page: Page, draft: str, ticks: Ticks, error: DraftChange
     if isinstance(error, AnsweredTwice):
         form = opened.form_with([], error.typed).with_conflicts(error.conflicts)
         return _page(page, opened, form, ticks, status=409)
-    is_from_licence = isinstance(error, FilledFromLicence)
-    message = page.translate("licence.filled-in" if is_from_licence else "counter.changed-meanwhile")
+    reasons: dict[type, str] = {FilledFromLicence: "licence.filled-in", OtherPersonChosen: "for-whom.followed"}
+    message = page.translate(reasons.get(type(error), "counter.changed-meanwhile"))
     return _page(page, opened, opened.form.without_gaps(), ticks, status=409, message=message)
 
 
@@ -269,7 +271,7 @@ async def _check_before_filing(
     the filing only once."""
     ticks = _ticks_in(posted)
     errors = _document_errors(page, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
-    form = form.with_unseen_warnings(posted)
+    form = form.with_errors(for_whom.list_unanswered(posted, form.content)).with_unseen_warnings(posted)
     is_lacking = bool(errors) or form.has_faults or (are_refused(page) and not is_gone(page))
     repeats = await _repeats(page, draft, item, form)
     if not is_lacking and {each["number"] for each in repeats} <= {
@@ -308,6 +310,8 @@ async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) 
     if unseen := [name for name, value in saved["changed"].items() if value != changes.get(name)]:
         if held_licence.QUESTION in saved["changed"] and held_licence.QUESTION not in unseen:
             raise FilledFromLicence(draft, revision)
+        if for_whom.has_followed(saved, changes):
+            raise OtherPersonChosen(draft, revision)
         raise DraftChanged(draft, revision)
     return revision
 
@@ -338,7 +342,10 @@ async def _submit(
         if Form.of(item).groups:
             # only the draft has the rows, so a second press could not send the same form again
             return await page.call(cases.submit_draft, draft, is_whole=False, **options)
-        return await page.call(cases.submit_case, item["code"], form.content, draft, item.get("version"), **options)
+        if (chosen := for_whom_fields.to_request(form.content)) and not held_licence.find_number(form.content):
+            options["for_whom"] = chosen
+        answers = for_whom_fields.without_fields(form.content)
+        return await page.call(cases.submit_case, item["code"], answers, draft, item.get("version"), **options)
 
 
 async def _accept(page: Page, clerk: Visitor, case: CaseView) -> None:

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 
 from starlette.responses import Response
 
+from chassis.domain import for_whom
 from gateway.web.page import Page
 from onehall.contracts.credit_codes import credit_code
 
@@ -31,7 +32,7 @@ async def ask_for_whom(page: Page, code: str) -> Response | None:
 
 def may_name_employee(page: Page, item: Mapping[str, Any]) -> bool:
     """Return whether a company's result would name another person whom the member enters instead of themselves."""
-    if not page.actor.is_company:
+    if not page.actor.is_company or for_whom.CHOICE in item["form"]["properties"]:
         return False
     facts = {field.get("x-known") for field in item["form"]["properties"].values()}
     asks_for_handler = item.get("audience") == "organisation" and "company-name" in facts

@@ -11,6 +11,7 @@ from starlette.responses import JSONResponse, RedirectResponse, Response
 from chassis.domain.responses.drafts import SavedDraft
 from gateway.http.lazy_routes import Router
 from gateway.pages.documents.attachments import save_uploads
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import chosen_in
 from gateway.pages.forms.field_names import CHANGED, html_name, question_name
 from gateway.pages.forms.fields import as_posted
@@ -141,6 +142,10 @@ def _refuse_script(page: Page, key: str, status: int) -> Response:
 async def item_of(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
     """Return the service item in the version whose form was filled in. If the posted form does not name a version, use
     that of the draft."""
+    return for_whom.add_as_posted(page, await _find_version(page, draft, posted), posted)
+
+
+async def _find_version(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
     if "item" not in posted:
         described: dict[str, Any] = (await page.call(cases.get_draft, draft))["item"]
         return described

@@ -14,9 +14,10 @@ from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.filing.decision import with_account_warnings
 from gateway.pages.filing.earlier_answers import word_earlier_answers
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field, shown_value
 from gateway.pages.forms.repeating_groups import IMPORT, REMOVE, group_of, is_row, page_of_row, with_changes
-from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.forms.schema_form import FilledForm, is_short
 from gateway.usecases.prefill import get_prefilled_draft, source_of
 from gateway.web.edit_conflicts import checksums_of
 from gateway.web.page import Page
@@ -29,9 +30,6 @@ not need any."""
 
 TO_DO: Final = (NOT_BEGUN, UNDER_WAY, WRONG)
 
-MAX_ON_ONE_PAGE: Final = 10
-"""The maximum number of questions of a form that are all on one page. A longer form has a page for each group of
-questions. What the account usually knows does not count (`x-known`), because nobody has to type it."""
 MAX_DOCUMENTS_ON_LAST_PAGE: Final = 4
 """The maximum number of documents that are handed in on the last page. If there are more, they have a page of their own
 before it."""
@@ -125,8 +123,7 @@ class DraftContext:
     def is_on_one_page(self) -> bool:
         """Whether all questions are on one page. Clerks have a list of groups, and a kiosk has a page for each
         question."""
-        typed = [each for each in self.item["form"]["properties"].values() if not each.get("x-known")]
-        return self.page.channel.is_own_device and len(typed) <= MAX_ON_ONE_PAGE
+        return self.page.channel.is_own_device and is_short(self.item)
 
     @property
     def has_documents_on_last_page(self) -> bool:
@@ -242,7 +239,7 @@ async def open_draft(page: Page, draft: str) -> DraftContext:
     # what was just posted has been saved or must be shown again, so the next page says it
     if found.get("needs_verified_identity") and page.request.method == "GET":
         _require_verified(page)
-    return DraftContext(page, found)
+    return DraftContext(page, for_whom.add_to_draft(page, found))
 
 
 def _require_verified(page: Page) -> None:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from chassis.domain.responses.drafts import DraftRow
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import Field, build_field
 from gateway.rpc.methods import cases
 from gateway.usecases.filing_context import account_of
@@ -71,7 +72,7 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
         return replace(start, questions=tuple(_with_error(each, typed, errors) for each in start.questions))
     names = [question["field"] for question in found["questions"]]
     return Start(
-        item=found["item"],
+        item=for_whom.add_to_item(page, found["item"], found.get("for_whom")),
         drafts=found["drafts"],
         questions=tuple(_field(page, found["item"], each) for each in found["questions"]),
         hindrances=tuple(found["hindrances"]),

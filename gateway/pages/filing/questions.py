@@ -9,6 +9,7 @@ from typing import Any, Final, cast
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.responses.drafts import DraftFile, SavedDraft
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.autosave import BEFORE_DRAFT, earlier_version_in, item_of, revision_in, save_draft
@@ -22,6 +23,7 @@ from gateway.pages.filing.draft_context import (
     origin_query,
     url_after_row_button,
 )
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.repeating_groups import (
     changes_in,
@@ -31,7 +33,7 @@ from gateway.pages.forms.repeating_groups import (
     with_changes,
     with_lists,
 )
-from gateway.pages.forms.schema_form import FilledForm
+from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.usecases.prefill import begin_prefilled
 from gateway.web.edit_conflicts import show_unsaved
 from gateway.web.page import Page, ThisPage
@@ -91,7 +93,8 @@ async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Res
         try:
             begun = await _begin(page, item, draft, posted)
         except TooManyDrafts:
-            return _not_begun(page, await page.items.get(item), draft, group, posted)
+            shown = for_whom.add_as_posted(page, await page.items.get(item), posted)
+            return _not_begun(page, shown, draft, group, posted)
         draft, base = begun["id"], begun["revision"]
     return await _save(page, draft, group, posted, base)
 
@@ -175,6 +178,9 @@ async def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response
     """Redirect to the next page. If answers on this page are missing, wrong or implausible, show it again and say which
     ones."""
     form = opened.page_of(group, opened.form).with_unseen_warnings(posted)
+    if for_whom_fields.CHOICE not in posted.getlist(ASKED):
+        # the page was opened before it had this question, so the last page asks it
+        form = form.with_fault_at([for_whom_fields.CHOICE], "")
     if more := form.without_gaps().newly_asked(posted):
         return _page(opened, group, opened.without_early_days(more))
     # a share may be within its limits only with further rows, so it is the list that refuses it

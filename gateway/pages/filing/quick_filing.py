@@ -179,6 +179,9 @@ def is_confirmable(opened: DraftContext) -> bool:
     page, registers = opened.page, opened.found.get("registers", ())
     is_own = page.channel.is_own_device and page.acting is None
     is_filled = "confirmation" in opened.item and any(each["status"] == "used" for each in registers)
+    if opened.found.get("for_whom"):
+        # it was begun the usual way, whose pages have this question
+        return False
     return is_own and is_filled and not opened.draft["newer"] and not Form.of(opened.item).groups
 
 

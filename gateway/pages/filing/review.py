@@ -16,6 +16,7 @@ from fastapi import Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
@@ -42,6 +43,7 @@ from gateway.pages.filing.document_offers import choose_documents, describe_offe
 from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft, origin_query, url_after_row_button
 from gateway.pages.filing.questions import BACK, autocomplete_for
 from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import shown_value
 from gateway.pages.forms.repeating_groups import changes_in, pressed_row, row_of, with_lists
@@ -108,6 +110,10 @@ class AnsweredTwice(DraftChanged):
         self.conflicts = conflicts
 
 
+class OtherPersonChosen(DraftChanged):
+    """The answer to "for whom?" has emptied or restored answers. With scripts, the page shows that at once."""
+
+
 @router.get("/{draft:code}/check")
 async def show_answers(page: ThisPage, draft: str, looks: PollCount = 0) -> Response:
     opened = await open_draft(page, draft)
@@ -134,11 +140,15 @@ async def submit(page: ThisPage, draft: str) -> Response:
     except NotFiledHere as error:
         message = where_to_go(page, error)
     except DraftChanged as error:
-        message, changed = page.translate("filing.changed-meanwhile"), error
+        message, changed = _explain(page, error), error
     except ItemVersionOutdated:
         page.items.forget(item["code"])
         return RedirectResponse(f"{draft_url(page, draft)}?outdated=1", 303)
     return await _page(page, await open_draft(page, draft), ticks, status=409, message=message, changed=changed)
+
+
+def _explain(page: Page, error: DraftChanged) -> str:
+    return page.translate("for-whom.followed" if isinstance(error, OtherPersonChosen) else "filing.changed-meanwhile")
 
 
 async def _ask_first(
@@ -146,6 +156,8 @@ async def _ask_first(
 ) -> Response | None:
     """Return the page again if a file was refused, or if it has not warned of an implausible answer yet. `answers` is
     empty if the page has changed none."""
+    if answers and for_whom.list_unanswered(posted, answers):
+        return await _page(page, await open_draft(page, draft), Ticks.posted(posted), status=422)
     other_person: dict[str, tuple[str, str]] = {}
     if page.channel is VISIT_CHANNEL:
         # the draft is gone if the button was pressed twice
@@ -178,7 +190,7 @@ async def show_again(page: Page, draft: str, posted: FormData) -> Response:
         if row := pressed_row(posted, item):
             return RedirectResponse(url_after_row_button(draft_url(page, draft), "check", row, posted), 303)
     except DraftChanged as error:
-        message, changed = page.translate("filing.changed-meanwhile"), error
+        message, changed = _explain(page, error), error
     opened = await open_draft(page, draft)
     if BACK in posted and not message:
         return RedirectResponse(opened.before(opened.check.address), 303)
@@ -210,8 +222,11 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
     if own:
         raise AnsweredTwice(draft, saved["revision"], {each["field"]: changes.get(each["field"]) for each in own}, own)
     if saved["conflicts"] or any(value != changes.get(name) for name, value in saved["changed"].items()):
+        if for_whom.has_followed(saved, changes):
+            raise OtherPersonChosen(draft, saved["revision"])
         raise DraftChanged(draft, saved["revision"])
-    return int(saved["revision"]), saved["form"]
+    added = {name: changes[name] for name in for_whom_fields.FIELDS if changes.get(name)}
+    return int(saved["revision"]), saved["form"] | added
 
 
 async def _file(page: Page, draft: str, item: dict[str, Any], posted: FormData, revision: int) -> Response:

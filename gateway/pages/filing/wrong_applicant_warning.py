@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain import for_whom
 from chassis.domain.question_kinds import as_meant
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.forms.plausibility import checksum_of
@@ -18,7 +19,7 @@ def id_number_warnings(
     """Return a plausibility warning, in the form of `warnings_in`, if the applicant's ID number in the form is not one
     of the `account`. The clerk may still file it: the visitor may have a document that the account does not know."""
     own = {number for _, number in (account or {}).get("documents", ())}
-    if page.channel is not VISIT_CHANNEL or not own:
+    if page.channel is not VISIT_CHANNEL or not own or answers.get(for_whom.CHOICE) in for_whom.OTHERS_IN_FORM:
         return {}
     warnings = {}
     for name, field in item["form"]["properties"].items():

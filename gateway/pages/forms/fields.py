@@ -101,6 +101,10 @@ class Field:
     """If the question is asked again, the sentence with the earlier answer. The hint begins with it."""
     is_requested: bool = False
     """Whether staff have asked to correct the answer."""
+    titles: Mapping[str, str] = field(default_factory=dict)
+    """If the label follows the answer to "for whom?", the label for each choice. The usual one has the empty key."""
+    notes: Mapping[str, str] = field(default_factory=dict)
+    """What that question says below its choices, in the same form."""
 
     @property
     def presentation(self) -> Presentation:
@@ -200,6 +204,7 @@ class RowList:
 class Section:
     title: str
     fields: tuple[Field, ...]
+    titles: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def needs_attention(self) -> bool:

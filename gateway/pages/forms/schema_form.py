@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby, takewhile
 from typing import Any
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.i18n import Catalogue
 from gateway.pages.forms.field_names import posted_answers
@@ -27,6 +28,20 @@ from onehall.contracts.questions.form import FiledApplication
 ASKED = "_asked"
 """The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can
 have this name."""
+
+TITLES = "x-titles"
+"""The keyword of a question or section with other titles, by the choice of "for whom?"."""
+NOTES = "x-notes"
+"""The keyword of that question itself with a note for some choices."""
+
+MAX_ON_ONE_PAGE = 10
+"""The maximum number of questions of a form that are all on one page. A longer form has a page for each group of
+questions. What the account usually knows does not count (`x-known`), because nobody has to type it."""
+
+
+def is_short(item: Mapping[str, Any]) -> bool:
+    questions = for_whom_fields.without_fields(item["form"]["properties"]).values()
+    return sum(not question.get("x-known") for question in questions) <= MAX_ON_ONE_PAGE
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +77,7 @@ class FilledForm:
         formulas = formulas_of(form, flat)
         # a posted form has no computed values, but they can be implausible, too
         computed = {}
+        chosen = str(content.get(for_whom_fields.CHOICE))
         for each in form.walk(flat):
             if each.question.computed:
                 computed[each.key] = each.value
@@ -85,12 +101,19 @@ class FilledForm:
                     formula=None,
                     hint=f"{reason} {field.hint}".strip(),
                 )
+            if labels := _list_texts(field.schema.get(TITLES), field.label, translate):
+                field = replace(field, label=labels.get(chosen, field.label), titles=labels)
+            if notes := _list_texts(field.schema.get(NOTES), "", translate):
+                field = replace(field, notes=notes)
             fields[each.key] = field
-        sections = tuple(
-            Section(translate.pick(part.get("title")), tuple(fields[name] for name in part["fields"]))
-            for part in item["layout"]
-        )
-        filled = cls(sections, content, translate, definition=stored)
+        sections = []
+        for part in item["layout"]:
+            heading = translate.pick(part.get("title"))
+            headings = _list_texts(part.get(TITLES), heading, translate)
+            sections.append(
+                Section(headings.get(chosen, heading), tuple(fields[name] for name in part["fields"]), headings)
+            )
+        filled = cls(tuple(sections), content, translate, definition=stored)
         return filled._with_warnings(warnings_in(item, flat | computed, translate))
 
     @classmethod
@@ -389,6 +412,12 @@ class FilledForm:
         return own[-1] if own else None
 
 
+def _list_texts(by_choice: Mapping[str, Any] | None, usual: str, translate: Catalogue) -> dict[str, str]:
+    if not by_choice:
+        return {}
+    return {"": usual} | {choice: translate.pick(text) for choice, text in by_choice.items()}
+
+
 def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
     """Return the field for a page that has only a part of the form. Conditions that depend on answers of other pages
     are removed. Return `None` if such an answer hides the field."""
@@ -409,6 +438,8 @@ def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
 
 def _field_of(field_error: Fault, answers: Mapping[str, Any]) -> str:
     """Return the name of the form's field to which an error belongs. Its pointer is, for example, `/form/full_name`."""
+    if added := for_whom_fields.FIELDS_BY_POINTER.get(field_error["pointer"]):
+        return added
     name, *rest = field_error["pointer"].removeprefix("/form").removeprefix("/").split("/")
     if len(rest) > 1 and int(rest[0]) < len(answers.get(name, ())):
         return f"{name}-{answers[name][int(rest[0])]['id']}-{rest[1]}"

@@ -13,7 +13,17 @@ from cli.demo.stories import SECRET
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.counter import CARD, HOME, at_counter, history
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, translate, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import (  # noqa: F401 - fixtures
+    MYSELF,
+    base,
+    browser,
+    choose_myself,
+    follow,
+    open_signed_in,
+    translate,
+    visiting,
+    words_of,
+)
 from tests.support.e2e.registration import new_number
 from tests.support.servers.processes import SLOW
 from tests.variants import browser_variants, languages
@@ -40,7 +50,7 @@ def known_home(people):
 
 
 @browser_variants
-def test_to_file_and_accept_takes_three_pages_four_clicks_a_photo_and_no_typing(
+def test_to_file_and_accept_takes_three_pages_five_clicks_a_photo_and_no_typing(
     browser,  # noqa: F811
     base,  # noqa: F811
     people,
@@ -52,11 +62,12 @@ def test_to_file_and_accept_takes_three_pages_four_clicks_a_photo_and_no_typing(
         page = clerk.page
         clerk.read(CARD)
         clerk.open_form()
+        clerk.click(page.locator(MYSELF))
         clerk.click(page.locator("[name=delivery][value=hall]"))
         clerk.click(page.locator("#file-identity"))
         clerk.take_photo()
         clerk.press("counter.submit-and-accept")
-        assert clerk.counted == (3, 5, 0)
+        assert clerk.counted == (3, 6, 0)
         number = page.locator(".oh-receipt__number").first.inner_text()
         receipt = page.locator(".oh-receipt")
         code = people.sign_in("citizen2").get(f"/api/v1/cases/{number}").json()["progress_code"]
@@ -67,7 +78,7 @@ def test_to_file_and_accept_takes_three_pages_four_clicks_a_photo_and_no_typing(
             page.evaluate("window.print = () => { window.printed = true; }")
             clerk.click(page.get_by_role("button", name=words_of(page)("counter.print")))
             assert page.evaluate("window.printed")
-            assert clerk.counted == (3, 6, 0)
+            assert clerk.counted == (3, 7, 0)
         assert len(PdfReader(BytesIO(page.pdf(format="A4"))).pages) == 1
         # the next card ends the visit. No URL in the browser has revealed whose visit it was
         clerk.read(NEXT_CARD)
@@ -114,6 +125,7 @@ def test_enter_in_a_field_files_nothing_and_unseen_documents_are_asked_for(brows
         page = clerk.page
         clerk.read(CARD)
         clerk.open_form()
+        choose_myself(page)
         page.locator("#emergency_contact").fill("李明")
         with page.expect_navigation():
             page.locator("#emergency_contact").press("Enter")
@@ -138,6 +150,7 @@ def test_a_clerk_files_no_older_answer_over_a_newer_one(browser, base, people, k
         draft = f"/api/v1/drafts/{page.url.split('/')[-2]}"
         at_home = {"base": citizen.get(draft).json()["revision"], "changes": {"address": moved}}
         citizen.patch(draft, json=at_home).raise_for_status()
+        choose_myself(page)
         page.locator("[name=delivery][value=hall]").click()
         clerk.press("counter.only-submit")
         expect(page.locator(".govuk-error-summary")).to_contain_text(translate("counter.changed-meanwhile"))
@@ -180,6 +193,7 @@ def test_the_counter_pages_are_accessible_and_have_large_touch_targets(browser, 
         require_for_everybody(page, language)
         clerk.open_form()
         require_for_everybody(page, language)
+        choose_myself(page)
         page.locator("[name=delivery][value=hall]").check()
         page.locator("#file-identity").check()
         clerk.take_photo()

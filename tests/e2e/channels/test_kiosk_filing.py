@@ -16,7 +16,17 @@ from tests.support.checks import accessibility
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.kiosk import person  # noqa: F401 - fixture
 from tests.support.e2e.kiosk_filing import ITEM, draft, paper, scan
-from tests.support.e2e.pages import AS_PAGE, base, browser, follow, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import (  # noqa: F401 - fixtures
+    AS_PAGE,
+    MYSELF,
+    base,
+    browser,
+    choose_myself,
+    follow,
+    sign_in_unseen,
+    visiting,
+    words_of,
+)
 from tests.support.factories.sample_files import PDF
 from tests.variants import languages, variants_with_and_without_scripts
 
@@ -34,13 +44,15 @@ def history_of(people, username, number):
 
 
 @variants_with_and_without_scripts
-def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, people, person, language, scripts):  # noqa: F811
+def test_applying_takes_three_pages_five_clicks_and_one_field(browser, base, people, person, language, scripts):  # noqa: F811
     username = person.username
     with at_kiosk(browser, base, username, language, scripts=scripts) as kiosk:
         translate = CATALOGUES[language]
         kiosk.goto("/kiosk/apply")
         journey = InteractionCounter(kiosk)
         journey.follow(kiosk.locator(f"a[href='/kiosk/apply/{ITEM}']"))
+        (journey.click if scripts else journey.follow)(kiosk.locator(MYSELF))
+        expect(kiosk.locator("#address")).to_be_visible()
         journey.type(kiosk.locator("#address"), ADDRESS)
         sending = kiosk.get_by_role("button", name=translate("kiosk-filing.next"))
         (journey.click if scripts else journey.follow)(sending)
@@ -51,7 +63,7 @@ def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, peo
         expect(kiosk.locator(".oh-known")).to_contain_text(ADDRESS)
         journey.follow(kiosk.locator("#send button"))
         # without scripts the second question is a page of its own
-        assert journey.cost == (3 if scripts else 4, 4, 1)
+        assert journey.cost == (3 if scripts else 5, 5, 1)
         number = kiosk.locator(".oh-number").inner_text()
     (entry,) = history_of(people, username, number)
     assert (entry["event"], entry["channel"], entry["actor"]) == ("case.submitted", "kiosk", "citizen")
@@ -63,6 +75,7 @@ def test_a_choice_works_in_a_browser_without_submit_event_submitter(browser, bas
         kiosk.add_init_script("delete SubmitEvent.prototype.submitter")
         kiosk.add_init_script("addEventListener('mousedown', event => event.preventDefault(), true)")
         kiosk.goto(f"/kiosk/apply/{ITEM}")
+        choose_myself(kiosk)
         kiosk.locator("#address").fill(ADDRESS)
         kiosk.get_by_role("button", name=CATALOGUES["en"]("kiosk-filing.next")).click()
         kiosk.locator("button[name=delivery][value=hall]").click()
@@ -80,6 +93,7 @@ def test_the_button_that_files_needs_no_scrolling_on_a_wide_screen(browser, base
 def test_switching_the_language_does_not_submit_the_question(browser, base, person):  # noqa: F811
     with at_kiosk(browser, base, person.username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
+        choose_myself(kiosk)
         kiosk.locator("#address").fill("Half of it")
         follow(kiosk.locator(".oh-languages [lang=zh-Hans]"))
         expect(kiosk.locator("html")).to_have_attribute("lang", "zh-Hans")
@@ -99,8 +113,7 @@ def test_too_many_drafts_show_an_error(browser, base, people, person):  # noqa: 
         citizen.post("/api/v1/drafts", json=begun).raise_for_status()
     with at_kiosk(browser, base, username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
-        kiosk.locator("#address").fill(ADDRESS)
-        follow(kiosk.get_by_role("button", name=CATALOGUES["en"]("kiosk-filing.next")))
+        follow(kiosk.locator(MYSELF))
         expect(kiosk.get_by_role("alert")).to_have_text(CATALOGUES["en"]("draft.too-many"))
 
 

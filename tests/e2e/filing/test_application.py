@@ -18,10 +18,12 @@ from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     MAX_PAGES,
+    MYSELF,
     QUICK,
     answer,
     base,
     browser,
+    choose_myself,
     follow,
     open_signed_in,
     press,
@@ -67,6 +69,7 @@ def type_what_is_not_known(page: Page, form: dict[str, str]) -> int:
     """Go through the pages of an application to the last one, and type only into fields that are empty. Return how many
     there were."""
     typed = 0
+    choose_myself(page)
     for _ in range(MAX_PAGES):
         if "/check" in page.url:
             return typed
@@ -164,7 +167,7 @@ WRITTEN = {
 
 
 @browser_variants
-def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_fields(
+def test_a_residence_permit_with_three_photos_is_five_pages_nine_taps_and_four_fields(
     browser,  # noqa: F811
     base,  # noqa: F811
     tmp_path,
@@ -178,6 +181,7 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
         journey = InteractionCounter(page)
         journey.follow(page.locator(f'a[href="/items/{ITEM}"]').first)
         journey.follow(page.locator(f'a[href="/items/{ITEM}/apply"]').first)
+        journey.click(page.locator(MYSELF))
         for name, text in WRITTEN.items():
             if page.locator(f"#{name}").is_visible():
                 journey.type(page.locator(f"#{name}"), text)
@@ -196,7 +200,7 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
         expect(page.get_by_role("status").first).to_contain_text(CATALOGUES[language]("case.submitted-banner"))
         pages, taps, fields = journey.cost
         # the first page counts, too
-        assert (1 + pages, taps) == ((5, 8) if scripts else (6, 9))
+        assert (1 + pages, taps) == ((5, 9) if scripts else (6, 10))
         assert fields <= len(WRITTEN) + 1
 
 
@@ -244,3 +248,16 @@ def test_a_document_of_an_earlier_case_is_reused_with_one_tap(browser, base, peo
         follow(box.locator("[name=_earlier]"))
         expect(box.locator("a[download]")).to_have_text("card.jpg")
         expect(box.locator(".govuk-tag--green")).to_have_text(translate("document.there"))
+
+
+def test_choosing_a_child_empties_and_retitles_the_parents_answers_at_once(browser, base, people):  # noqa: F811
+    with visiting(browser, base) as page:
+        open_signed_in(page, f"/items/{ITEM}/apply?anew=1", "citizen2")
+        page.get_by_label("A child or ward").check()
+        name = page.get_by_role("textbox", name="Full name (child or ward)")
+        expect(name).to_have_value("")
+        name.fill("林小雨")
+        page.locator(MYSELF).check()
+        expect(page.get_by_role("textbox", name="Full name", exact=True)).to_have_value("林雨桐")
+        draft = page.locator("#application").get_attribute("data-draft")
+    people.sign_in("citizen2").delete(f"/api/v1{draft}").raise_for_status()

@@ -13,7 +13,19 @@ from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.counter import CARD, at_counter, history
 from tests.support.e2e.kiosk import person
 from tests.support.e2e.kiosk_filing import paper, scan
-from tests.support.e2e.pages import answer, base, browser, follow, open_signed_in, send, translate, visiting, words_of
+from tests.support.e2e.pages import (
+    MYSELF,
+    answer,
+    base,
+    browser,
+    choose_myself,
+    follow,
+    open_signed_in,
+    send,
+    translate,
+    visiting,
+    words_of,
+)
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
@@ -144,6 +156,7 @@ def test_at_the_counter(browser, base, people):
         with page.expect_navigation():
             page.keyboard.press("Enter")
         follow(page.locator(".oh-counter-service", has_text=NAME))
+        choose_myself(page)
         for name in MATERIALS:
             page.get_by_role("checkbox", name=name).check()
         clerk.press("counter.submit-and-accept")
@@ -161,7 +174,7 @@ def test_at_a_kiosk(browser, base, people, person, paper):
     with at_kiosk(browser, base, person.username, "zh-Hans") as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
         # the account answers all questions
-        follow(kiosk.locator(f"form[action$={ITEM}] button"))
+        follow(kiosk.locator(MYSELF))
         phone = scan(browser, base, kiosk)
         for index in range(len(MATERIALS)):
             phone.locator("[id^=camera-]").nth(index).set_input_files(paper)

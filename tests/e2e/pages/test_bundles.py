@@ -11,7 +11,7 @@ from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.item_editor import Editor, t
-from tests.support.e2e.pages import base, begin, browser, follow, open_signed_in, press, send, visiting
+from tests.support.e2e.pages import base, begin, browser, choose_myself, follow, open_signed_in, press, send, visiting
 
 __all__ = ("base", "browser")
 
@@ -60,6 +60,7 @@ def add_row(page, title, cells):
 
 def file_bundle(page, code):
     begin(page, code)
+    choose_myself(page)
     press(page, "filing.continue")
     page.get_by_role("textbox", name="企业名称").fill("桂芳小吃")
     add_row(page, "股东", {"姓名": "王建国", "出资额": "5000"})

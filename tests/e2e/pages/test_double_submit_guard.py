@@ -15,7 +15,7 @@ from tests.support.browsers.kiosks import at_kiosk
 from tests.support.e2e.casework import OFFICER, clear, file_case
 from tests.support.e2e.counter import CARD, at_counter
 from tests.support.e2e.kiosk import person  # noqa: F401 - fixture
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, choose_myself, follow, open_signed_in, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.pages import visiting as visiting_pages
 from tests.support.factories.demo_users import People
 from tests.support.factories.id_numbers import new_credit_code
@@ -137,6 +137,8 @@ def test_a_double_click_at_the_counter_completes_the_documents_of_one_case(brows
 def test_two_touches_at_a_kiosk_answer_one_question(browser, base, person, scripts):  # noqa: F811
     with at_kiosk(browser, base, person.username, scripts=scripts, name=None) as kiosk:
         kiosk.goto("/kiosk/apply/elderly-card")
+        wait_out_guard(kiosk, scripts=False)
+        choose_myself(kiosk)
         kiosk.locator("#address").fill("四川省广安市广安区北街5号")
         kiosk.get_by_role("button", name=words_of(kiosk)("kiosk-filing.next")).click()
         choice = kiosk.locator("button[name=delivery][value=hall]")

@@ -7,7 +7,7 @@ from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.item_editor import Editor, t
-from tests.support.e2e.pages import base, begin, browser, follow, open_signed_in, press, send, visiting
+from tests.support.e2e.pages import base, begin, browser, choose_myself, follow, open_signed_in, press, send, visiting
 from tests.support.gateway.item_editor import FOOD_QUESTIONS
 
 __all__ = ("base", "browser")
@@ -75,6 +75,7 @@ def enter_procedure(editor):
 
 def file_for_a_lost_licence(page, code):
     begin(page, code)
+    choose_myself(page)
     press(page, "filing.continue")
     for question, answer in {"办理类型": "补办", "由本局核发": "是", "与住所相同": "是", "委托代理人": "否"}.items():
         page.get_by_role("group", name=question).get_by_label(answer, exact=True).check()

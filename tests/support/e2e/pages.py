@@ -124,9 +124,19 @@ def sign_out_online(phone: Page) -> None:
     press(phone, "sign-out.button")
 
 
+MYSELF = "[name=forWhom][value=self]"
+
+
+def choose_myself(page: Page) -> None:
+    """Answer "for whom?", if the page asks it and nothing is chosen yet. At a kiosk, this leads on."""
+    if page.locator(MYSELF).is_visible() and not page.locator("[name=forWhom]:checked").count():
+        page.locator(MYSELF).click()
+
+
 def fill_in(page: Page, form: dict[str, str]) -> None:
     """Fill in the fields that the page shows. A question that depends on another one appears at once only with
     scripts."""
+    choose_myself(page)
     for name, value in form.items():
         if not page.locator(f'[name="{name}"]').count():
             continue

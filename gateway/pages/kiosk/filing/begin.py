@@ -14,6 +14,7 @@ from chassis.util import clock
 from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.http.lazy_routes import Router
 from gateway.pages.filing.draft_context import draft_url
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.chosen_situation import ChosenSituation, chosen_in
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.questions import Question, answers_in, fields_of, open_field, show, with_list
@@ -62,7 +63,7 @@ async def show_first_question(page: ThisPage, code: str) -> Response:
             situation=ChosenSituation.of(item, params),
             existing=start.get("existing", ()),
         )
-    return _first_question(page, item, start)
+    return _first_question(page, for_whom.add_to_item(page, item, start.get("for_whom")), start)
 
 
 def _is_of_now(draft: DraftSummary) -> bool:
@@ -93,7 +94,8 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
 @router.post("/{code:code}")
 async def begin(page: ThisPage, code: str) -> Response:
     posted = await page.form()
-    answers = await chosen_in(page, code, posted) | answers_in(posted, await page.items.get(code))
+    item = for_whom.add_as_posted(page, await page.items.get(code), posted)
+    answers = await chosen_in(page, code, posted) | answers_in(posted, item)
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     try:
         draft = await begin_draft(page, code, key, answers)

@@ -10,14 +10,13 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.case_file import CaseFile
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases.corrections import corrected_form, correction_page, show_over
+from gateway.pages.cases.corrections import corrected_form, correction_page, read_to_correct, show_over
 from gateway.pages.forms.field_names import html_name
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.full_form_parser import passed_on
 from gateway.pages.forms.repeating_groups import pressed_row
 from gateway.pages.forms.schema_form import ASKED, FilledForm
 from gateway.pages.kiosk.filing.questions import CHANGED, KEPT, Question, field_named, is_search, next_cell, show
-from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
 router = Router(prefix="/cases")
@@ -31,7 +30,7 @@ BEFORE: Final = "_before"
 @router.post("/{number:code}/correct/questions")
 async def change_answer(page: ThisPage, number: str) -> Response:
     posted = await page.form()
-    file = await page.call(cases.get_case_file, number)
+    file = await read_to_correct(page, number)
     if "correct" not in file["actions"] and "supply" not in file["actions"]:
         return await show_over(page, file, corrected_form(page, file, posted), posted)
     name = text_in(posted, ANSWERED)

@@ -10,6 +10,7 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import draft_context
+from gateway.pages.forms import schema_form
 from onehall.contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled, answer, submit
@@ -30,7 +31,8 @@ TASKS, CHECK = f"/drafts/{KEY}", f"/drafts/{KEY}/check"
 def is_long(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let the gateway treat every form as a long one. A long form has a list of its steps, and a page for each group of
     questions."""
-    for limit in ("MAX_ON_ONE_PAGE", "MAX_DOCUMENTS_ON_LAST_PAGE", "MAX_STEPS"):
+    monkeypatch.setattr(schema_form, "MAX_ON_ONE_PAGE", 0)
+    for limit in ("MAX_DOCUMENTS_ON_LAST_PAGE", "MAX_STEPS"):
         monkeypatch.setattr(draft_context, limit, 0)
 
 

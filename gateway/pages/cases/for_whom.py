@@ -1,0 +1,25 @@
+"""What the page of a case shows of the applicant's answer to "for whom?"."""
+
+from __future__ import annotations
+
+from chassis.domain.responses.case_file import CaseFile
+from gateway.i18n import Catalogue
+from gateway.web.masking import mask
+
+
+def describe_for_whom(file: CaseFile, translate: Catalogue, *, masked: bool) -> list[tuple[str, str]]:
+    """Return pairs of a label and an answer."""
+    given = file["case"].get("for_whom", {})
+    show = mask if masked else str
+    lines = {}
+    if "relation" in given:
+        lines["for-whom.label"] = [translate.word("for-whom.relation", given["relation"])]
+        if person := given.get("person"):
+            lines["for-whom.label"] += [person["name"], show(person.get("id_number", ""))]
+    if account := given.get("account"):
+        lines["for-whom.payment"] = [account.get("holder", ""), show(account["number"]), account.get("bank", "")]
+    return [(translate(key), " · ".join(filter(None, parts))) for key, parts in lines.items()]
+
+
+def is_corrected(file: CaseFile) -> bool:
+    return any((entry.get("details") or {}).get("for_whom_changed") for entry in file["history"])

@@ -1,0 +1,216 @@
+"""Applicants say for whom they apply, and where a service without a bank question is to pay."""
+
+import json
+import re
+import uuid
+
+import pytest
+
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
+from onehall.contracts.id_numbers import with_check_digit
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_validation import check_files
+from tests.support.cases.bundles import bundle_source
+from tests.support.cases.driver import LiveDriver
+from tests.support.gateway.applicant_client import Filled
+from tests.support.gateway.fakes import make_gateway_client, web_session
+from tests.support.gateway.item_editing import HEADERS, ReplicaRpc, staff_client
+
+PARENT = {"full_name": "李桂芳", "id_number": "11010519491231002X"}
+CHILD = {"full_name": "李小雨", "id_number": with_check_digit("11010520150601002")}
+ACCOUNT = {
+    "name": PARENT["full_name"],
+    "is_name_confirmed": True,
+    "documents": [["id_number", PARENT["id_number"]]],
+    "phone": "+8613912340987",
+}
+PAYEE = {"number": "6222020200112233445", "holder": "李桂芳"}
+COMPANY = Actor(f"company:{uuid.uuid4()}", "web", act="bob", acr=2)
+FOR_PERSONS = ["self", "child", "newborn", "adult", "deceased"]
+FOR_COMPANIES = {"audience": "organisation", "applicant": ["company_name", "credit_code"]}
+SOURCES = {
+    "travel": {"name": "旅游签注签发", "audience": "any"},
+    "funeral": {"name": "丧葬补助金申领"},
+    "oath": {"name": "宣誓登记", "agents": False},
+    "sign": {"name": "招牌备案", **FOR_COMPANIES},
+    "training": {"name": "培训补贴申领", **FOR_COMPANIES},
+}
+
+
+@pytest.fixture(scope="module")
+def replica(cases_database, tmp_path_factory):
+    city = LiveDriver(cases_database)
+    common = {"department": "civil-affairs", "region": "511602", "promised_days": 5, "statutory_days": 20}
+    folder = tmp_path_factory.mktemp("items")
+    services = [{"code": code} | common | source for code, source in SOURCES.items()]
+    bundle = bundle_source([{"item": "funeral"}, {"item": "travel", "needs": ["funeral"]}])
+    for source in (*services, bundle):
+        (folder / f"{source['code']}.yaml").write_text(json.dumps(source))
+    report = check_files(sorted(folder.iterdir()), [])
+    city.apply(publishing.plan_files(cases_database, report.files))
+    return city.replica
+
+
+@pytest.fixture
+def city(cases_database, replica):
+    return LiveDriver(cases_database, replica=replica)
+
+
+class Applicant:
+    """Uses the pages without scripts."""
+
+    def __init__(self, city, url):
+        known = {"identity.get_web_session": web_session(sub=city.citizen.subject), "identity.get_known_facts": ACCOUNT}
+        rpc = ReplicaRpc(city.replica, known)
+        del rpc.answers["cases.get_start"]
+        self.client = make_gateway_client(rpc)
+        self.client.cookies.set("onehall_web", "w-1")
+        self.page = self.client.get(url, headers=HEADERS)
+
+    def fields(self, form="application"):
+        return Filled(self.page.text, form).fields
+
+    def send(self, form="application", **typed):
+        url = re.search(rf'<form id="{form}"[^>]* action="([^"]+)"', self.page.text)[1].replace("/check", "/submit")
+        self.page = self.client.post(url, data=self.fields(form) | typed, headers=HEADERS, follow_redirects=True)
+        return self.page.status_code
+
+    @property
+    def place(self):
+        return self.page.url.path.rpartition("/")[2]
+
+
+def file(city, item, for_whom, form=PARENT, key=None):
+    return city.call("submit_case", item, form, key, account=ACCOUNT, for_whom=for_whom)["number"]
+
+
+@pytest.mark.parametrize(
+    ("item", "actor", "question"),
+    [
+        ("travel", None, {"choices": FOR_PERSONS, "has_account": False}),
+        ("funeral", None, {"choices": FOR_PERSONS, "has_account": True}),
+        ("medical-reimbursement", None, {"choices": FOR_PERSONS, "has_account": False}),
+        ("oath", None, {"choices": ["self", "deceased"], "has_account": False}),
+        ("travel", COMPANY, {"choices": ["self", "employee"], "has_account": False}),
+        ("training", COMPANY, {"choices": ["self", "named-employee"], "has_account": True}),
+        ("sign", COMPANY, None),
+        ("birth", None, None),
+        ("newborn-insurance", None, None),
+    ],
+)
+def test_what_a_service_asks(city, item, actor, question):
+    assert city.call("get_start", item, ACCOUNT, actor=actor)["for_whom"] == question
+
+
+def test_the_choice_is_needed_and_costs_no_further_page(city):
+    person = Applicant(city, "/items/travel/apply")
+    assert person.send() == 422
+    person.send(forWhom="self")
+    assert person.place == "check"
+    assert person.send(forWhom="") == 422
+    person.send(forWhom="self")
+    case = city.call("get_case", person.place)
+    assert case["for_whom"] == {"relation": "self"}
+    assert case["form"].keys() == {*PARENT, "id_document", "telephone"}
+
+
+def test_a_page_without_the_question_files_an_unknown_answer(city):
+    person = Applicant(city, "/items/travel/apply")
+    for _ in ("questions", "check"):
+        assert person.send(_for_whom=[], _asked=list(PARENT)) == 200
+    assert "for_whom" not in city.call("get_case", person.place)
+
+
+def test_a_parents_name_and_number_are_never_filed_for_a_child(city):
+    person = Applicant(city, "/items/travel/apply")
+    assert person.send(forWhom="child") == 422
+    assert person.fields()["full_name"] == person.fields()["id_number"] == [""]
+    assert "姓名（子女或被监护人）" in person.page.text
+    assert person.send(**PARENT) == 422
+    person.send(**CHILD)
+    person.send()
+    case = city.call("get_case", person.place)
+    assert case["for_whom"] == {"relation": "child"}
+    assert case["form"].items() >= (CHILD | {"telephone": "13912340987"}).items()
+
+
+def test_another_choice_on_the_last_page_is_shown_before_it_is_filed(city):
+    person = Applicant(city, "/items/travel/apply")
+    person.send(forWhom="child", **CHILD)
+    assert person.send(forWhom="self") == 409
+    assert "办理对象已更改" in person.page.text
+    person.send()
+    assert city.call("get_case", person.place)["form"].items() >= PARENT.items()
+
+
+def test_a_dead_person_and_an_account_are_filed_shown_and_corrected(city):
+    person = Applicant(city, "/items/funeral/apply")
+    person.send(forWhom="deceased")
+    assert person.send(concernedName="李<大山>", payeeAccount="6222 0202 0011 2233 445") == 422
+    person.send(payeeHolder=PAYEE["holder"])
+    person.send()
+    number = person.place
+    given = {"relation": "deceased", "person": {"name": "李<大山>"}, "account": PAYEE}
+    assert city.call("get_case", number)["for_whom"] == given
+    assert "李&lt;大山&gt;" in person.page.text
+    assert PAYEE["number"] not in person.page.text
+
+    city.act(number, "request_correction")
+    Applicant(city, f"/cases/{number}/correct").send("correction", concernedName="李大山")
+    assert city.call("get_case", number)["for_whom"] == given | {"person": {"name": "李大山"}}
+    page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}", headers=HEADERS).text
+    assert all(text in page for text in ("已去世的人 · 李大山", PAYEE["number"], "提交后有改动"))
+
+
+def test_a_correction_without_the_member_keeps_the_answer(city):
+    number = file(city, "travel", {"relation": "child"}, CHILD)
+    city.act(number, "request_correction")
+    city.act(number, "correct", city.citizen, form=CHILD | {"remark": "已补"})
+    assert city.call("get_case", number)["for_whom"] == {"relation": "child"}
+
+
+def test_each_part_of_a_bundle_gets_what_it_would_ask(city):
+    given = {"relation": "child", "account": PAYEE}
+    joint = city.call("submit_joint_case", "restaurant", CHILD, account=ACCOUNT, for_whom=given)
+    city.act(joint["parts"][0]["number"], "accept_and_approve")
+    parts = city.call("get_joint_case", joint["number"])["parts"]
+    assert [city.call("get_case", part["number"])["for_whom"] for part in parts] == [given, {"relation": "child"}]
+
+
+@pytest.mark.parametrize(
+    ("given", "pointer"),
+    [
+        ("child", "/for_whom"),
+        ({"relation": "employee"}, "/for_whom/relation"),
+        ({"relation": "child"}, "/form/id_number"),
+        ({"relation": "self", "person": {"name": "李大山"}}, "/for_whom/person"),
+        ({"relation": "deceased", "person": {"name": "山" * 101}}, "/for_whom/person/name"),
+        ({"relation": "deceased", "person": {"name": "李大山", "id_number": "1"}}, "/for_whom/person/id_number"),
+        ({"account": PAYEE}, "/for_whom/account"),
+    ],
+)
+def test_a_bad_answer_files_nothing(city, given, pointer):
+    with pytest.raises(InvalidInput) as refused:
+        file(city, "travel", given)
+    assert {fault["pointer"] for fault in refused.value.faults} == {pointer}
+    assert city.sql("SELECT number FROM cases WHERE applicant = :who", who=city.citizen.subject) == []
+
+
+def test_the_answer_is_part_of_an_idempotent_request(city):
+    assert file(city, "funeral", {"account": PAYEE}, key="k") == file(city, "funeral", {"account": PAYEE}, key="k")
+    with pytest.raises(IdempotencyKeyReused):
+        file(city, "funeral", {"account": PAYEE | {"holder": "王建国"}}, key="k")
+
+
+def test_nobody_is_asked_until_the_upgrade_is_finished(city):
+    (version,) = city.sql("DELETE FROM finished_releases RETURNING version")
+    try:
+        person = Applicant(city, "/items/travel/apply")
+        person.send()
+        assert person.place == "check"
+        assert "forWhom" not in person.page.text
+        with pytest.raises(InvalidInput):
+            file(city, "travel", {"relation": "self"})
+    finally:
+        city.sql("INSERT INTO finished_releases (version) VALUES (:version)", version=version)
