@@ -16,12 +16,14 @@ from services.cases.casework import earlier_cases
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.encryption import ciphers_of
+from services.cases.core.for_whom.domain import ConcernedPerson
 from services.cases.core.holdings import queries
 from services.cases.core.holdings.domain import Holder
 from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.holdings.scope import find_scope
 from services.cases.filing.automatic import approval
 from tests.support.cases.driver import CLERK, SUPERVISOR, LiveDriver
+from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.companies import new_credit_code
@@ -56,6 +58,8 @@ GUIDES = [
     guide("issue", result=STALL | {"effect": "issues"}, **ON),
     guide("change", result=STALL | {"effect": "replaces"}),
     guide("later"),
+    guide("unsaid"),
+    guide("funeral", **PAYS),
     guide("note", result={"name": "回执", "effect": "decides"}),
 ]
 NEIGHBOUR = replace(SUPERVISOR, subject="nora", department="agriculture")
@@ -416,3 +420,96 @@ def test_an_approval_warns_of_an_unread_open_case_that_the_page_does_not_probe(c
     assert city.read_case(newest)["earlier_cases"]["is_complete"]
     assert city.approve(newest) == ["history-unknown"]
     assert city.backfill() == 1
+
+
+def claim_for_dead(city, *person, item="aid"):
+    return say_for_whom(city, Person(city).file(item), "deceased", *person)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_same"), [(1, 1, True), (1, 2, False), (0, 1, True), (1, 0, True), (0, 0, True)]
+)
+def test_two_claims_for_the_dead_match_by_number_or_by_name_if_one_has_no_number(city, first, second, is_same):
+    numbers = [None, new_id_number(), new_id_number()]
+    sons = city.grant(claim_for_dead(city, f"孙德{first}{second}", numbers[first]))
+    daughters = claim_for_dead(city, f"孫 德{first}{second}", numbers[second])
+    assert city.approve(daughters) == ([f"granted-before:{sons}"] if is_same else [])
+
+
+def test_naming_a_person_tells_the_applicant_nothing_about_them(city):
+    ann, stranger = Person(city), Person(city)
+    hers = city.grant(ann.file("aid"))
+    number = say_for_whom(city, stranger.file("aid"), "deceased", "某人", ann.number)
+    assert city.earlier(number) == [(hers, "granted")]
+    city.grant(number)
+    assert hers not in json.dumps(city.read_case(number, stranger.actor))
+
+
+def test_naming_another_person_removes_no_warning(city):
+    ann = Person(city)
+    first = city.grant(ann.file("aid"))
+    second = say_for_whom(city, ann.again().file("aid"), "deceased", "周老", new_id_number())
+    assert city.approve(second) == [f"granted-before:{first}"]
+
+
+def warn_of_payment(city, number, person=None, **fields):
+    with city.transaction(SUPERVISOR) as begun:
+        tx = replace(begun, **fields)
+        case = cases.load_case(tx.session, number)
+        earlier_cases.lock_for_approval(tx, case, person=person)
+        return earlier_cases.list_warnings(tx, tx.item(case.item, case.item_version), case, [], pays=True)
+
+
+@pytest.mark.parametrize("item", ["aid", "unsaid"])
+def test_a_person_whom_the_officer_names_is_found_also_with_a_new_key(city, item):
+    father = ConcernedPerson("吴老", new_id_number())
+    sons, daughters = Person(city).file(item), Person(city).file(item)
+    assert warn_of_payment(city, sons, father) == []
+    city.grant(sons)
+    rotating = ciphers_of("B" * 43, KEY)
+    city.backfill(rotating, [rotating.answers.id])
+    new_hashes = replace(CIPHERS, answers=ciphers_of("B" * 43).answers)
+    warnings = warn_of_payment(city, daughters, father, ciphers=new_hashes)
+    city.backfill(keys=[CIPHERS.answers.id])
+    assert warnings == [f"granted-before:{sons}"]
+
+
+def test_a_service_of_unknown_effect_shows_an_earlier_approval_and_warns_only_of_an_amount(city):
+    ann = Person(city)
+    first, second, _ = city.grant(ann.file("unsaid")), ann.file("unsaid"), ann.file("unsaid")
+    assert city.earlier(second) == [(first, "granted")]
+    assert warn_of_payment(city, second) == [f"granted-before:{first}"]
+    assert city.approve(second) == []
+
+
+def test_it_is_known_whether_earlier_grants_name_nobody(city):
+    city.grant(claim_for_dead(city, "郑老", item="funeral"))
+    unnamed = Person(city).file("funeral")
+    assert not city.do(queries.has_unnamed_grants, "funeral")
+    city.grant(unnamed)
+    assert city.do(queries.has_unnamed_grants, "funeral")
+
+
+@pytest.mark.parametrize(
+    ("item", "relation", "is_own_number", "warnings"),
+    [
+        ("aid", "self", True, []),
+        ("aid", "self", False, ["other-person"]),
+        ("aid", "child", False, ["other-person"]),
+        ("aid", "adult", True, ["other-person"]),
+        ("aid", "deceased", False, []),
+        ("note", "child", False, []),
+    ],
+)
+def test_an_officer_confirms_a_payment_for_another_living_person(city, item, relation, is_own_number, warnings):
+    ann = Person(city)
+    number = ann.file(item, id_number=ann.number if is_own_number else new_id_number())
+    assert city.approve(say_for_whom(city, number, relation)) == warnings
+
+
+def test_a_member_who_is_also_the_employee_is_not_paid_again_in_person(city):
+    ann = Person(city)
+    first = say_for_whom(city, ann.again().act_for(new_credit_code()).file("injury"), "employee")
+    assert city.approve(first) == ["employee"]
+    city.grant(first)
+    assert city.approve(ann.file("injury")) == [f"granted-before:{first}"]

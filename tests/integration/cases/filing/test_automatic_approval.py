@@ -59,6 +59,22 @@ GUIDES = [
         read_guide(f"kiosk-{effect}") | ON | {"result": KIOSK | {"effect": effect}}
         for effect in ("issues", "replaces", "renews")
     ),
+    *(
+        read_guide(f"booth-{effect}")
+        | ON
+        | {
+            "applicant": ["address"],
+            "asks": {"摊位": {"goods": "经营范围"}},
+            "result": KIOSK
+            | {
+                "code": "booth",
+                "name": "摊位证",
+                "effect": effect,
+                "fields": ["full_name", "id_number", "address", "goods"],
+            },
+        }
+        for effect in ("issues", "replaces")
+    ),
     read_guide("blasting", "采矿许可证") | ON,
     # a later import can bring what the review would refuse
     read_guide("charged") | ON | {"fee": 10},
@@ -142,6 +158,14 @@ def test_an_officer_gets_a_licence_again_an_early_renewal_and_a_change_in_words(
         case = holder.file(item, **answers)
         assert city.reasons(case) == [reason]
         holder.call("act_on_case", case["number"], "withdraw")
+
+
+@pytest.mark.parametrize(("change", "reasons"), [({"address": "南街88号"}, []), ({"goods": "同原证所载"}, ["warning"])])
+def test_an_officer_gets_a_change_that_is_matched_only_by_its_title(city, change, reasons):
+    holder = Applicant(city)
+    stated = {"address": "北街66号", "goods": "水果"}
+    held = f"{holder.file('booth-issues', **stated)['number']}-1"
+    assert city.reasons(holder.file("booth-replaces", held_licence=held, **stated | change)) == reasons
 
 
 def test_a_proved_application_is_approved_once_with_the_usual_events(city):

@@ -13,6 +13,7 @@ from services.cases.catalogue.source.compiler import compile_item
 from services.cases.documents.results.queries import get_result, verify
 from services.cases.documents.results.rate_limits import ResultKeys
 from tests.support.cases.driver import Driver
+from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.linking import LinkDriver
 from tests.support.factories.companies import new_credit_code
 from tests.support.factories.id_numbers import new_id_number
@@ -105,6 +106,15 @@ def test_a_persons_licence_names_the_person_if_a_company_applies(company, named)
 
 def test_the_officer_confirms_that_the_member_is_the_holder(company):
     assert "member-as-holder" in company.list_warnings(company.apply("card"))
+
+
+def test_a_company_that_has_said_who_holds_the_licence_needs_no_confirmation(company):
+    number = say_for_whom(company, company.apply("card", id_number=new_id_number()), "employee")
+    assert company.approve(number, confirmed=[])["named"] == MEMBER["full_name"]
+
+
+def test_the_member_does_not_hold_the_licence_of_an_employee_who_is_named_beside_the_form(company):
+    assert company.approve(say_for_whom(company, company.apply("card"), "employee", "赵小梅"))["form"] == "decision"
 
 
 def test_the_member_who_renews_an_employees_licence_does_not_become_its_holder(company):

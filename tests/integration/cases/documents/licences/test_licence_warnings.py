@@ -14,6 +14,7 @@ from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
 from tests.support.cases.driver import CLERK, NOW, Driver
+from tests.support.cases.for_whom import say_for_whom
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
 
 OFFICER = Actor("eve", "web", roles=("officer", "supervisor"), department="market-regulation")
@@ -258,6 +259,18 @@ def test_a_cancellation_for_the_dead_does_not_name_the_relative_unseen(office):
     relative = office.given(account={"name": "陈大山", "documents": [["id_number", office.form["id_number"]]]})
     assert office.warnings(relative.apply("stall-card-dead"), ended_number="残7") == ["dead-applicant"]
     assert office.warnings(relative.apply("stall-card-dead", id_number=new_id_number()), ended_number="残7") == []
+
+
+@pytest.mark.parametrize(
+    ("item", "said", "warnings"),
+    [
+        ("stall-card-dead", ["deceased"], []),
+        ("stall-card-dead", ["self"], []),
+        ("stall-card-ends", ["deceased", "陈老"], ["dead-applicant"]),
+    ],
+)
+def test_what_the_applicant_says_about_a_death_counts_and_not_the_title(office, item, said, warnings):
+    assert office.warnings(say_for_whom(office, office.apply(item), *said), ended_number="残7") == warnings
 
 
 def test_the_card_of_the_dead_holds_up_its_cancellation_and_not_the_relatives(office):
