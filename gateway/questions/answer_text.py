@@ -10,6 +10,10 @@ from gateway.questions.presentations import get_presentation
 from onehall.contracts.questions import decimals
 
 
+def title_with_unit(title: str, unit: str) -> str:
+    return f"{title} ({unit})" if unit and f"{unit})" not in title.replace("）", ")") else title
+
+
 def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
     """Return an answer as people read it. `field` has its `value`, `format` and `labels`."""
     value = field["value"]

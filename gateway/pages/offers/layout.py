@@ -17,6 +17,7 @@ from chassis.formats.spreadsheets.marks import Mark, get_marks
 from chassis.formats.spreadsheets.review import Reason
 from gateway.i18n import CATALOGUES, DEFAULT, Catalogue
 from gateway.pages.offers.payee_columns import COMPANY, PERSON, Payee, find_other_names, narrow_names, narrow_numbers
+from gateway.questions.answer_text import title_with_unit
 from onehall.contracts.listed_numbers import normalize_listed
 from onehall.contracts.questions import Question, decimals
 
@@ -135,10 +136,6 @@ def read_number(cell: str) -> str:
     typed = folded(cell)
     # a passport's number has a space after its country
     return typed if typed[:1].isalpha() else plain_code(typed)
-
-
-def title_with_unit(title: str, unit: str) -> str:
-    return f"{title} ({unit})" if unit and f"{unit})" not in title.replace("）", ")") else title
 
 
 def name_granted(question: Question, translate: Catalogue) -> str:
