@@ -154,7 +154,7 @@ from gateway.pages.online_forms import review as form_review
 from gateway.pages.platform.routes import ROUTERS as PLATFORM
 from gateway.pages.ratings import counter_qr_screen, pictures, rate_by_code, rate_own_case
 from gateway.pages.report import leader_report
-from gateway.pages.results import case_result, certificates, licence_changes, verify
+from gateway.pages.results import case_result, certificates, granted_cases, licence_changes, verify
 from gateway.pages.tour import page as tour
 from gateway.web import download_fallback
 
@@ -347,6 +347,7 @@ _add(document_links.router)
 _add(families.router)
 _add(offer_upload.router)
 _add(offer_lists.router)
+_add(granted_cases.router)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base, VISIT_CHANNEL.base):
     _add(own_offers.router, prefix)
 _add(form_list.router)

@@ -169,6 +169,7 @@ async def show_files(page: ThisPage, filters: PageFilters, cursor: Cursor = None
     return page.render(
         "cases/cases_export.html",
         asked=filters,
+        is_officer=page.actor.has_role("officer"),
         is_further=cursor is not None,
         files=urlencode({name: value for name, value in this.items() if value}),
         following=f"/cases/export?{urlencode(following)}" if end else None,

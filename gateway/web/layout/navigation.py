@@ -40,6 +40,7 @@ _WORK: Final = (
     ({"officer"}, Link("work", "/work/rectifications", "rectification.list-title", "star")),
     ({"officer"}, Link("work", "/work/evidence", "workplace.evidence", "certificate")),
     ({"officer"}, Link("work", "/department/letters", "letters.title", "mail")),
+    ({"officer"}, Link("results", "/work/granted", "granted-cases.title", "download")),
     ({"officer"}, Link("results", "/work/statistics", "workplace.statistics", "chart-bar")),
     ({"supervisor"}, Link("results", "/work/mend", "mend.title", "bulb")),
     ({"editor"}, Link("department", "/department/items", "opening.title", "forms")),

@@ -142,7 +142,7 @@ def _any_of(reader: Callable[[object, str], str | None]) -> Callable[[object, st
     return choices
 
 
-def _day(value: object, pointer: str) -> date | None:
+def parse_day(value: object, pointer: str) -> date | None:
     if value in (None, ""):
         return None
     text = typed.day(str(value))
@@ -164,8 +164,8 @@ _READERS: Final[Mapping[str, Callable[[object, str], Any]]] = {
     "handler": _text(_MAX_CODE_LENGTH),
     "assigned": _one_of(ASSIGNED),
     "due": _one_of(DUE),
-    "from": _day,
-    "until": _day,
+    "from": parse_day,
+    "until": parse_day,
     "sort": _one_of(SORTS),
     "reference": _text(_MAX_QUERY_LENGTH),
     "found": _finding,

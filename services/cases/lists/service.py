@@ -10,6 +10,7 @@ from services.cases.core import beneficiary_name
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.handling.notes import index_notes
 from services.cases.lists import bulk_assignment, export, next_case, person_search, queries, worklist
+from services.cases.lists.granted_cases import queries as granted_cases
 from services.cases.lists.my_cases import link_owner
 from services.cases.lists.my_cases.service import OverviewEntrypoints
 
@@ -23,6 +24,9 @@ class ListEntrypoints(OverviewEntrypoints):
     list_cases = rpc_in_transaction(queries.list_cases)
     list_case_rows = rpc_in_transaction(export.list_rows)
     get_end_of_case_rows = rpc_in_transaction(export.get_end)
+    list_granted_services = rpc_in_transaction(granted_cases.list_granted_services)
+    list_granted_cases = rpc_in_transaction(granted_cases.list_granted_cases)
+    list_granted_rows = rpc_in_transaction(granted_cases.list_granted_rows)
 
     @rpc
     def list_cases_of(self, applicant: object, reference: str | None = None) -> CasesOfPerson:

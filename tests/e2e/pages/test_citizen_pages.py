@@ -310,6 +310,7 @@ PAGES = {
     "staff guide": ("supervisor", "/help/staff"),
     "worklist": ("officer", "/work"),
     "figures": ("officer", "/work/statistics"),
+    "granted cases": ("officer", "/work/granted"),
     "report": ("leader", "/report"),
     "what to mend": ("supervisor", "/work/mend"),
     "archive": ("supervisor", "/department/archive?ended_from=2020-01-01"),

@@ -36,6 +36,7 @@ NO_PAGES = ("/oauth/", "/.well-known/", "/callback", "/hall/callback", "/healthz
 FILES = (
     *("/account/data.json", "/cases/export.csv", "/cases/export.xlsx", "/department/archive/batch"),
     *("/department/ratings.xlsx", "/work/rectifications.xlsx", "/work/messages.xlsx", "/work/said.xlsx"),
+    "/work/granted/export.xlsx",
 )
 """Paths of files that may need more RPCs. They contain all data of a person from every service, or a whole list, which
 is read in batches."""

@@ -13,6 +13,7 @@ import pytest
 import yaml
 
 from chassis.diagnostics.findings import State
+from chassis.domain.responses.granted_cases import RowKind
 from chassis.util.po_files import read_catalogue
 from chassis.webhooks.sender import ERRORS
 from gateway.api.authentication import SCOPES
@@ -32,13 +33,16 @@ from gateway.pages.kiosk.start import CHOICES
 from gateway.pages.platform.monitoring import diagram
 from gateway.pages.platform.monitoring.capabilities import CAPABILITIES
 from gateway.pages.platform.monitoring.health import Health
+from gateway.pages.results import granted_xlsx
 from gateway.web.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from gateway.web.template_loader import list_template_files
 from onehall.contracts import access, topology
 from onehall.contracts.actors import CHANNELS, CHECKS, STAFF_ROLES
 from onehall.contracts.errors import ERROR_OF_PATH
+from onehall.contracts.identity_verification import Route
 from services.cases.documents.evidence.unusable_consents import REASONS
 from services.cases.documents.results import domain as results
+from services.cases.documents.results.particulars import Period
 from services.cases.lists.my_cases import domain as overview
 from services.cases.reports.findings import domain as findings
 from services.cases.rules.workflow.states import (
@@ -143,6 +147,7 @@ KEY_PREFIXES = (
     *(f"client-{family}." for family in ("about", "add", "authentication", "change", "effect", "fault", "kind")),
     "client-scope.", "client-status.", "client-sure.", "system-scope.",
     "report-figure.", "concern.",
+    "granted-column.", "granted-entered-by.", "granted-kind.", "granted-period.",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",
@@ -310,6 +315,10 @@ def test_every_code_has_a_translation() -> None:
         *(f"finding.{kind}{part}" for kind in FINDINGS for part in ("", "-why")),
         *(f"finding.{part}-{unit}" for part in ("unit", "see") for unit in ("cases", "people", "searches")),
         *(f"rating.held-{state}" for state in (burst_detection.WAITING, burst_detection.REFUSED)),
+        *(f"granted-column.{column}" for column in granted_xlsx.COLUMNS),
+        *(f"granted-entered-by.{route}" for route in (*get_args(Route), "unknown")),
+        *(f"granted-kind.{kind}" for kind in get_args(RowKind) if kind != "new"),
+        *(f"granted-period.{period}" for period in get_args(Period)),
         *(f"case-column.{column}" for column in cases_xlsx.COLUMNS),
         *(f"opinion-column.{column}" for columns in xlsx_exports.COLUMNS.values() for column in columns),
     }

@@ -48,7 +48,7 @@ def test_citizens_and_their_pages_have_no_sidebar(roles: list[str], path: str) -
 
 @pytest.mark.parametrize(
     ("roles", "entries", "has_links"),
-    [(["officer"], 8, False), (["officer", "editor"], 9, False), (["officer", "supervisor"], 9, True)],
+    [(["officer"], 9, False), (["officer", "editor"], 10, False), (["officer", "supervisor"], 10, True)],
 )
 def test_the_sidebar_has_the_daily_work_and_one_entry_for_setting_up(
     roles: list[str], entries: int, has_links: bool

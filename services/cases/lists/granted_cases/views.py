@@ -1,0 +1,131 @@
+"""The rows of a granted case: one for each approval, with what its result states."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
+from onehall.contracts.responses.offers import Field
+from services.cases.casework.offer_amounts import list_amounts
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.holdings.scope import is_payment
+from services.cases.core.store import LoadedCase
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results.money_format import number_in
+from services.cases.documents.results.particulars import Particulars, Payment
+from services.cases.documents.results.payee import find_payee
+from services.cases.documents.results.views import fields_with_holder
+from services.cases.lists.granted_cases.domain import DayRange, Grant, find_corrected
+
+
+@dataclass(frozen=True, slots=True)
+class GrantedCase:
+    loaded: LoadedCase
+    item: ServiceItem
+    grants: Sequence[Grant]
+    is_from_offer: bool
+
+
+def describe_rows(tx: Transaction, case: GrantedCase, days: DayRange) -> list[GrantedRow]:
+    return [_describe(tx, case, grant) for grant in case.grants if grant.is_in(days)]
+
+
+def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
+    result = grant.result
+    particulars = grant.content.particulars or Particulars()
+    concerned = particulars.concerned
+    corrected = find_corrected(grant, case.grants)
+    return {
+        "kind": _classify(tx, case, grant),
+        "case": result.number,
+        "document": result.document_number,
+        "issued_on": result.issued_on.isoformat(),
+        "revoked_on": _format_day(grant.revoked_on),
+        "end_reason": result.end_reason,
+        "corrects": corrected.result.document_number if corrected else None,
+        "valid_from": _format_day(result.valid_from),
+        "valid_until": _format_day(result.valid_until),
+        "fields": _describe_fields(case.item, grant),
+        "situation": dict(particulars.situation or grant.content.situation),
+        "concerned_name": concerned.name if concerned else None,
+        "concerned_number": concerned.id_number if concerned else None,
+        "granted_line": particulars.granted_line,
+        "payment": _describe_payment(particulars.payment),
+        "account": _describe_account(tx, case, grant),
+    }
+
+
+def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
+    if grant is not case.grants[-1]:
+        return "replaced"
+    if grant.revoked_on:
+        return "revoked"
+    if case.is_from_offer:
+        return "offer"
+    if grant.content.is_lost:
+        return "unreadable"
+    if find_corrected(grant, case.grants):
+        return "correction"
+    has_amount = _has_amount(case.item, grant)
+    has_account = grant.content.particulars and grant.content.particulars.account
+    if not (has_amount or has_account or is_payment(tx.catalogue, case.item)):
+        return "new"
+    # such a result repeats or alters the amount of an earlier case
+    if case.item.result and case.item.result.effect_for(case.loaded.form) in ("replaces", "ends"):
+        return "change"
+    return "new" if has_amount else "no-amount"
+
+
+def _has_amount(item: ServiceItem, grant: Grant) -> bool:
+    content = grant.content
+    if content.particulars and content.particulars.payment:
+        return True
+    return any(number_in(content.fields.get(name)) for name in list_amounts(item.description))
+
+
+def _describe_fields(item: ServiceItem, grant: Grant) -> list[Field]:
+    """A granted amount becomes a number even if its field is a text, so that the office can add the column up."""
+    fields = fields_with_holder(grant.result, grant.content, item)
+    amounts = list_amounts(item.description)
+    for field in fields:
+        if field["name"] in amounts and (amount := number_in(field["value"])) is not None:
+            field.update(value=str(amount), format="amount")
+    return fields
+
+
+def _describe_payment(payment: Payment | None) -> GrantedPayment | None:
+    if payment is None:
+        return None
+    return {
+        "amount": payment.amount,
+        "period": payment.period,
+        "first_month": payment.first_month,
+        "last_month": payment.last_month,
+    }
+
+
+def _describe_account(tx: Transaction, case: GrantedCase, grant: Grant) -> PaidAccount | None:
+    """A row that must not be paid from this table has no account."""
+    if grant.revoked_on or case.is_from_offer:
+        return None
+    payee = find_payee(tx, case.item, case.loaded)
+    # releases up to 0.7 recorded no account in a result
+    account = payee.account if payee else None
+    if grant.content.particulars:
+        account = grant.content.particulars.account
+    if account is None:
+        return None
+    return {
+        "number": account.number,
+        "holder": account.holder,
+        "bank": account.bank,
+        "entered_by": payee.entered_by if payee else None,
+        "is_half_replaced": payee is not None and payee.is_half_replaced,
+        "is_statement": grant.content.is_automatic,
+    }
+
+
+def _format_day(day: date | None) -> str | None:
+    return day.isoformat() if day else None
