@@ -5,6 +5,7 @@ A feature that replicas of the previous release would handle wrongly stays off u
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Final
 
 from sqlalchemy import text
@@ -15,13 +16,20 @@ from onehall.contracts.release import release_of
 FINISHED: Final = "upgrade-finished"
 """The scheduled event with which a service begins the work that has waited for the end of an upgrade."""
 
+AS_COLUMN: Final = "ARRAY(SELECT version FROM finished_releases)"
+"""Saves a statement. Pass its value to `is_among`."""
+
 _LIST: Final = text("SELECT version FROM finished_releases")
 _ADD: Final = text("INSERT INTO finished_releases (version) VALUES (:version) ON CONFLICT DO NOTHING")
 
 
 def is_finished(session: Session, version: str) -> bool:
     """Return whether the upgrade to this release, or to a later one, is finished."""
-    return any(release_of(each) >= release_of(version) for each in session.execute(_LIST).scalars())
+    return is_among(session.execute(_LIST).scalars(), version)
+
+
+def is_among(finished: Iterable[str], version: str) -> bool:
+    return any(release_of(each) >= release_of(version) for each in finished)
 
 
 def add(session: Session, version: str) -> None:

@@ -8,6 +8,7 @@ from typing import Any
 from gateway.i18n import Catalogue
 from gateway.questions.presentations import get_presentation
 from onehall.contracts.questions import decimals
+from onehall.contracts.responses.result_drafts import GRANTED_ROWS
 
 
 def title_with_unit(title: str, unit: str) -> str:
@@ -29,12 +30,18 @@ def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
 def granted_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
     """Return what the office has granted, in pairs of a title and a text. `result` is one that `cases` shows to readers
     of the case."""
-    return in_words([each for each in result["fields"] if each["name"] in result["granted"]], translate)
+    names = {*result["granted"], *GRANTED_ROWS}
+    return in_words([row for row in _list_rows(result) if row["name"] in names], translate)
 
 
 def stated_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
     """Return what a result states besides what was granted, such as the holder's address."""
-    return in_words([each for each in result["fields"] if each["name"] not in result["granted"]], translate)
+    names = {*result["granted"], *GRANTED_ROWS}
+    return in_words([row for row in _list_rows(result) if row["name"] not in names], translate)
+
+
+def _list_rows(result: dict[str, Any]) -> list[dict[str, Any]]:
+    return [*result["fields"], *result.get("particulars", ())]
 
 
 def in_words(fields: Iterable[dict[str, Any]], translate: Catalogue) -> list[tuple[str, str]]:

@@ -866,6 +866,43 @@ class PassedPaper(TypedDict):
     """1 if you leave it out"""
 
 
+class EnteredPayment(TypedDict):
+    amount: NotRequired[str | None]
+    """in yuan"""
+    period: NotRequired[Literal["once", "monthly", "quarterly", "yearly"] | None]
+    """needed with `amount`"""
+    first_month: NotRequired[str | None]
+    last_month: NotRequired[str | None]
+
+
+class EnteredPerson(TypedDict):
+    name: NotRequired[str | None]
+    id_number: NotRequired[str | None]
+
+
+class ResultEdits(TypedDict):
+    """A member that is left out keeps what the draft proposes. An empty text or object clears it."""
+
+    digest: str
+    """that of the draft which the officer has seen"""
+    values: NotRequired[dict[str, Any] | None]
+    """new values for the draft's `editable` rows; null removes one"""
+    emptied: NotRequired[list[str] | None]
+    """the granted fields whose values a successor is not to keep"""
+    granted_line: NotRequired[str | None]
+    """one line on what is granted"""
+    payment: NotRequired[EnteredPayment | None]
+    no_sum: NotRequired[bool | None]
+    """the result of a payment states no amount"""
+    concerned: NotRequired[EnteredPerson | None]
+    """whom it concerns besides its addressee"""
+    concerns_nobody: NotRequired[bool | None]
+    valid_until: NotRequired[str | None]
+    """its last day"""
+    checked: NotRequired[bool | None]
+    """the officer has compared the draft with the application"""
+
+
 class Official(TypedDict):
     """Somebody who works with a department's own system, and has no account here."""
 
@@ -921,6 +958,9 @@ class CaseAction(TypedDict):
     """with `approve` and `accept_and_approve`: what the result says besides the applicant's answers, such as the
     refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that the
     result needs may be missing, and neither may its photo"""
+    result: NotRequired[ResultEdits | None]
+    """with `approve` and `accept_and_approve`: the digest of the draft, and the officer's edits. It makes the
+    checks of the officer's page, as if `granted` and `confirmed` were sent"""
     confirmed: NotRequired[list[str] | None]
     """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
     `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,
@@ -1189,7 +1229,10 @@ class ResultDetails(TypedDict):
     file_sha256: NotRequired[str | None]
     """the SHA-256 of the file that the office has issued with it, if any"""
     fields: list[StatedField]
-    """everything that the document says, in its order"""
+    """the values that the document states, in its order"""
+    particulars: NotRequired[list[StatedField]]
+    """its further rows, which no verification shows: `:situation`, `:concerned`, `:granted_line`, `:amount`,
+    `:months`, `:account` and `:corrects`"""
     granted: dict[str, Any]
     """what the office has granted, as the item's `result.granted` describes it. A granted last day is
     `valid_until`"""

@@ -116,6 +116,7 @@ routes:
   GET /api/v1/cases/{number}/evidence: {names: case evidence}
   POST /api/v1/cases/{number}/evidence/{document}: {names: evidence, may: citizen counter, sends: {action: use}}
   GET /api/v1/cases/{number}/result: {names: result}
+  GET /api/v1/cases/{number}/result/draft: {names: case}
   GET /api/v1/cases/{number}/result/details: {names: result}
   GET /api/v1/cases/{number}/result/sealed: {names: result}
   GET /api/v1/cases/{number}/result/file: {names: result}

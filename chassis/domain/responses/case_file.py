@@ -13,6 +13,7 @@ from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 from onehall.contracts.responses.licences import CaseLicence
 from onehall.contracts.responses.offers import CaseOffer
+from onehall.contracts.responses.result_drafts import ResultDraft
 
 
 class StepRecordView(TypedDict):
@@ -159,3 +160,4 @@ class CaseFile(StaffFields):
     """For officers, while a case that issues a licence, or names one on paper, is open."""
     renewal: NotRequired[CaseRenewal]
     granted_before: NotRequired[dict[str, Any]]
+    result_draft: NotRequired[ResultDraft]

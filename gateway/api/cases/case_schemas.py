@@ -12,6 +12,7 @@ from chassis.domain.responses import cases as responses
 from chassis.domain.responses.cases import CaseStatus, Decision
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
+from gateway.api.cases.result_edit_schemas import ResultEdits
 from gateway.api.counter.presence_schemas import NewPerson
 from gateway.api.response_models import describes
 from gateway.api.schemas import Body, CaseNumber, Code, Day, Form, Ids, Note, Text, Version
@@ -110,7 +111,7 @@ class Appointment(Body):
 _DETAILS = {
     "for_whom",
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations"),
+    *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations", "result"),
 }
 
 
@@ -189,7 +190,11 @@ class CaseAction(Body):
         " such as the refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that"
         " the result needs may be missing, and neither may its photo",
     )
-
+    result: ResultEdits | None = Field(
+        default=None,
+        description="with `approve` and `accept_and_approve`: the digest of the draft, and the officer's edits."
+        " It makes the checks of the officer's page, as if `granted` and `confirmed` were sent",
+    )
     confirmed: list[str] | None = Field(
         default=None,
         max_length=100,

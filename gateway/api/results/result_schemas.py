@@ -67,7 +67,12 @@ class Checked(BaseModel):
 
 
 class Certificate(_Result):
-    fields: list[StatedField] = Field(description="everything that the document says, in its order")
+    fields: list[StatedField] = Field(description="the values that the document states, in its order")
+    particulars: list[StatedField] = Field(
+        default_factory=list,
+        description="its further rows, which no verification shows: `:situation`, `:concerned`, `:granted_line`,"
+        " `:amount`, `:months`, `:account` and `:corrects`",
+    )
     granted: dict[str, Any] = Field(
         description="what the office has granted, as the item's `result.granted` describes it. A granted last day is"
         " `valid_until`"

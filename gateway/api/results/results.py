@@ -14,6 +14,7 @@ from gateway.api.cases.acting_staff_names import Colleague, dump_official, is_fo
 from gateway.api.cases.cases import IfMatch, Purpose
 from gateway.api.documents.document_schemas import File
 from gateway.api.documents.documents import FORM_OF_CASE
+from gateway.api.results.draft_schemas import ResultDraft
 from gateway.api.results.result_schemas import CertificateList, LicenceChoices, ResultDetails, Revocation, Verification
 from gateway.api.router_factory import make_router
 from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
@@ -58,6 +59,15 @@ async def download_result(
     base_url = get_state(request).settings.base_url
     store = get_state(request).files.store
     return await download(services, store, actor, number, language, base_url, purpose=purpose)
+
+
+@router.get("/cases/{number:code}/result/draft", response_model=ResultDraft)
+async def get_result_draft(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
+    """Read the document that an approval would issue now. Send its `digest` and your edits as the approval's `result`.
+
+    The response is 409 unless you can approve the case now.
+    """
+    return JSONResponse(await services.by(actor).call(cases.get_result_draft, number, purpose), headers=NO_STORE)
 
 
 @router.get(

@@ -13,7 +13,7 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict
+from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits
 from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names
 from gateway.pages.documents.evidence import fetched
@@ -104,7 +104,9 @@ class ActionForm:
             # send an empty list, too: it says that staff have looked at the documents
             details["seen"] = seen_in(posted)
         if self.approves:
-            details |= _of_certificate(posted) | approval_warnings.read_confirmed(posted)
+            details |= (
+                _of_certificate(posted) | result_edits.read_edits(posted) | approval_warnings.read_confirmed(posted)
+            )
         return details
 
     def read_fields(self, posted: FormData) -> dict[str, Any]:

@@ -27,7 +27,7 @@ SENT: Final = "_granted"
 the names of the fields whose answer is yes or no, `name[]` for several choices, and `name:code` for a shared list."""
 CONFIRM: Final = "granted"
 """The query parameter that makes the page after an approval repeat what was granted. The values are not in the URL."""
-_PREFIX: Final = "granted."
+PREFIX: Final = "granted."
 _POINTER: Final = "/granted/"
 _NUMBER: Final = "x-number"
 _YES_OR_NO: Final = {"true": True, "false": False}
@@ -44,11 +44,9 @@ def form_of(file: CaseFile, posted: FormData, translate: Catalogue, errors: Iter
     examples = {name: field["examples"][0] for name, field in fields.items() if field.get("examples")}
     schema = {"properties": fields, "required": described.get("required", ())}
     item = {"form": schema, "layout": [{"title": {}, "fields": list(fields)}], "example": examples}
-    given = {name: value_of(field, posted.getlist(f"{_PREFIX}{name}")) for name, field in fields.items()}
+    given = {name: value_of(field, posted.getlist(f"{PREFIX}{name}")) for name, field in fields.items()}
     if SENT not in posted:
-        if offer := file.get("list_offer"):
-            given |= offer["granted"]
-        given |= file.get("granted_before") or {}
+        given |= {name.removeprefix(PREFIX): value for name, value in list_prefilled(file).items()}
     application = None
     if any("x-computed" in field for field in fields.values()):
         application = FiledApplication(Form.of(file["item"]), file["case"]["form"])
@@ -58,8 +56,15 @@ def form_of(file: CaseFile, posted: FormData, translate: Catalogue, errors: Iter
         form = _before_typing(form, item, application)
     section = Section("", tuple(map(_prefixed, form.sections[0].fields)))
     return replace(form, sections=(section,)).with_errors(
-        [each | {"pointer": each["pointer"].replace(_POINTER, f"/{_PREFIX}", 1)} for each in errors]
+        [each | {"pointer": each["pointer"].replace(_POINTER, f"/{PREFIX}", 1)} for each in errors]
     )
+
+
+def list_prefilled(file: CaseFile) -> dict[str, Any]:
+    """Return the values of a list's row, of the predecessor, or of the last approval, by the names of their inputs."""
+    offer = file.get("list_offer")
+    values = {**(offer["granted"] if offer else {}), **(file.get("granted_before") or {})}
+    return {PREFIX + name: value for name, value in values.items()}
 
 
 def _before_typing(form: FilledForm, item: dict[str, Any], application: FiledApplication) -> FilledForm:
@@ -78,46 +83,52 @@ def _prefixed(field: Field) -> Field:
         operands = formula["operands"]
         formula = {
             **formula,
-            "operands": [{**each, "name": _PREFIX + question_name(each["name"])} for each in operands],
+            "operands": [{**each, "name": PREFIX + question_name(each["name"])} for each in operands],
         }
-    return replace(field, name=_PREFIX + field.name, formula=formula)
+    return replace(field, name=PREFIX + field.name, formula=formula)
 
 
 def marker_value(item: Mapping[str, Any]) -> str:
     """Return the value of the hidden field `SENT`."""
-    marks = ["1"]
-    for name, each in questions_of(item.get("result", {}).get("granted", {})).items():
+    return " ".join(["1", *list_marks(item.get("result", {}).get("granted", {}))])
+
+
+def list_marks(schema: Mapping[str, Any]) -> list[str]:
+    """Name the fields that are no texts, so that a posted form can be read without an RPC."""
+    marks = []
+    for name, each in questions_of(schema).items():
         by_kind = {"yes-no": name, "choices": f"{name}[]", "list": f"{name}:{each.schema.get('x-list')}"}
         if each.kind in by_kind:
             marks.append(by_kind[each.kind])
-    return " ".join(marks)
+    return marks
 
 
 def granted_in(posted: FormData) -> dict[str, Any] | None:
     """Return what was typed into these fields, or `None` for an open page of release 0.3 or older. `cases` checks
     it."""
-    if SENT not in posted:
-        return None
-    marks = text_in(posted, SENT).split()
+    return read_values(posted, PREFIX, text_in(posted, SENT).split()) if SENT in posted else None
+
+
+def read_values(posted: FormData, prefix: str, marks: list[str]) -> dict[str, Any]:
     lists = {name: code for name, _, code in (each.partition(":") for each in marks) if code}
 
     def value(name: str, text: str) -> Any:
         if f"{name}[]" in marks:
-            return [*map(str, posted.getlist(_PREFIX + name))]
+            return [*map(str, posted.getlist(prefix + name))]
         if name in lists:
             return shared_option_lists.get(lists[name]).with_other.find(text) or text
         return _YES_OR_NO.get(text, text) if name in marks else text
 
-    typed = {name.removeprefix(_PREFIX): text_in(posted, name) for name in names_in(posted)}
+    typed = {name.removeprefix(prefix): text_in(posted, name) for name in posted if name.startswith(prefix)}
     return {name: value(name, text) for name, text in typed.items() if text}
 
 
 def names_in(posted: FormData) -> list[str]:
-    return [name for name in posted if name.startswith(_PREFIX)]
+    return [name for name in posted if name.startswith(PREFIX)]
 
 
 def has_field_errors(errors: Iterable[Fault]) -> bool:
-    return any(field_error["pointer"].startswith(_POINTER) for field_error in errors)
+    return any(field_error["pointer"].startswith((_POINTER, "/result/")) for field_error in errors)
 
 
 async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:

@@ -130,7 +130,7 @@ async def ask_to_confirm(
 ) -> Response:
     translate = page.translate
     of_licence = await licence_warnings.describe_licence_warnings(page, number, warnings)
-    sentences = [of_licence.get(warning) or _describe(warning, translate) for warning in warnings]
+    sentences = [of_licence.get(warning) or describe_warning(warning, translate) for warning in warnings]
     title = "approval-warning.title"
     if len(warnings) == 1 and warnings[0] in _IDENTITY_TITLES:
         title = _IDENTITY_TITLES[warnings[0]]
@@ -156,7 +156,7 @@ async def ask_to_confirm(
     return render_confirmation(page, question, 422 if reason and reason.error else 200)
 
 
-def _describe(warning: str, translate: Catalogue) -> str:
+def describe_warning(warning: str, translate: Catalogue) -> str:
     kind, _, about = warning.partition(":")
     if kind == LATE_RENEWAL:
         return translate("renewal.confirm-late", day=translate.day(about))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Final
 
+from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.rpc.methods import cases
 from gateway.web.page import Page
@@ -53,8 +54,15 @@ ABOUT_THE_CASE: Final = (HOLDS_LICENCE, CANCELLED_BEFORE, RENEWAL_EARLY, RENEWAL
 
 
 async def describe_licence_warnings(page: Page, number: str, warnings: Sequence[str]) -> dict[str, str]:
+    needs_titles = any(warning.partition(":")[0] in _WITH_FIELDS for warning in warnings)
+    titles = list_titles(await page.call(cases.get_case_file, number)) if needs_titles else {}
+    return describe_with_titles(warnings, titles, page.translate)
+
+
+def describe_with_titles(
+    warnings: Sequence[str], titles: Mapping[str, dict[str, str]], translate: Catalogue
+) -> dict[str, str]:
     """Return the sentences of the warnings about a licence. One sentence names all that a renewal changes."""
-    translate = page.translate
     sentences = {}
     by_sentence: dict[str, dict[str, str]] = {}
     for warning in warnings:
@@ -65,15 +73,13 @@ async def describe_licence_warnings(page: Page, number: str, warnings: Sequence[
             sentences[warning] = translate(_OTHERS[kind], number=about)
         elif kind in _WITH_FIELDS:
             by_sentence.setdefault(_WITH_FIELDS[kind], {})[warning] = about
-    titles = await _load_titles(page, number) if by_sentence else {}
     for key, changed in by_sentence.items():
         details = translate("list.comma").join(_name(name, titles, translate) for name in changed.values())
         sentences |= dict.fromkeys(changed, translate(key, details=details))
     return sentences
 
 
-async def _load_titles(page: Page, number: str) -> dict[str, dict[str, str]]:
-    file = await page.call(cases.get_case_file, number)
+def list_titles(file: CaseFile) -> dict[str, dict[str, str]]:
     granted = file["item"].get("result", {}).get("granted", {}).get("properties", {})
     asked = file["item"].get("form", {}).get("properties", {})
     titles = {name: field["x-title"] for name, field in (asked | granted).items()}

@@ -22,6 +22,7 @@ from gateway.pages.cases import (
     filed_by,
     just_decided,
     refusal_confirmation,
+    result_edits,
     result_file,
     second_officer_panel,
     status_text,
@@ -33,6 +34,7 @@ from gateway.pages.cases.action_forms import FORMS, REASONED, Choice, Correction
 from gateway.pages.cases.grounds import describe_for_staff
 from gateway.pages.cases.held_licence import is_blocked_by_licence
 from gateway.pages.cases.referral_reasons import describe_reasons
+from gateway.pages.cases.result_draft import describe_draft
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.pages.documents.row_documents import rows_of_documents
@@ -154,7 +156,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "photo": photo,
         "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
         "asks_for_photo": missing_certificate_photo.ASK if photo and "approve" in actions else "",
-        "granted": approval_fields.form_of(file, posted, page.translate, common["faults"]) if may_approve else None,
+        "draft": describe_draft(file, posted, page.translate, common["faults"]) if may_approve else None,
         "result_file": result_file.field_of(file) if may_approve else None,
         "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
         "confirmed_fields": approval_warnings.list_kept_fields(posted) if common["faults"] else (),
@@ -411,7 +413,7 @@ def _typed_in_vain(file: CaseFile, posted: FormData, *, may_approve: bool) -> li
     if not possible:
         gone.append("note")
     if not may_approve:
-        gone += approval_fields.names_in(posted)
+        gone += dict.fromkeys([*approval_fields.names_in(posted), *result_edits.list_edited(posted)])
     if not (file.get("declaration_check") or {}).get("may_record"):
         gone.append("check_note")
     return [text for name in gone if (text := text_in(posted, name))]

@@ -17,7 +17,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases import approval_fields, just_decided
+from gateway.pages.cases import approval_fields, just_decided, result_edits
 from gateway.pages.cases.action_forms import find_form
 from gateway.pages.cases.worklist_rows import rows_of
 from gateway.rpc.calls import InternalError
@@ -209,7 +209,7 @@ async def redirect_to_next_case(page: Page, number: str, did: str, posted: FormD
         # the action was successful, even if there is no next case to show
         return RedirectResponse(f"/cases/{number}?acted=1", 303)
     params = {"did": did, "before": number}
-    if find_form(did).approves and any(text_in(posted, name) for name in approval_fields.names_in(posted)):
+    if find_form(did).approves and result_edits.has_entries(posted):
         params[approval_fields.CONFIRM] = "1"
     response = _redirect_to(following, list_in(posted), params)
     just_decided.remember_applicant(page, response, number, posted)

@@ -18,6 +18,7 @@ from gateway.pages.cases import (
     certificate_conflict,
     just_decided,
     refusal_confirmation,
+    result_edits,
     result_file,
     second_officer_panel,
     worklist,
@@ -286,8 +287,9 @@ async def add_note(page: ThisPage, number: str) -> Response:
         await page.call(cases.add_note, number, text_in(posted, "text"), *_notes_read(posted))
     except InvalidInput as error:
         return await show_page(page, number, 422, _note_error(page, error), posted=posted)
-    if refusal_confirmation.note_of_page(posted) or refusal_confirmation.reasons_in(posted):
-        # the text for the applicant has not been sent yet, so the page shows it again
+    is_in_draft = result_edits.has_entries(posted) or result_edits.list_edited(posted)
+    if is_in_draft or refusal_confirmation.note_of_page(posted) or refusal_confirmation.reasons_in(posted):
+        # what was typed for the applicant has not been sent yet, so the page shows it again
         rest = [(name, value) for name, value in posted.multi_items() if name != "text"]
         return await show_page(page, number, posted=FormData(rest))
     return RedirectResponse(f"{page.channel.base}/cases/{number}#notes", 303)

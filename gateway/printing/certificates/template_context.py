@@ -40,14 +40,14 @@ def template_data(
         "lines": [_opening(printed, translate, department), *_translation(printed, translate)],
         "columns": [translate("result.column-field"), translate("result.column-answer")],
         "rows": _rows(printed, translate),
-        "annex": _annex(printed, translate),
+        "annex": describe_annex(printed, translate),
         "parts": _holder_part(printed, translate)
         + (_parts(printed, translate) if is_decision else [])
         + _automatic_part(printed, translate)
         + _file_part(printed, translate),
         "issuer": translate("result.issued-by", department=department),
         "issued": date_line(printed, translate),
-        "valid": _mark_period(_validity(printed, translate), printed, translate),
+        "valid": _mark_period(describe_validity(printed, translate), printed, translate),
         "verify": translate("result.verify-at"),
         "address": url,
         "shown-address": f"{base_url}/verify",
@@ -64,7 +64,7 @@ def date_line(printed: dict[str, Any], translate: Catalogue) -> str:
     return translate("result.issued-on", day=translate.day(printed["issued_on"]))
 
 
-def _validity(printed: dict[str, Any], translate: Catalogue) -> str | None:
+def describe_validity(printed: Mapping[str, Any], translate: Catalogue) -> str | None:
     if not printed["has_validity"]:
         return None
     until = printed["valid_until"]
@@ -93,7 +93,7 @@ def _rows(printed: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]
     return rows
 
 
-def _annex(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def describe_annex(printed: Mapping[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     """A wide table is split, and each part repeats the numbers of the rows."""
     tables = []
     for table in printed.get("annex", ()):

@@ -12,6 +12,7 @@ from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.renewal_warnings import require_refusal_confirmed
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.cross_region import counter_filing_check as cross_region
+from services.cases.core import store
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.handling import assignable_officers, staff_departure, staff_notifications
 from services.cases.core.joint_parts.domain import lost_basis
@@ -22,13 +23,15 @@ from services.cases.core.second_officer.requirement import end_request, needs_se
 from services.cases.core.transaction import Transaction
 from services.cases.documents.declarations import verification
 from services.cases.documents.requirements import outstanding_requests
-from services.cases.documents.results import issuance
+from services.cases.documents.results import issuance, succession
 from services.cases.documents.results import store as result_store
 from services.cases.documents.results.collection import add_collection
+from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.domain import REVOKED
-from services.cases.documents.results.granted_fields import require_granted
+from services.cases.documents.results.drafts.completion import complete
+from services.cases.documents.results.edits import Edits, read_edits
 from services.cases.documents.results.holder_check import fit_to_holder
-from services.cases.documents.results.licences.approval import require_approval
+from services.cases.documents.results.licences.approval import Approval, require_approval
 from services.cases.rules.workflow import actions, states, step_rules
 from services.cases.rules.workflow.action_context import Details, Missing
 from services.cases.rules.workflow.action_rules import ACTIONS
@@ -100,16 +103,18 @@ class Approve(Handler):
             raise ActionNotAllowed(self.rule.name, self.case.status)
 
     def prepare(self, change: Change) -> Change:
-        earlier_cases.lock_for_approval(self.tx, self.case)
-        approval = require_approval(self.tx, self.item, self.case, self.details)
-        approval = fit_to_holder(self.tx, approval, self.case)
-        granted = require_granted(self.tx, self.case, approval.item, self.details)
-        change, grounds = require_confirmed(self.tx, self.item, change, granted, self.details, approval)
-        self._decision = issuance.DecisionInput(self.note, granted, self.details.newer, approval, grounds)
-        return add_collection(self.tx, self.item, change)
+        tx, case, sent = self.tx, self.case, self.details
+        person = read_edits(sent.result, Edits()).concerned if sent.result else None
+        earlier_cases.lock_for_approval(tx, case, person=person)
+        found = _load_locked(tx, case)
+        approval = fit_to_holder(tx, require_approval(tx, self.item, case, sent), found)
+        succession.lock(tx, approval.item, case)
+        self._draft = complete(tx, load_basis(tx, found, approval), sent, self.note)
+        change, self._grounds = require_confirmed(tx, self.item, change, self._draft, sent)
+        return add_collection(self.item, self._draft, change)
 
     def follow(self, change: Change) -> None:
-        issuance.issue(self.tx, self.item, change, self._decision)
+        issuance.save(self.tx, change, self._draft, self._grounds)
         verification.begin_check(self.tx, self.item, change.case)
 
 
@@ -123,8 +128,14 @@ class Refuse(Handler):
         self._grounds = Grounds(warnings=require_refusal_confirmed(self.tx, self.case, self.details))
 
     def follow(self, change: Change) -> None:
-        decision = issuance.DecisionInput(self.note, newer=self.details.newer, grounds=self._grounds)
-        issuance.issue(self.tx, self.item, change, decision)
+        basis = load_basis(self.tx, _load_locked(self.tx, self.case), Approval(self.item), "refused")
+        issuance.save(self.tx, change, compose(self.tx, basis, Entries(note=self.note)), self._grounds)
+
+
+def _load_locked(tx: Transaction, case: Case) -> store.LoadedCase:
+    found = store.load_to_show(tx.session, case.number)
+    assert found is not None  # noqa: S101
+    return found
 
 
 class Claim(Handler):

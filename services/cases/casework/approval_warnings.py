@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any
 
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import is_company
@@ -52,8 +51,9 @@ from services.cases.documents.applicant_identity.commands import lock_identity_s
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
 from services.cases.documents.requirements.confirming import has_unread_form, lacks_corrected_form, lacks_form
+from services.cases.documents.results.composition import Draft
+from services.cases.documents.results.drafts.review import is_note
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
-from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.warnings import list_licence_warnings
 from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.action_context import Details
@@ -61,33 +61,26 @@ from services.cases.rules.workflow.case import Case, Change
 
 
 def require_confirmed(
-    tx: Transaction,
-    item: ServiceItem,
-    change: Change,
-    granted: Mapping[str, Any],
-    sent: Details,
-    approval: licences.Approval,
-    *,
-    pays: bool = False,
+    tx: Transaction, item: ServiceItem, change: Change, draft: Draft, sent: Details
 ) -> tuple[Change, Grounds]:
     """Return the approval with the confirmations that its history keeps, and its grounds. Raise `InvalidInput` with
     each warning that is not `confirmed`. API clients that send no list approve without any, unless a step was not
     passed, or the case lacks its row of a list or the form with its corrected answers."""
+    approval, granted, pays = draft.basis.approval, draft.entries.granted, draft.pays
     not_passed = list_not_passed(tx, change.case, item.procedure)
     is_unlisted = lacks_offer(tx, change.case, item)
     if sent.confirmed is None and not (not_passed or is_unlisted or lacks_corrected_form(tx, item, change.case)):
         return change, _begin_grounds(tx, item, change.case)
     if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
         raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
-    confirmed = sent.confirmed or ()
     identity = list(_identity_warnings(tx, item, change.case, pays=pays))
     company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
     fields = item.description.get("result", {}).get("granted", {}).get("properties", {})
     negative = [f"{NEGATIVE}:{doubt.field}" for doubt in find_negative(fields, granted)]
     warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
-    warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(tx, change.case, item)]
-    warnings += list_licence_warnings(tx, approval, change.case, granted)
+    warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(item, draft.basis.found.form)]
+    warnings += list_licence_warnings(tx, draft)
     warnings += renewal_warnings.list_warnings(tx, approval, change.case)
     if approval.holder_warning:
         warnings.append(approval.holder_warning)
@@ -98,6 +91,9 @@ def require_confirmed(
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
     warnings = [*earlier_cases.list_warnings(tx, item, change.case, warnings, pays=pays), *warnings]
+    confirmed = list(sent.confirmed or ())
+    if sent.result is not None and draft.basis.found.is_upgraded:
+        confirmed += filter(is_note, warnings)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
     claim_contested(tx, change.case, item)

@@ -11,9 +11,10 @@ from chassis.domain.responses.documents import AttachmentView
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
-from onehall.contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
+from onehall.contracts.errors import ELSEWHERE, OWN_CASE, ActionNotAllowed, NotFound, NotPermitted
 from onehall.contracts.responses.form_versions import AnswerChangeList
-from services.cases.casework import earlier_cases, joint_case_file, offer_views
+from onehall.contracts.responses.result_drafts import ResultDraft
+from services.cases.casework import earlier_cases, joint_case_file, offer_views, result_draft
 from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.action_options import load_options
 from services.cases.casework.applicant_contact.queries import call_view
@@ -271,7 +272,7 @@ def file_of(
         file["granted_before"] = result_queries.granted_before(tx, number, item)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
-    add_licence(tx, file, item, case, form, found.prefilled, earlier)
+    planned = add_licence(tx, file, item, found, earlier)
     renewal_views.add_to_case(tx, file, case)
     if "transfer" in actions:
         file["choices"]["transfer"] = offices_view(case, tx.places)
@@ -279,7 +280,16 @@ def file_of(
         _hide_approval_before_visit(file, case, item.procedure)
         # the office may have moved since the filing
         file["item"]["guide"] = tx.catalogue.get(case.item).description.get("guide", {})
+    result_draft.add_draft(tx, file, found, planned)
     return file
+
+
+def get_result_draft(tx: Transaction, number: str, purpose: str | None = None) -> ResultDraft:
+    """Raise `ActionNotAllowed` unless the reader can approve the case now. The access is logged."""
+    file = get_case_file(tx, number, purpose)
+    if "result_draft" not in file:
+        raise ActionNotAllowed("approve", file["case"]["status"], file["actions"])
+    return file["result_draft"]
 
 
 def _hide_approval_before_visit(file: CaseFile, case: Case, procedure: Procedure) -> None:

@@ -100,6 +100,7 @@ class CaseworkEntrypoints(
     get_questions = rpc_in_transaction(case_file.get_questions)
     ask_applicant = rpc_in_transaction(applicant_questions.ask_applicant)
     answer_question = rpc_in_transaction(applicant_questions.answer_question)
+    get_result_draft = rpc_in_transaction(case_file.get_result_draft)
     get_answer_changes = rpc_in_transaction(case_file.get_answer_changes)
     get_followed_answers = rpc_in_transaction(licence_correction.get_followed_answers)
     get_step_records = rpc_in_transaction(case_file.get_step_records)

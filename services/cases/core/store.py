@@ -37,6 +37,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.types import TypeEngine
 
+from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.messaging import outbox
@@ -153,7 +154,7 @@ _TO_SHOW = f"""
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
-        for_whom
+        for_whom, {feature_gates.AS_COLUMN}
     FROM cases
 """  # noqa: S608
 _LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
@@ -339,6 +340,8 @@ class LoadedCase(NamedTuple):
     prefilled: origins.Origins = MappingProxyType({})
     for_whom: bytes | None = None
     """The encrypted record of whom it is for."""
+    # Version skew with 0.7: what it cannot read waits for `upgrade finish`
+    is_upgraded: bool = True
 
 
 def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -444,7 +447,8 @@ def load_with_history(session: Session, number: str) -> tuple[LoadedCase, list[E
 
 
 def _make_loaded(row: Sequence[Any]) -> LoadedCase:
-    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row[:-2]
+    *row, prefilled, for_whom, releases = row
+    *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
     case = Case(*columns)
     return LoadedCase(
@@ -458,8 +462,9 @@ def _make_loaded(row: Sequence[Any]) -> LoadedCase:
         has_files,
         filer,
         company,
-        origins.parse(row[-2]),
-        row[-1],
+        origins.parse(prefilled),
+        for_whom,
+        feature_gates.is_among(releases, "0.8.0"),
     )
 
 

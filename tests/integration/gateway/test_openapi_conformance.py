@@ -155,6 +155,7 @@ def have_a_case_decided(hall: Hall) -> None:
     officer.ask("POST", f"{case}/result/file", files={"file": ("permit.png", picture("PNG"))})
     # nothing checks uploads here, and an unchecked file blocks the approval
     officer.send("DELETE", f"{case}/result/file").raise_for_status()
+    officer.get(f"{case}/result/draft")
     officer.act(number, "approve")
     colleague = hall.person(sub="officer-who-doubts", roles=["officer"], department="civil-affairs")
     revocation = {"act": "revoke", "reason": "error", "note": "so"}

@@ -30,6 +30,7 @@ from gateway.settings import GatewaySettings
 from gateway.web.state import GatewayState
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import MAX_BYTES
+from onehall.contracts.responses.result_drafts import ResultDraft
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})
@@ -181,7 +182,37 @@ def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
     }
 
 
+RESULT_DRAFT: ResultDraft = {
+    "digest": "d1",
+    "form": "decision",
+    "name": NAME,
+    "item_name": NAME,
+    "department_name": NAME,
+    "situation": {},
+    "person": None,
+    "fields": [{"name": "holder", "title": NAME, "value": "何春生", "format": None, "labels": {}}],
+    "annex": [],
+    "numbered": [],
+    "has_validity": False,
+    "valid_from": None,
+    "valid_until": None,
+    "granted_until": None,
+    "granted_rows": {},
+    "before": [],
+    "editable": [],
+    "unstated": [],
+    "notes": [],
+    "needs_check": False,
+    "asks": {"granted_line": "open", "payment": "folded", "concerned": "folded", "valid_until": "folded"},
+    "proposed": {"granted_line": None, "payment": None, "concerned": None, "valid_until": None},
+    "has_unnamed_grants": False,
+    "lacks_account": False,
+    "account": None,
+    "public_holder": ["何**"],
+    "public_titles": [],
+}
 FILE: CaseFile = {
+    "result_draft": RESULT_DRAFT,
     "case": CASE,
     "history": HISTORY,
     "item": ITEM,

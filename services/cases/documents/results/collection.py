@@ -8,8 +8,7 @@ from typing import Any
 
 from onehall.contracts.collection import NONE, PAYMENT, UNANNOUNCED, Collection
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core import store as cases
-from services.cases.core.transaction import Transaction
+from services.cases.documents.results.composition import Draft
 from services.cases.rules.workflow.case import Change
 
 
@@ -29,8 +28,9 @@ def find_collection(item: ServiceItem, answers: Mapping[str, Any]) -> Collection
     return None
 
 
-def add_collection(tx: Transaction, item: ServiceItem, approval: Change) -> Change:
-    answers = {}
-    if item.result and item.result.situation_effects:
-        answers = cases.load_form(tx.session, approval.case.number)
-    return replace(approval, case=replace(approval.case, collection=find_collection(item, answers)))
+def add_collection(item: ServiceItem, draft: Draft, approval: Change) -> Change:
+    collection = find_collection(item, draft.basis.answers)
+    # an import cannot tell whether there is a paper, but an officer who enters an amount knows what is granted
+    if item.is_generated and draft.basis.approval.effect is None and draft.pays:
+        collection = PAYMENT
+    return replace(approval, case=replace(approval.case, collection=collection))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from datetime import date, datetime
 from typing import Any, Final, NotRequired, TypedDict
 
@@ -189,6 +189,7 @@ def find_rare_characters(result: Result, content: Content) -> str:
     They are sorted and without duplicates, so they reveal no personal data.
     """
     printed = "".join(map(str, [*content.fields.values(), *(result.company or {}).values(), content.reason]))
+    printed += json.dumps(asdict(content.particulars), ensure_ascii=False) if content.particulars else ""
     printed += json.dumps([content.person, *(table["rows"] for table in content.annex)], ensure_ascii=False)
     return "".join(sorted({letter for letter in printed if len(letter.encode("gb18030", "replace")) == _FOUR_BYTES}))
 

@@ -92,21 +92,21 @@ def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Map
 def list_unknown_limits(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> list[str]:
     """Return the granted fields that have a limit which the application does not give, so that nothing was checked."""
     limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
-    unknown = _list_unknown_answers(tx, case, item, list(limits.values()))
+    answers = cases.load_form(tx.session, case.number) if limits else {}
+    unknown = _list_unknown_answers(item, answers, list(limits.values()))
     return [name for name, answer in limits.items() if answer in unknown]
 
 
-def list_unknown_stated(tx: Transaction, case: Case, item: ServiceItem) -> list[str]:
+def list_unknown_stated(item: ServiceItem, answers: Mapping[str, Any]) -> list[str]:
     """Return the computed answers that the result should state, and that the application does not give."""
     stated = item.description.get("result", {}).get("fields", ())
     computed = [name for name, question in item.form.questions.items() if question.computed and name in stated]
-    return _list_unknown_answers(tx, case, item, computed)
+    return _list_unknown_answers(item, answers, computed)
 
 
-def _list_unknown_answers(tx: Transaction, case: Case, item: ServiceItem, names: list[str]) -> list[str]:
+def _list_unknown_answers(item: ServiceItem, answers: Mapping[str, Any], names: list[str]) -> list[str]:
     if not names:
         return []
-    answers = cases.load_form(tx.session, case.number)
     application = item.form.evaluate(answers)
     unknown = []
     for answer in names:

@@ -88,12 +88,11 @@ def is_own_question(schema: Mapping[str, Any], title: re.Pattern[str]) -> bool:
     return is_unknown and title.search(schema["x-title"]["zh-Hans"]) is not None
 
 
-def load_at_decision(
-    tx: Transaction, item: ServiceItem, case: Case, licence: Licence | None = None
+def find_at_decision(
+    tx: Transaction, item: ServiceItem, found: cases.LoadedCase, licence: Licence | None = None
 ) -> HoldingCompany | None:
     """`licence` is the one that the case acts on."""
-    found = cases.load_to_show(tx.session, case.number) if is_company(case.applicant) else None
-    if found is None or found.company is None:
+    if not is_company(found.case.applicant) or found.company is None:
         return None
     company: HoldingCompany = {"name": found.company.name, "credit_code": found.company.credit_code}
     if beneficiary.has_beneficiary(tx, item, found):
@@ -175,12 +174,14 @@ def find_beneficiary(content: Content, item: ServiceItem) -> str | None:
     return facts.find_answer({"properties": schemas}, content.fields, facts.NAME)
 
 
-def describe_publicly(tx: Transaction, result: Result, content: Content, item: ServiceItem) -> PublicHolder:
+def describe_publicly(
+    tx: Transaction, result: Result, content: Content, item: ServiceItem, form: Mapping[str, Any] | None = None
+) -> PublicHolder:
     if is_company(result.holder):
         return _describe_company(tx, result, content, item)
     # anybody can type a company's name, and the document may have no other
     if questions := list_marked(item, _OF_COMPANY):
-        answers = {**cases.load_form(tx.session, result.number), **content.fields}
+        answers = {**(form or cases.load_form(tx.session, result.number)), **content.fields}
         if any(answers.get(question) for question in questions):
             name = facts.find_answer(item.description["form"], answers, facts.NAME)
             return {"holder": mask(name), "is_held_by_person": True}

@@ -15,34 +15,31 @@ from onehall.contracts.approval_warnings import MEMBER_AS_HOLDER, NO_HOLDER
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
-from services.cases.core import store as cases
 from services.cases.core.for_whom.subject import find_subject
+from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary
 from services.cases.documents.results import holder
 from services.cases.documents.results.licences.approval import Approval, load_stated
-from services.cases.rules.workflow.case import Case
 
 
-def fit_to_holder(tx: Transaction, approval: Approval, case: Case) -> Approval:
-    """Return the approval with its `holder_warning`. Only a company's application for a person's type, and the reverse,
-    cost a statement."""
+def fit_to_holder(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
+    """Return the approval with its `holder_warning`."""
     if approval.effect is not None and approval.effect not in GIVES_DOCUMENT:
         return approval
     held_by = holder.find_held_by(tx.catalogue, approval.item)
-    if held_by == "person" and is_company(case.applicant):
-        return _fit_to_person(tx, approval, case)
-    if held_by == "company" and not is_company(case.applicant):
-        return _fit_to_company(tx, approval, case)
+    if held_by == "person" and is_company(found.case.applicant):
+        return _fit_to_person(tx, approval, found)
+    if held_by == "company" and not is_company(found.case.applicant):
+        return _fit_to_company(tx, approval, found)
     return approval
 
 
-def _fit_to_person(tx: Transaction, approval: Approval, case: Case) -> Approval:
+def _fit_to_person(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
     item = approval.item
     if approval.licence and holder.has_beneficiary(approval.licence.result.company):
         return approval
-    found = cases.load_to_show(tx.session, case.number)
-    if found is None or holder.states_own_question(item, found.form, holder.NAME_OF_PERSON):
+    if holder.states_own_question(item, found.form, holder.NAME_OF_PERSON):
         return approval
     subject = find_subject(tx, found)
     if not holder.states_applicant(item, subject):
@@ -52,11 +49,11 @@ def _fit_to_person(tx: Transaction, approval: Approval, case: Case) -> Approval:
     return replace(approval, holder_warning=MEMBER_AS_HOLDER)
 
 
-def _fit_to_company(tx: Transaction, approval: Approval, case: Case) -> Approval:
+def _fit_to_company(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
     item = approval.item
     if item.result is None or not item.result.is_electronic:
         return approval
-    answers = cases.load_form(tx.session, case.number)
+    answers = found.form
     if holder.states(item, answers, facts.COMPANY_NAME):
         return approval
     if holder.states_own_question(item, answers, holder.NAME_OF_COMPANY):

@@ -22,15 +22,15 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     `answers` are those that both certificates would state and that differ, each with `here` and `there`. Only staff who
     may see both cases get a result. The access is logged.
     """
-    found = cases.load_case_with_form(tx.session, number) if is_case_number(number) else None
-    if found is None or states.OFFICER not in roles.roles_of(tx.actor, found[0]):
+    found = cases.load_to_show(tx.session, number) if is_case_number(number) else None
+    if found is None or states.OFFICER not in roles.roles_of(tx.actor, found.case):
         return None
-    case, form = found
+    case, form = found.case, found.form
     item = tx.item(case.item, case.item_version)
     declared = item.description.get("result", {})
     if not declared.get("replaces_by"):
         return None
-    company = holder.load_at_decision(tx, item, case)
+    company = holder.find_at_decision(tx, item, found)
     own_fields = domain.stated(declared, holder.to_compare(item, case.applicant, form, company))
     held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
     same = [

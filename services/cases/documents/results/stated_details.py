@@ -63,9 +63,13 @@ def _find_other(questions: Mapping[str, Question], name: str, answers: Mapping[s
     return other if other.asked_if.one_of[name][0] in questions[name].schema.get("x-labels", ()) else None
 
 
+def name_effect(item: ServiceItem, answers: Mapping[str, Any]) -> Mapping[str, str]:
+    """Return the public situation. Under its service's name alone, a cancellation would read as a grant."""
+    return name_situation(item, answers) if item.result and item.result.situation_effects else {}
+
+
 def name_situation(item: ServiceItem, answers: Mapping[str, Any]) -> Mapping[str, str]:
-    """Under the name of its service alone, a cancellation would read as the grant of the licence."""
-    if item.result is None or not item.result.situation_effects or SITUATION not in answers:
+    if SITUATION not in answers or SITUATION not in item.form.questions:
         return {}
     name: Mapping[str, str] = item.form.questions[SITUATION].schema.get("x-labels", {}).get(str(answers[SITUATION]), {})
     return name

@@ -13,6 +13,7 @@ from onehall.contracts.collection import PAYMENT
 from onehall.contracts.id_numbers import as_typed, id_number
 from onehall.contracts.questions import Question, decimals
 from onehall.contracts.questions.question import questions_of
+from onehall.contracts.responses.result_drafts import GRANTED_ROWS
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import (
@@ -32,6 +33,7 @@ from services.cases.documents.results import (
     holder,
     identity_document_labels,
     money_format,
+    particular_rows,
     stated_details,
     value_grounds,
 )
@@ -51,6 +53,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
     granted = granted_in(item.description)
     return _public(result, content, item, day, issuer) | {
         "fields": fields_with_holder(result, content, item),
+        "particulars": particular_rows.list_rows(content),
         "granted": {name: value for name, value in content.fields.items() if name in granted},
         "end_reason": result.end_reason,
         "is_automatic": content.is_automatic,
@@ -83,7 +86,7 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "reason": _reason(result, content),
         "legal_basis": item.description.get("legal_basis", {}),
         "result_name": item.description.get("result", {}).get("name", {}) if is_on_paper else {},
-        "fields": [*fields_with_holder(result, content, item), *_list_result_name(result, content, item)],
+        "fields": list_printed_fields(result, content, item),
         "annex": annex_view(content),
         "person": content.person,
         "ended_licence": content.ended_licence,
@@ -94,6 +97,11 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
         "delivery": declared.get("delivery", ["counter"]),
         "validity_fields": [name for bound, name in days.items() if getattr(result, f"valid_{bound}")],
     }
+
+
+def list_printed_fields(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
+    fields = fields_with_holder(result, content, item)
+    return [*fields, *_list_result_name(result, content, item), *particular_rows.list_rows(content)]
 
 
 def _describe_checked(content: Content) -> dict[str, Any] | None:
@@ -118,7 +126,10 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
 
 def granted_fields(content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     """Return what the office has granted, in the form of `_fields`."""
-    return [each for each in stated_fields(content, item) if each["name"] in granted_in(item.description)]
+    names = {*granted_in(item.description), *GRANTED_ROWS}
+    return [
+        each for each in (*stated_fields(content, item), *particular_rows.list_rows(content)) if each["name"] in names
+    ]
 
 
 def _named(result: Result, content: Content, item: ServiceItem) -> str | None:

@@ -83,6 +83,8 @@ class Details:
     with_photo: bool = False
     newer: str | None = None
     granted: Mapping[str, Any] | None = None
+    result: Mapping[str, Any] | None = None
+    """The digest of the draft that the officer has seen, and their edits (`results.edits`)."""
     appointment: Appointment | None = None
     on_paper: bool = False
     confirmed: tuple[str, ...] | None = None

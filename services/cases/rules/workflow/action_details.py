@@ -34,6 +34,7 @@ _OTHERS: Final = (
     "confirmed",
     "confirmed_reason",
     "granted",
+    "result",
     "appointment",
     "on_paper",
     "confirmations",
@@ -58,6 +59,9 @@ def read(raw: object) -> Details:
         raise InvalidInput([validation.field_error(f"/{name}", "additionalProperties", False) for name in unknown[:10]])
     codes = {name: validation.require_text(raw.get(name), f"/{name}", MAX_CODE) for name in _CODES}
     papers, seen = _papers(raw.get("papers")), _document_codes(raw.get("seen"), "/seen")
+    if raw.get("result") is not None:
+        # whoever has seen the draft is asked all that a page asks
+        raw = {"granted": {}, "confirmed": []} | {name: value for name, value in raw.items() if value is not None}
     return Details(
         missing=_missing(raw.get("missing")),
         until=_day(raw.get("until")),
@@ -68,7 +72,8 @@ def read(raw: object) -> Details:
         newer=_newer(raw.get("newer")),
         confirmed=_confirmed(raw.get("confirmed")),
         confirmed_reason=validation.require_text(raw.get("confirmed_reason"), "/confirmed_reason", validation.MAX_NOTE),
-        granted=_granted(raw.get("granted")),
+        granted=_object(raw.get("granted"), "/granted"),
+        result=_object(raw.get("result"), "/result"),
         appointment=appointment(raw.get("appointment")),
         on_paper=raw.get("on_paper") is True,
         confirmations=_document_codes(raw.get("confirmations"), "/confirmations"),
@@ -76,12 +81,12 @@ def read(raw: object) -> Details:
     )
 
 
-def _granted(raw: object) -> dict[str, Any] | None:
+def _object(raw: object, pointer: str) -> dict[str, Any] | None:
     if raw is None:
         return None
     if not isinstance(raw, dict):
-        raise InvalidInput([validation.field_error("/granted", "type", "object")])
-    validation.require_storable(raw, "/granted")
+        raise InvalidInput([validation.field_error(pointer, "type", "object")])
+    validation.require_storable(raw, pointer)
     return raw
 
 

@@ -36,7 +36,7 @@ from services.cases.documents.results.licences.on_paper import PaperCase
 from services.cases.documents.results.licences.pending_renewals import is_case_deemed_granted
 from services.cases.documents.results.licences.removals import Removals, find_removals
 from services.cases.documents.results.licences.values import Stated
-from services.cases.documents.results.stated_details import add_other_texts, update_annex
+from services.cases.documents.results.stated_details import update_annex
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case
 
@@ -194,24 +194,6 @@ def list_quoting(tx: Transaction, item: ServiceItem, licence: Licence) -> list[s
     return [name for name, field in asked.items() if values.match(numbers, {name: field})]
 
 
-def preview_successor(
-    tx: Transaction,
-    approval: Approval,
-    case: Case,
-    licence: Licence,
-    answers: Mapping[str, Any],
-    granted: Mapping[str, Any],
-) -> Stated:
-    """Return what the successor would state if the office granted these values."""
-    item = approval.item
-    company = holder.load_at_decision(tx, item, case, licence)
-    if company:
-        answers = holder.restate(item, answers, company)
-    own = add_other_texts(item.form.questions, domain.stated(item.description["result"], answers), answers)
-    own |= domain.in_order(granted_in(item.description), granted)
-    return _restate_company(_state_successor(tx, approval, licence, answers, own), company)
-
-
 def _state_successor(
     tx: Transaction, approval: Approval, licence: Licence, given: Mapping[str, Any], own: Mapping[str, Any]
 ) -> Stated:
@@ -232,11 +214,11 @@ def _restate_company(stated: Stated, company: HoldingCompany | None) -> Stated:
     return replace(stated, values=stated.values | {name: known[fact] for name, fact in marks.items() if fact in known})
 
 
-def insert_follower(
+def follow(
     tx: Transaction, approval: Approval, result: Result, content: Content, given: Mapping[str, Any]
-) -> Result:
-    """End the chosen licence, and save its successor or the decision that cancels it. `given` has the answers and what
-    is granted. Return the result as it was saved."""
+) -> tuple[Result, Content]:
+    """Return the successor of the chosen licence, or the decision that cancels it. `given` has the answers and what is
+    granted."""
     licence = approval.licence
     assert licence is not None  # noqa: S101
     if approval.effect == "ends":
@@ -247,20 +229,25 @@ def insert_follower(
         stated = values.update(before, asked, own, own)
         # otherwise whoever verifies the decision would read the licence's number beside "valid"
         stated = replace(stated, schemas={name: schema | {PUBLIC: False} for name, schema in stated.schemas.items()})
-        store.end_licence(tx.session, licence.result.id, domain.REVOKED, domain.AT_REQUEST, result)
     else:
         stated = _state_successor(tx, approval, licence, given, content.fields)
         content = replace(content, annex=update_annex(licence.content.annex, content.annex, approval.removals.tables))
         result = replace(result, valid_from=_find_first_day(approval, licence.result, result))
         if VALID_UNTIL not in given:
             result = replace(result, valid_until=_find_last_day(approval, licence, result))
-        store.end_licence(tx.session, licence.result.id, domain.SUPERSEDED, domain.RENEWED, result)
     if result.company and holder.has_beneficiary(licence.result.company):
         result = replace(result, company=result.company | {"has_beneficiary": True})
     stated = _restate_company(stated, result.company)
-    content = replace(content, fields=stated.values, schemas=stated.schemas, line=approval.line)
-    store.insert(tx.session, tx.ciphers.results, result, content)
-    return result
+    return result, replace(content, fields=stated.values, schemas=stated.schemas, line=approval.line)
+
+
+def end_predecessor(tx: Transaction, approval: Approval, follower: Result) -> None:
+    if approval.licence is None:
+        return
+    if approval.effect == "ends":
+        store.end_licence(tx.session, approval.licence.result.id, domain.REVOKED, domain.AT_REQUEST, follower)
+    else:
+        store.end_licence(tx.session, approval.licence.result.id, domain.SUPERSEDED, domain.RENEWED, follower)
 
 
 def _find_first_day(approval: Approval, before: Result, result: Result) -> date | None:

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final
+from typing import Final
 
 from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
 from chassis.domain.responses.held_licences import HeldLicenceDetails, HeldLicenceView
@@ -16,8 +15,8 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.holdings.domain import Holdings
-from services.cases.core.origins import Origins
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.domain import AT_REQUEST, RENEWED, VALID, Licence
 from services.cases.documents.results.licences import approval, choices, on_paper
 from services.cases.documents.results.licences.changes import find_changes
@@ -30,20 +29,15 @@ _MAX_SHOWN: Final = 5
 
 
 def add_licence(
-    tx: Transaction,
-    file: CaseFile,
-    item: ServiceItem,
-    case: Case,
-    answers: Mapping[str, Any],
-    origins: Origins,
-    earlier: Holdings | None,
-) -> None:
-    """Add the `licence`, and fit the item's result and choices to this case.
+    tx: Transaction, file: CaseFile, item: ServiceItem, found: cases.LoadedCase, earlier: Holdings | None
+) -> approval.Approval:
+    """Add the `licence`, and fit the item's result and choices to this case. Return what an approval would do.
 
     `earlier` are the holder's other cases, if the page has read them. Without a grant among them, no licence is held.
     """
+    case, answers = found.case, found.form
     paper = None
-    if case.status in states.OPEN and roles.is_officer(tx.actor, case):
+    if case.status in states.OPEN and (roles.is_officer(tx.actor, case) or tx.actor.is_case_system):
         paper = on_paper.load_paper_case(tx, item, case, answers, {})
         if paper:
             _add_held(tx, file, paper.held, paper.list_meant(paper.number))
@@ -51,9 +45,9 @@ def add_licence(
             _add_held(tx, file, load_held(tx, item, case, answers), [])
     declared = item.result
     if declared is None or declared.effect is None:
-        return
+        return approval.Approval(item, paper=paper)
     licence = choices.load_chosen(tx, item, case.applicant, answers)
-    planned = approval.plan(tx, item, answers, licence, origins)
+    planned = approval.plan(tx, item, answers, licence, found.prefilled)
     if paper:
         planned = approval.add_paper(planned, paper, is_asked=True)
         file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
@@ -64,7 +58,7 @@ def add_licence(
             offered += [other for other in choices.list_held(tx, item, case.applicant) if other != licence]
         file["item"] = held_licence.with_choices(file["item"], choices.describe(tx, offered))
     if planned.effect not in ACTS_ON_HELD:
-        return
+        return planned
     is_open = case.status in states.OPEN
     view = CaseLicence(
         effect=str(planned.effect),
@@ -83,12 +77,13 @@ def add_licence(
         view["fields"] = stated_fields(licence.content, tx.item(result.item, result.item_version))
         view["valid_until"] = result.valid_until.isoformat() if result.valid_until else None
         if planned.effect != "ends":
-            changes = find_changes(tx, planned, case, licence, answers, {})
+            changes = find_changes(tx, compose(tx, load_basis(tx, found, planned), Entries()), licence)
             view["changes"] = changes.fields
             view["changed_tables"] = changes.tables
             file["licence_removals"] = LicenceRemovals(fields=changes.removed_fields, tables=changes.removed_tables)
         file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
     file["licence"] = view
+    return planned
 
 
 def _add_held(tx: Transaction, file: CaseFile, held: HeldLicences, meant: list[Licence]) -> None:

@@ -34,7 +34,7 @@ def find_removals(
     if not emptied:
         return Removals()
     stated = Stated.of(licence.content, tx.item(licence.result.item, licence.result.item_version))
-    required = _list_required(tx, item, licence)
+    required = list_required(tx, item, licence)
     fields = set()
     for question, name in values.match(stated.schemas, values.list_fields(item)).items():
         if question in emptied and name not in required and not _identifies_holder(stated.schemas[name]):
@@ -58,7 +58,7 @@ def _list_emptied(item: ServiceItem, licence: Licence, answers: Mapping[str, Any
     return emptied
 
 
-def _list_required(tx: Transaction, item: ServiceItem, licence: Licence) -> set[str]:
+def list_required(tx: Transaction, item: ServiceItem, licence: Licence) -> set[str]:
     """Return what no licence of the type is issued without. An empty 变更后的地址 means that the address stays."""
     family = tx.catalogue.family_of(item.result.code) if item.result else []
     issuers = [member for member in family if member.result and "issues" in member.result.effects]

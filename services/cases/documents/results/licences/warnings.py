@@ -37,9 +37,10 @@ from services.cases.core.holdings.index import read_numbers
 from services.cases.core.renewal_period import find_renewal_period
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import holder, validity
+from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.domain import VALID, Licence
 from services.cases.documents.results.licences import choices, values
-from services.cases.documents.results.licences.approval import Approval, load_stated
+from services.cases.documents.results.licences.approval import load_stated
 from services.cases.documents.results.licences.changes import (
     Changes,
     find_changes,
@@ -58,15 +59,16 @@ _MAX_NAMED: Final = 3
 _OF_HOLDER: Final = (facts.NAME, facts.DOCUMENT, facts.ID_NUMBER, facts.COMPANY_NAME, facts.CREDIT_CODE)
 
 
-def list_licence_warnings(tx: Transaction, approval: Approval, case: Case, granted: Mapping[str, Any]) -> list[str]:
+def list_licence_warnings(tx: Transaction, draft: Draft) -> list[str]:
+    approval, case = draft.basis.approval, draft.basis.case
     if approval.paper:
-        return list(_warn_of_paper(tx, approval.item, approval.paper, case))
+        return list(_warn_of_paper(tx, approval.item, approval.paper, draft.basis.found.form))
     if approval.licence and approval.effect == "ends":
         return _warn_of_cancellation(tx, approval.item, approval.licence, case)
     if approval.licence:
-        return list(_warn_of_successor(tx, approval, approval.licence, case, granted))
+        return list(_warn_of_successor(tx, draft, approval.licence))
     if approval.effect == "issues" or (approval.effect is None and find_stake(approval.item) is Stake.LICENSES):
-        return _warn_of_second(tx, approval.item, case, granted)
+        return _warn_of_second(tx, approval.item, case, draft.granted)
     return []
 
 
@@ -74,7 +76,7 @@ def _name(warning: str, licences: list[Held]) -> list[str]:
     return [f"{warning}:{held.licence.result.document_number}" for held in licences[:_MAX_NAMED]]
 
 
-def _warn_of_paper(tx: Transaction, item: ServiceItem, paper: PaperCase, case: Case) -> Iterator[str]:
+def _warn_of_paper(tx: Transaction, item: ServiceItem, paper: PaperCase, answers: Mapping[str, Any]) -> Iterator[str]:
     held = paper.held
     yield from _name(HOLDS_LICENCE, held.valid)
     if paper.is_of_unnamed:
@@ -88,7 +90,6 @@ def _warn_of_paper(tx: Transaction, item: ServiceItem, paper: PaperCase, case: C
     else:
         # a paper that was not handed back still looks valid
         yield from _warn_of_cancelled(tx, held.cancellations)
-        answers = cases.load_form(tx.session, case.number)
         yield from (f"{PLACEHOLDER}:{name}" for name in list_placeholders(item, answers, None))
 
 
@@ -113,11 +114,9 @@ def _warn_of_cancellation(tx: Transaction, item: ServiceItem, licence: Licence, 
     return [DEAD_APPLICANT] if may_have_relatives_number(tx, item, case, answers) else []
 
 
-def _warn_of_successor(
-    tx: Transaction, approval: Approval, licence: Licence, case: Case, granted: Mapping[str, Any]
-) -> Iterator[str]:
-    answers = cases.load_form(tx.session, case.number)
-    changes = find_changes(tx, approval, case, licence, answers, {**approval.kept, **granted})
+def _warn_of_successor(tx: Transaction, draft: Draft, licence: Licence) -> Iterator[str]:
+    approval, case, answers, granted = draft.basis.approval, draft.basis.case, draft.basis.found.form, draft.granted
+    changes = find_changes(tx, draft, licence)
     changed = _list_changed(tx, approval.item, licence, case, changes)
     yield from (f"{PLACEHOLDER}:{name}" for name in list_placeholders(approval.item, answers, changes))
     period = validity.find_period(approval.item, answers, granted)
@@ -145,7 +144,8 @@ def _warn_of_successor(
     has_ended = before.status_on(filing_day(tx.now)) != VALID
     if has_ended:
         # its holder may have got a new one since it ended
-        yield from _warn_of_second(tx, approval.item, case, {**approval.kept, **granted})
+        stated = values.carry(values.Stated.of(draft.content, approval.item), values.list_fields(approval.item))
+        yield from _warn_of_second(tx, approval.item, case, {**approval.kept, **stated, **granted})
     if has_ended or not choices.is_validity_known(before):
         # such a licence does not hold up a cancellation on paper, and is not ended by it
         yield from _warn_of_cancelled(tx, load_held(tx, approval.item, case, answers).cancellations, before.issued_at)
@@ -184,6 +184,12 @@ def _warn_of_gap(tx: Transaction, licence: Licence, first: date | None) -> Itera
     last = licence.result.valid_until
     if first and last and filing_day(tx.now) <= last and (first - last).days > 1:
         yield f"{RENEWAL_GAP}:{first.isoformat()}"
+
+
+def list_changed(tx: Transaction, draft: Draft) -> list[str]:
+    """Return what a successor states differently. Of a paper, that is unknown."""
+    basis, licence = draft.basis, draft.basis.approval.licence
+    return _list_changed(tx, basis.item, licence, basis.case, find_changes(tx, draft, licence)) if licence else []
 
 
 def _list_changed(tx: Transaction, item: ServiceItem, licence: Licence, case: Case, changes: Changes) -> list[str]:

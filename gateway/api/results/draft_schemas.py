@@ -1,0 +1,46 @@
+"""The schemas of a result's draft."""
+
+from __future__ import annotations
+
+from pydantic import BaseModel, Field
+
+from gateway.api.response_models import describes
+from gateway.api.results.result_schemas import AnnexTable, StatedField
+from onehall.contracts.responses import result_drafts
+
+
+@describes(result_drafts.AskedEntries)
+class AskedEntries(BaseModel):
+    """Which members of `result` an approval takes. `no`: it is refused. `folded` and `open`: it is optional, and seldom
+    or often needed. `required`: send it, or `no_sum` or `concerns_nobody` instead. `named`: it must have a person."""
+
+
+@describes(result_drafts.DraftPayment)
+class DraftPayment(BaseModel): ...
+
+
+@describes(result_drafts.DraftPerson)
+class DraftPerson(BaseModel): ...
+
+
+@describes(result_drafts.ProposedEntries)
+class ProposedEntries(BaseModel):
+    """What the result states for each member that the approval's `result` leaves out."""
+
+
+@describes(result_drafts.DraftAccount)
+class DraftAccount(BaseModel): ...
+
+
+@describes(result_drafts.EditableValue)
+class EditableValue(BaseModel): ...
+
+
+@describes(result_drafts.ResultDraft)
+class ResultDraft(BaseModel):
+    """The document that an approval would issue now, without what the office has yet to enter."""
+
+    fields: list[StatedField] = Field(description="its rows. The names of its `particulars` begin with a colon")
+    annex: list[AnnexTable]
+    before: list[StatedField] = Field(description="the rows of the licence that it replaces")
+    unstated: list[StatedField] = Field(description="the answers of a change or renewal that it does not state")

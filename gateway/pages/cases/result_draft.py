@@ -1,0 +1,207 @@
+"""The draft of a result on the officer's page: the document's rows in words, and the inputs between them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from starlette.datastructures import FormData
+
+from chassis.domain.responses.case_file import CaseFile
+from gateway.i18n import Catalogue
+from gateway.pages.cases import approval_fields, approval_warnings, licence_warnings, result_edits
+from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
+from gateway.pages.forms.fields import Field, as_posted, build_field, value_of
+from gateway.pages.forms.schema_form import FilledForm
+from gateway.printing.certificates.template_context import describe_annex, describe_validity
+from gateway.questions.answer_text import answer_in_words, in_words
+from gateway.web.page import text_in
+from gateway.web.problems import describe_error
+from onehall.contracts.errors import Fault
+from onehall.contracts.responses.result_drafts import MAX_LINE, ResultDraft
+
+_POINTER: Final = "/result/"
+_ENTRY_OF_ROW: Final = {
+    ":concerned": "concerned",
+    ":granted_line": "granted_line",
+    ":amount": "payment",
+    ":months": "payment",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    name: str
+    title: str
+    words: str
+    difference: str = ""
+    """What the predecessor states instead."""
+    field: Field | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ShownDraft:
+    sent: ResultDraft
+    rows: list[Row]
+    granted: FilledForm
+    annex: list[dict[str, Any]]
+    validity: str
+    notes: list[str]
+    unstated: list[tuple[str, str]]
+    typed: Mapping[str, str]
+    """The values of the entries' inputs, by their names."""
+    errors: Mapping[str, str]
+    """By the id of the input."""
+    open_entries: list[str]
+    folded_entries: list[str]
+    hidden_fields: list[tuple[str, str]]
+    max_line: int = MAX_LINE
+
+
+def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, faults: Sequence[Fault]) -> ShownDraft:
+    draft = file["result_draft"]
+    prefilled = _list_prefilled(file)
+    inputs = _fill_inputs(draft, prefilled, posted)
+    of_result = [fault for fault in faults if fault["pointer"].startswith(_POINTER)]
+    errors = {_find_input(fault, prefilled): describe_error(fault, translate) for fault in of_result}
+    before = {field["name"]: answer_in_words(field, translate) for field in draft["before"]}
+    granted = approval_fields.form_of(
+        file, inputs if posted else posted, translate, [fault for fault in faults if fault not in of_result]
+    )
+    typed = {name: str(value) for name, value in inputs.items() if name.startswith(PREFIX)}
+    asked = {name: asking for name, asking in draft["asks"].items() if asking != "no"}
+    in_use = {name.split(".")[1] for name, text in (typed | errors).items() if text and "." in name}
+    folded = [name for name, asking in asked.items() if asking == "folded" and name not in in_use]
+    kinds = approval_fields.list_marks({"properties": {each["name"]: each["question"] for each in draft["editable"]}})
+    return ShownDraft(
+        sent=draft,
+        rows=_list_rows(draft, before, _build_value_fields(draft, inputs, errors, translate), translate),
+        granted=_add_differences(draft, granted, before, translate),
+        annex=describe_annex(draft, translate),
+        validity=_describe_validity(draft, granted, translate),
+        notes=_describe_notes(file, translate),
+        unstated=in_words(draft["unstated"], translate),
+        typed=typed,
+        errors=errors,
+        open_entries=[name for name in asked if name not in folded],
+        folded_entries=folded,
+        hidden_fields=[
+            (result_edits.DIGEST, draft["digest"]),
+            (result_edits.VALUE_KINDS, " ".join(kinds)),
+            (result_edits.PREFILLED, " ".join(result_edits.mark_prefilled(*pair) for pair in prefilled.items())),
+        ],
+    )
+
+
+def _list_prefilled(file: CaseFile) -> dict[str, Any]:
+    """Return what each input has before the officer types, by its name."""
+    draft = file["result_draft"]
+    proposed = draft["proposed"]
+    entries: dict[str, Any] = {"granted_line": proposed["granted_line"], "valid_until": proposed["valid_until"]}
+    for group, values in (("payment", proposed["payment"]), ("concerned", proposed["concerned"])):
+        entries |= {f"{group}.{name}": dict(values or {}).get(name) for name in result_edits.GROUPS[group]}
+    prefilled = {
+        PREFIX + name: value for name, value in entries.items() if draft["asks"].get(name.split(".")[0]) != "no"
+    }
+    prefilled |= {VALUE_PREFIX + each["name"]: each["value"] for each in draft["editable"]}
+    return prefilled | approval_fields.list_prefilled(file)
+
+
+def _fill_inputs(draft: ResultDraft, prefilled: Mapping[str, Any], posted: FormData) -> FormData:
+    """Keep what the officer has typed. All else follows the draft, which may have changed since."""
+    is_same_draft = text_in(posted, result_edits.DIGEST) == draft["digest"]
+    inputs = {name: as_posted(value) for name, value in prefilled.items()}
+    inputs |= {name: posted.getlist(name) for name in result_edits.list_edited(posted)}
+    untouched = result_edits.list_marked(posted).keys() - result_edits.list_edited(posted)
+    inputs |= {name: posted.getlist(name) for name in posted if name not in untouched}
+    if text_in(posted, result_edits.STANDARD_TEXT):
+        inputs[f"{PREFIX}granted_line"] = result_edits.read_line(posted)
+    if not is_same_draft:
+        inputs.pop(f"{PREFIX}checked", None)
+    return FormData(
+        [(name, text) for name, value in inputs.items() for text in (value if isinstance(value, list) else [value])]
+    )
+
+
+def _find_input(fault: Fault, prefilled: Mapping[str, Any]) -> str:
+    name = PREFIX + fault["pointer"].removeprefix(_POINTER).replace("/", ".")
+    return name if name in prefilled or name == f"{PREFIX}checked" else "result-draft"
+
+
+def _build_value_fields(
+    draft: ResultDraft, inputs: FormData, errors: Mapping[str, str], translate: Catalogue
+) -> dict[str, Field]:
+    fields = {}
+    for each in draft["editable"]:
+        name = VALUE_PREFIX + each["name"]
+        item = {"form": {"properties": {name: each["question"]}}}
+        value = value_of(each["question"], inputs.getlist(name))
+        field = build_field(item, name, value, translate, is_asked=True, is_required=each["is_required"])
+        fields[each["name"]] = replace(field, fault=errors.get(name, ""))
+    return fields
+
+
+def _list_rows(
+    draft: ResultDraft, before: Mapping[str, str], editable: Mapping[str, Field], translate: Catalogue
+) -> list[Row]:
+    """A row that has an input of its own further down is left out."""
+    rows = [Row(":person", translate("result.holder"), draft["person"])] if draft["person"] else []
+    for stated in draft["fields"]:
+        name = stated["name"]
+        if name in draft["granted_rows"].values() or draft["asks"].get(_ENTRY_OF_ROW.get(name, ""), "no") != "no":
+            continue
+        ((title, words),) = in_words([stated], translate)
+        difference = _describe_difference(stated, before, translate)
+        field = replace(editable[name], source=difference) if name in editable else None
+        rows.append(Row(name, title, words, difference, field))
+    stated_names = {stated["name"] for stated in draft["fields"]}
+    for old in draft["before"]:
+        if old["name"] not in stated_names:
+            removed = translate("result-draft.removed", value=before[old["name"]])
+            rows.append(Row(old["name"], translate.pick(old["title"]), "", removed))
+    numbered = translate("result-draft.numbered")
+    return rows + [Row(":number", translate.pick(title), numbered) for title in draft["numbered"]]
+
+
+def _describe_difference(stated: dict[str, Any], before: Mapping[str, str], translate: Catalogue) -> str:
+    name = stated["name"]
+    if (
+        not before
+        or name.startswith(":")
+        or name == "result_name"
+        or before.get(name) == answer_in_words(stated, translate)
+    ):
+        return ""
+    return translate("result-draft.before", value=before[name]) if name in before else translate("result-draft.added")
+
+
+def _add_differences(
+    draft: ResultDraft, granted: FilledForm, before: Mapping[str, str], translate: Catalogue
+) -> FilledForm:
+    rows = draft["granted_rows"].items()
+    old = {approval_fields.PREFIX + name: before[row] for name, row in rows if row in before}
+    if not old:
+        return granted
+    return granted.with_sources({name: translate("result-draft.before", value=words) for name, words in old.items()})
+
+
+def _describe_validity(draft: ResultDraft, granted: FilledForm, translate: Catalogue) -> str:
+    """A last day that the officer must enter has its own row, and "no expiry" would be wrong beside it."""
+    line = describe_validity(draft, translate) or ""
+    name = f"{approval_fields.PREFIX}{draft['granted_until']}"
+    field = next((field for field in granted.sections[0].fields if field.name == name), None)
+    if field is None or not line:
+        return line
+    if field.is_required or field.has_answer:
+        return ""
+    return translate("result-draft.unless-entered", validity=line, field=field.label)
+
+
+def _describe_notes(file: CaseFile, translate: Catalogue) -> list[str]:
+    notes = file["result_draft"]["notes"]
+    if not notes:
+        return []
+    of_licence = licence_warnings.describe_with_titles(notes, licence_warnings.list_titles(file), translate)
+    sentences = (of_licence.get(note) or approval_warnings.describe_warning(note, translate) for note in notes)
+    return list(dict.fromkeys(sentences))

@@ -1,0 +1,94 @@
+"""The draft of a result, as `cases` sends it to whoever may approve the case."""
+
+from typing import Any, Final, Literal, TypedDict
+
+MAX_LINE: Final = 500
+MAX_NAME: Final = 100
+
+GRANTED_ROWS: Final = (":granted_line", ":amount", ":months")
+"""The private rows of a result that say what was granted. The others say for whom, and to which account."""
+
+Asking = Literal["no", "folded", "open", "required", "named"]
+
+
+class AskedEntries(TypedDict):
+    granted_line: Asking
+    payment: Asking
+    concerned: Asking
+    valid_until: Asking
+
+
+class DraftPayment(TypedDict):
+    amount: str
+    period: str
+    first_month: str | None
+    last_month: str | None
+
+
+class DraftPerson(TypedDict):
+    name: str
+    id_number: str | None
+
+
+class ProposedEntries(TypedDict):
+    granted_line: str | None
+    payment: DraftPayment | None
+    concerned: DraftPerson | None
+    valid_until: str | None
+
+
+class DraftAccount(TypedDict):
+    entered_by: str | None
+    """the way in which it was entered, such as `self`; null if that is unknown"""
+    is_half_replaced: bool
+    """of bank and number, only one is still that of an earlier case"""
+
+
+class EditableValue(TypedDict):
+    name: str
+    question: dict[str, Any]
+    """its JSON Schema"""
+    value: Any
+    is_required: bool
+
+
+class ResultDraft(TypedDict):
+    digest: str
+    """send it with the approval, which is refused if the draft has changed"""
+    form: str
+    name: dict[str, str]
+    item_name: dict[str, str]
+    department_name: dict[str, str]
+    situation: dict[str, str]
+    """the name of the chosen situation; empty if there is none"""
+    person: str | None
+    """the person who holds it, although the form names a company"""
+    fields: list[dict[str, Any]]
+    annex: list[dict[str, Any]]
+    numbered: list[dict[str, str]]
+    """the titles of the numbers that the approval gives"""
+    has_validity: bool
+    valid_from: str | None
+    valid_until: str | None
+    granted_until: str | None
+    """the granted field that is the last day"""
+    granted_rows: dict[str, str]
+    """for each granted field whose value a successor keeps, the name of its row in `fields`"""
+    before: list[dict[str, Any]]
+    editable: list[EditableValue]
+    unstated: list[dict[str, Any]]
+    notes: list[str]
+    """warnings to show with the draft. An approval with `result` need not confirm them"""
+    needs_check: bool
+    """whether the approval must send `checked`"""
+    asks: AskedEntries
+    proposed: ProposedEntries
+    has_unnamed_grants: bool
+    """earlier grants do not say whom they concern, so the duplicate check cannot find a person in them"""
+    lacks_account: bool
+    """the service may pay, and the case names no account"""
+    account: DraftAccount | None
+    public_holder: list[str]
+    """what a verification will show of the holder"""
+    public_titles: list[dict[str, str]]
+    """the titles of the values that it will show whole"""

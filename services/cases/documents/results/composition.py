@@ -1,0 +1,231 @@
+"""Composes a result, and writes nothing. The officer's page and every decision use it, so both have the same rows."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from chassis.util import readable_codes
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.item_result import GIVES_DOCUMENT
+from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.city.cross_region.issuing_authority import name_on_results
+from services.cases.core import store as cases
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.grounds.domain import Grounds
+from services.cases.core.holdings.scope import may_pay
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import (
+    domain,
+    holder,
+    new_value_grounds,
+    stated_details,
+    store,
+    succession,
+    validity,
+)
+from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
+from services.cases.documents.results.domain import Content, HoldingCompany, Result
+from services.cases.documents.results.edits import Edits
+from services.cases.documents.results.licences import approval as licences
+from services.cases.documents.results.licences.approval import Approval
+from services.cases.documents.results.particulars import Particulars
+from services.cases.documents.results.payee import Payee, find_payee
+from services.cases.documents.results.value_grounds import Issued
+from services.cases.rules.case_number import filing_day
+from services.cases.rules.workflow.case import Case
+
+
+@dataclass(frozen=True, slots=True)
+class Basis:
+    """What a result is composed from. It is loaded once, although an approval composes with and without its edits."""
+
+    found: cases.LoadedCase
+    decision: str
+    approval: Approval
+    company: HoldingCompany | None
+    answers: Mapping[str, Any]
+    """With the company as it is today."""
+    for_whom: ForWhom
+    payee: Payee | None
+    may_pay: bool
+    earlier: Sequence[tuple[Result, Content]]
+    """The results of a reopened case."""
+    held: Sequence[HeldCertificate]
+    """The certificates that the new one may renew or replace, if the case has chosen none."""
+
+    @property
+    def case(self) -> Case:
+        return self.found.case
+
+    @property
+    def item(self) -> ServiceItem:
+        return self.approval.item
+
+    @property
+    def last_approval(self) -> tuple[Result, Content] | None:
+        return next((issued for issued in reversed(self.earlier) if issued[0].decision == "approved"), None)
+
+    @property
+    def is_change(self) -> bool:
+        """Whether the result follows a licence, which may be on paper."""
+        paper = self.approval.paper
+        return (paper.effect if paper else self.approval.effect) in ("replaces", "renews")
+
+
+@dataclass(frozen=True, slots=True)
+class Entries:
+    """What the office adds. `newer` says what becomes of a certificate from a later application (`renewal.NEWER`)."""
+
+    granted: Mapping[str, Any] = field(default_factory=dict)
+    edits: Edits | None = None
+    """None for an API client that has seen no draft, and for an automatic approval."""
+    note: str | None = None
+    newer: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Draft:
+    basis: Basis
+    entries: Entries
+    result: Result
+    content: Content
+    granted: Mapping[str, Any]
+    """With the last day, whoever has named it."""
+    own: Mapping[str, Any]
+    """What the result would state without a predecessor."""
+    position: succession.Position | None
+
+    @property
+    def pays(self) -> bool:
+        """Whether the officer has entered an amount."""
+        return self.entries.edits is not None and self.entries.edits.payment is not None
+
+
+def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, decision: str = "approved") -> Basis:
+    case, item = found.case, approval.item
+    company = holder.find_at_decision(tx, item, found, approval.licence)
+    is_standalone = decision == "approved" and approval.licence is None
+    return Basis(
+        found=found,
+        decision=decision,
+        approval=approval,
+        company=company,
+        answers=holder.restate(item, found.form, company) if company else found.form,
+        for_whom=for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom),
+        payee=find_payee(tx, item, found),
+        may_pay=approval.effect == "pays" or (approval.effect is None and may_pay(tx.catalogue, item)),
+        earlier=store.list_of_case(tx.session, tx.ciphers.results, case.number) if case.reopened_at else (),
+        held=succession.list_held(tx, item, case) if is_standalone else (),
+    )
+
+
+def compose(tx: Transaction, basis: Basis, entries: Entries) -> Draft:
+    """The result lacks only the numbers of a series and the office's file, which `issuance.save` adds."""
+    item, approval, answers = basis.item, basis.approval, basis.answers
+    declared = item.description.get("result", {})
+    edits = entries.edits or Edits()
+    granted = validity.Period(last=edits.valid_until).add_to(entries.granted)
+    period = validity.find_period(item, answers, granted) if basis.decision == "approved" else validity.Period()
+    granted = period.add_to(granted)
+    result = _begin_result(tx, basis, granted, period)
+    own = stated_details.add_other_texts(item.form.questions, domain.stated(declared, answers), answers)
+    own |= domain.in_order(granted_in(item.description), {**approval.kept, **granted})
+    content = Content(
+        readable_codes.new(store.CODE_LENGTH),
+        own,
+        entries.note,
+        schemas=licences.list_own_schemas(approval, own),
+        annex=stated_details.select_annex(item, answers),
+        person=holder.find_person(item, basis.case, answers) if basis.decision == "approved" else None,
+        situation=stated_details.name_effect(item, answers) if result.form == domain.DECISION else {},
+        ended_licence=declared["name"] if approval.effect == "ends" else {},
+    )
+    position = None
+    if approval.licence:
+        result, content = licences.follow(tx, approval, result, content, {**answers, **granted})
+    elif result.form == domain.CERTIFICATE:
+        issued = Issued(result, content, item)
+        position = succession.find_position(tx, basis.case, issued, basis.held, entries.newer)
+        if VALID_UNTIL not in granted:
+            result = replace(result, valid_until=succession.find_last_day(tx, issued, basis.held, position))
+    content = _apply_values(content, edits.values)
+    # Version skew with 0.7: it cannot read particulars
+    if basis.found.is_upgraded:
+        content = replace(content, particulars=_select_particulars(basis, result, entries.edits))
+    return Draft(basis, entries, result, content, granted, own, position)
+
+
+def _begin_result(tx: Transaction, basis: Basis, granted: Mapping[str, Any], period: validity.Period) -> Result:
+    case, declared = basis.case, basis.item.description.get("result", {})
+    is_granted = basis.decision == "approved"
+    issued_on = filing_day(tx.now)
+    # a department to which the case was delegated decides in the name of the competent one (Administrative Licensing
+    # Law, article 24)
+    department = case.handed_over(tx.places.successors).department
+    return Result(
+        id=str(uuid.uuid4()),
+        number=case.number,
+        serial=len(basis.earlier) + 1,
+        paper=declared.get("code", domain.DECISION) if is_granted else domain.REFUSAL,
+        form=domain.form_of(declared, basis.decision),
+        decision=basis.decision,
+        holder=case.applicant,
+        item=case.item,
+        item_version=case.item_version,
+        department=department,
+        issued_at=tx.now,
+        issued_on=issued_on,
+        valid_until=domain.first_end(issued_on, declared, granted) if is_granted else None,
+        issuer_name=name_on_results(tx.places, tx.catalogue, basis.item, case.region, department),
+        company=basis.company,
+        valid_from=period.first,
+        region=case.region,
+    )
+
+
+def _apply_values(content: Content, values: Mapping[str, Any]) -> Content:
+    if not values:
+        return content
+    fields = {name: values.get(name, value) for name, value in content.fields.items()}
+    fields = {name: value for name, value in fields.items() if value is not None}
+    schemas = {name: schema for name, schema in content.schemas.items() if name in fields}
+    return replace(content, fields=fields, schemas=schemas)
+
+
+def find_default_edits(basis: Basis) -> Edits:
+    """Return what a result states unless an officer changes it. A licence's line may restrict it, so it stays."""
+    licence = basis.approval.licence
+    before = licence.content.particulars if licence and basis.approval.effect in GIVES_DOCUMENT else None
+    return Edits(granted_line=before.granted_line if before else None, concerned=basis.for_whom.person)
+
+
+def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Particulars:
+    edits = edits or find_default_edits(basis)
+    is_decision = result.form == domain.DECISION
+    situation = stated_details.name_situation(basis.item, basis.answers) if is_decision else {}
+    particulars = Particulars(situation=situation, relation=basis.for_whom.relation, concerned=edits.concerned)
+    if basis.decision != "approved":
+        return particulars
+    is_paid = basis.may_pay or is_decision
+    return replace(
+        particulars,
+        granted_line=edits.granted_line,
+        payment=edits.payment,
+        account=basis.payee.account if basis.payee and is_paid else None,
+        corrects=basis.last_approval[0].document_number if basis.last_approval else None,
+    )
+
+
+def find_grounds(tx: Transaction, draft: Draft, grounds: Grounds) -> Grounds:
+    """Add the ground of each value. An edited one equals no answer, so its ground is the office."""
+    basis = draft.basis
+    own = {name: value for name, value in {**basis.answers, **draft.own}.items() if name not in basis.approval.kept}
+    predecessor = None
+    if licence := basis.approval.licence:
+        predecessor = Issued(licence.result, licence.content, tx.item(licence.result.item, licence.result.item_version))
+    issued = Issued(draft.result, draft.content, basis.item)
+    return new_value_grounds.add_values(grounds, issued, {**own, **draft.granted}, predecessor)

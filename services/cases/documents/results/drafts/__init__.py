@@ -1,0 +1,1 @@
+"""The draft of a result: what an officer sees, completes and approves. It is never stored."""

@@ -1,0 +1,109 @@
+"""Applies an approval's edits to the draft that its officer was shown, and checks that nothing is missing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from onehall.contracts.errors import Fault, InvalidInput
+from onehall.contracts.responses.result_drafts import AskedEntries
+from services.cases.catalogue.licence_change import WHAT_CHANGES
+from services.cases.catalogue.result_fields import LICENCE_NUMBER, VALID_UNTIL, granted_in
+from services.cases.core.second_officer.requirement import may_displace
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import result_file
+from services.cases.documents.attachments import store as attachments
+from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
+from services.cases.documents.results.drafts import proposal, review, stated_values
+from services.cases.documents.results.edits import Edits, make_fault, read_edits
+from services.cases.documents.results.granted_fields import require_granted
+from services.cases.documents.results.licences.warnings import list_changed
+from services.cases.rules.workflow.action_context import Details
+
+
+def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> Draft:
+    """Return the result of an approval, or raise `InvalidInput`. Without `result`, nothing but `granted` is asked."""
+    if sent.result is None:
+        return compose(tx, basis, Entries(require_granted(tx, basis.case, basis.item, sent), None, note, sent.newer))
+    shown = proposal.propose(tx, basis)
+    if sent.result.get("digest") != proposal.make_digest(shown):
+        raise InvalidInput([make_fault("digest", "draftChanged")])
+    edits = _read_valid(tx, shown, sent.result)
+    faults = list(_list_entry_faults(tx, shown, edits))
+    try:
+        granted = require_granted(tx, basis.case, basis.item, sent)
+    except InvalidInput as error:
+        raise InvalidInput([*error.faults, *faults]) from error
+    if VALID_UNTIL in granted:
+        edits = replace(edits, valid_until=None)
+    draft = compose(tx, basis, Entries(granted, edits, note, sent.newer))
+    if faults := [*_list_change_faults(tx, draft, edits), *faults]:
+        raise InvalidInput(faults)
+    return draft
+
+
+def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits:
+    edits = read_edits(sent, shown.entries.edits or Edits())
+    values = stated_values.require_valid(tx, shown, sent.get("values", {}))
+    removed = stated_values.require_removable(tx, shown, edits.emptied)
+    return replace(edits, values={**edits.values, **values, **removed})
+
+
+def _list_entry_faults(tx: Transaction, shown: Draft, edits: Edits) -> Iterator[Fault]:
+    asked = proposal.list_asked(tx, shown)
+    for name, asking in asked.items():
+        if asking == "no" and getattr(edits, name) != getattr(shown.entries.edits, name):
+            yield make_fault(name, "notEditable")
+    yield from _list_missing(asked, edits)
+    if edits.valid_until:
+        today = shown.result.issued_on
+        earliest = max(today, shown.result.valid_from or today)
+        if edits.valid_until < earliest:
+            yield make_fault("valid_until", "formatMinimum", earliest.isoformat())
+    if not edits.checked and review.needs_check(tx, shown, review.list_notes(tx, shown)):
+        yield make_fault("checked", "draftChecked")
+
+
+def _list_missing(asked: AskedEntries, edits: Edits) -> Iterator[Fault]:
+    if asked["concerned"] == "named" and edits.concerned is None:
+        yield make_fault("concerned/name", "required")
+    if asked["concerned"] == "required" and bool(edits.concerned) == edits.concerns_nobody:
+        yield make_fault("concerned/name", "personOrNobody")
+    if asked["payment"] == "required" and bool(edits.payment) == edits.no_sum:
+        yield make_fault("payment/amount", "amountOrNoSum")
+
+
+def _list_change_faults(tx: Transaction, draft: Draft, edits: Edits) -> Iterator[Fault]:
+    basis = draft.basis
+    if not basis.is_change or not basis.found.is_upgraded:
+        return
+    if basis.answers.get(WHAT_CHANGES) and not _states_change(tx, draft, edits):
+        if proposal.LICENCE_PARTICULARS in granted_in(basis.item.description):
+            yield Fault(pointer=f"/granted/{proposal.LICENCE_PARTICULARS}", rule="statesChange", value=True)
+        else:
+            yield make_fault("granted_line", "statesChange")
+    # one officer may reopen a refusal, and could otherwise rewrite a valid licence that way
+    if basis.last_approval is None and _rewrites_licence(basis, edits) and not may_displace(tx, basis.case):
+        yield make_fault("values", "reopenedEdits")
+
+
+def _states_change(tx: Transaction, draft: Draft, edits: Edits) -> bool:
+    basis = draft.basis
+    if edits.granted_line != find_default_edits(basis).granted_line:
+        return True
+    if basis.approval.licence:
+        is_stated = bool(set(list_changed(tx, draft)) - {LICENCE_NUMBER})
+    else:
+        is_stated = bool(edits.values or draft.granted.get(proposal.LICENCE_PARTICULARS))
+    if is_stated:
+        return True
+    return bool(result_file.pending_in(attachments.list_of_case(tx.session, tx.ciphers.files, basis.case.number)))
+
+
+def _rewrites_licence(basis: Basis, edits: Edits) -> bool:
+    licence = basis.approval.licence
+    if licence is None:
+        return False
+    is_edited = any(value != licence.content.fields.get(name) for name, value in edits.values.items())
+    return is_edited or edits.valid_until not in (None, licence.result.valid_until)

@@ -1,0 +1,148 @@
+"""The draft that an officer is shown: what it prefills, what it asks of them, and its digest."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from dataclasses import replace
+from typing import Any, Final
+
+from onehall.contracts.doubts.words import is_placeholder
+from onehall.contracts.events import CaseCorrected, CaseSupplied
+from onehall.contracts.responses.result_drafts import AskedEntries, Asking
+from services.cases.catalogue.licence_change import WHAT_CHANGES
+from services.cases.catalogue.result_fields import find_granted_days, granted_in, stated_in
+from services.cases.core import store as cases
+from services.cases.core.for_whom.domain import Relation
+from services.cases.core.holdings.questions import list_other_questions
+from services.cases.core.offers.matching import is_listed
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import domain, money_format, views
+from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
+from services.cases.documents.results.drafts import stated_values
+from services.cases.documents.results.edits import Edits
+from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
+
+LICENCE_PARTICULARS: Final = "licence_particulars"
+"""The granted field that is the free line of a confirmed family."""
+
+
+def propose(tx: Transaction, basis: Basis) -> Draft:
+    defaults = find_default_edits(basis)
+    draft = compose(tx, basis, Entries(edits=defaults))
+    if not basis.found.is_upgraded:
+        return draft
+    edits = _repeat_last_approval(tx, draft) or replace(defaults, values=_keep_unchanged(tx, draft))
+    return draft if edits == defaults else compose(tx, basis, Entries(edits=edits))
+
+
+def _keep_unchanged(tx: Transaction, draft: Draft) -> dict[str, Any]:
+    """Prefill the old value for an answer such as 不变. The draft then lists that answer as not stated."""
+    licence = draft.basis.approval.licence
+    if licence is None:
+        return {}
+    before, after = licence.content.fields, draft.content.fields
+    names = [name for name, value in after.items() if isinstance(value, str) and is_placeholder(value)]
+    editable = stated_values.list_editable(tx, draft) if names else {}
+    # the code of a choice, or a number without its unit, would not read the same in a text
+    texts = {
+        row["name"]
+        for row in views.stated_fields(licence.content, tx.item(licence.result.item, licence.result.item_version))
+        if not (row["labels"] or row["format"] or row.get("unit"))
+    }
+    return {name: before[name] for name in names if name in editable and name in texts}
+
+
+def _repeat_last_approval(tx: Transaction, draft: Draft) -> Edits | None:
+    """Correcting a clerical error must not lose the other entries, or give the result further days."""
+    basis = draft.basis
+    if basis.last_approval is None:
+        return None
+    result, content = basis.last_approval
+    since = {entry.event for entry in cases.load_history(tx.session, result.number) if entry.at > result.issued_at}
+    if content.is_lost or since & {CaseCorrected.type, CaseSupplied.type}:
+        return None
+    editable = stated_values.list_editable(tx, draft)
+    values = {name: content.fields.get(name) for name in editable}
+    edits = replace(
+        find_default_edits(basis),
+        values={name: value for name, value in values.items() if value != draft.content.fields[name]},
+    )
+    is_over = result.valid_until is not None and result.valid_until < draft.result.issued_on
+    if not is_over and "until" not in find_granted_days(basis.item.description):
+        edits = replace(edits, valid_until=result.valid_until)
+    if last := content.particulars:
+        edits = replace(edits, granted_line=last.granted_line, payment=last.payment, concerned=last.concerned)
+    return edits
+
+
+def make_digest(draft: Draft) -> str:
+    """It covers what the officer reads, without the day of issue and what they enter themselves."""
+    result, content, basis = draft.result, draft.content, draft.basis
+    rows = [row for row in views.list_printed_fields(result, content, basis.item) if row["name"] != ENDED_NUMBER]
+    shown = [rows, content.annex, result.form, result.issuer_name, result.valid_from, result.valid_until]
+    shown += [content.person, content.situation, content.line, basis.found.form, basis.found.is_upgraded]
+    return hashlib.sha256(json.dumps(shown, sort_keys=True, default=str).encode()).hexdigest()
+
+
+def list_asked(tx: Transaction, draft: Draft) -> AskedEntries:
+    # Version skew with 0.7: entries are stored as particulars
+    if not draft.basis.found.is_upgraded:
+        return AskedEntries(granted_line="no", payment="no", concerned="no", valid_until="no")
+    return AskedEntries(
+        granted_line=_ask_line(draft),
+        payment=_ask_payment(draft),
+        concerned=_ask_concerned(tx, draft.basis),
+        valid_until=_ask_last_day(draft),
+    )
+
+
+def _ask_line(draft: Draft) -> Asking:
+    basis = draft.basis
+    granted = granted_in(basis.item.description)
+    if draft.entries.edits and draft.entries.edits.granted_line:
+        return "open"
+    if LICENCE_PARTICULARS in granted:
+        return "no"
+    is_bare = basis.item.is_generated and not (granted or basis.may_pay or basis.approval.licence)
+    return "open" if is_bare or (basis.is_change and basis.answers.get(WHAT_CHANGES)) else "folded"
+
+
+def _ask_payment(draft: Draft) -> Asking:
+    basis = draft.basis
+    granted = granted_in(basis.item.description)
+    # an amount that the applicant has typed is a claim, and not what is paid
+    own = [
+        field for name, field in stated_in(basis.item.description).items() if name in granted or "x-computed" in field
+    ]
+    if basis.may_pay:
+        has_amount = any(field.get("x-kind") == "amount" or money_format.is_amount(field) for field in own)
+        return "no" if has_amount else "required"
+    return "folded" if draft.result.form == domain.DECISION else "no"
+
+
+def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:
+    """A relative who claims a funeral benefit may well have answered "for myself", so that settles nothing."""
+    if basis.for_whom.person:
+        return "named"
+    is_in_form = basis.for_whom.relation not in (None, Relation.SELF)
+    if is_in_form or any(basis.answers.get(name) for name in list_other_questions(basis.item)):
+        return "folded"
+    today = tx.catalogue.get(basis.case.item) if basis.case.item in tx.catalogue else basis.item
+    concerns = today.result.concerns if today.result else None
+    if concerns == "other":
+        return "named"
+    is_settled = concerns == "applicant" or is_listed(tx.catalogue, basis.item)
+    return "required" if basis.may_pay and not is_settled else "folded"
+
+
+def _ask_last_day(draft: Draft) -> Asking:
+    basis = draft.basis
+    declared = basis.item.description.get("result", {})
+    is_applied_for = declared.get("validity", {}).get("until") in basis.answers
+    is_fixed = is_applied_for or "valid_months" in declared or "until" in find_granted_days(basis.item.description)
+    if is_fixed or basis.approval.effect in ("ends", "pays"):
+        return "no"
+    # the officer should see that a certificate with a date of its own would still be unlimited
+    has_date = any(field.get("format") == "date" for field in granted_in(basis.item.description).values())
+    return "open" if has_date or basis.approval.effect == "renews" else "folded"

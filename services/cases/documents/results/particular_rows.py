@@ -1,0 +1,88 @@
+"""The private rows of a result, in the form of its stated fields."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
+from services.cases.core.for_whom.domain import Relation
+from services.cases.documents.results.domain import Content
+from services.cases.documents.results.particulars import Payment
+
+_LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
+_TITLES: Final = {
+    "situation": ("办理情形", "辦理情形", "Applied for"),
+    "concerned": ("涉及人员", "涉及人員", "Person concerned"),
+    "granted_line": ("准予内容", "准予內容", "What is granted"),
+    "amount": ("给付金额", "給付金額", "Amount"),
+    "months": ("给付期间", "給付期間", "Period"),
+    "account": ("收款账户", "收款賬戶", "Bank account"),
+    "corrects": ("被取代的文书", "被取代的文書", "Replaces document"),
+}
+_TITLES_OF_PERSON: Final[Mapping[Relation | None, tuple[str, str, str]]] = {
+    Relation.CHILD: ("子女或被监护人", "子女或被監護人", "Child or ward"),
+    Relation.DECEASED: ("逝者", "逝者", "The deceased"),
+    Relation.EMPLOYEE: ("职工", "職工", "Employee"),
+}
+_AMOUNTS: Final = {
+    "once": ("{}元（一次性）", "{}元（一次性）", "{} yuan, once"),
+    "monthly": ("每月{}元", "每月{}元", "{} yuan a month"),
+    "quarterly": ("每季度{}元", "每季度{}元", "{} yuan a quarter"),
+    "yearly": ("每年{}元", "每年{}元", "{} yuan a year"),
+}
+
+
+def list_rows(content: Content) -> list[dict[str, Any]]:
+    """Their names begin with a colon, as no field's does. What the result states elsewhere is not repeated."""
+    particulars = content.particulars
+    if particulars is None:
+        return []
+    rows = []
+    if particulars.situation and not content.situation and SITUATION not in content.fields:
+        rows.append(_make_row("situation", particulars.situation["zh-Hans"], particulars.situation))
+    if person := particulars.concerned:
+        title = _TITLES_OF_PERSON.get(particulars.relation, _TITLES["concerned"])
+        rows.append(_make_row("concerned", _join(person.name, person.id_number)) | {"title": _translate(title)})
+    if particulars.granted_line:
+        rows.append(_make_row("granted_line", particulars.granted_line))
+    if particulars.payment:
+        rows += _describe_payment(particulars.payment)
+    if (account := particulars.account) and account.number not in content.fields.values():
+        rows.append(_make_row("account", _join(account.holder, account.bank, account.number)))
+    if particulars.corrects:
+        rows.append(_make_row("corrects", particulars.corrects))
+    return rows
+
+
+def _describe_payment(payment: Payment) -> list[dict[str, Any]]:
+    words = _translate(tuple(text.format(payment.amount) for text in _AMOUNTS[payment.period]))
+    rows = [_make_row("amount", payment.amount, words)]
+    first, last = payment.first_month, payment.last_month
+    if first and last:
+        chinese, english = f"{_spell_month(first)}至{_spell_month(last)}", f"{first} to {last}"
+    elif first:
+        chinese, english = f"自{_spell_month(first)}起", f"from {first}"
+    elif last:
+        chinese, english = f"至{_spell_month(last)}止", f"until {last}"
+    else:
+        return rows
+    interval = f"{first or '..'}/{last or '..'}"
+    return [*rows, _make_row("months", interval, _translate((chinese, chinese, english)))]
+
+
+def _spell_month(month: str) -> str:
+    return f"{month[:4]}年{int(month[5:])}月"
+
+
+def _join(*parts: str | None) -> str:
+    return " · ".join(filter(None, parts))
+
+
+def _translate(texts: tuple[str, ...]) -> dict[str, str]:
+    return dict(zip(_LANGUAGES, texts, strict=True))
+
+
+def _make_row(name: str, value: str, label: Mapping[str, str] | None = None) -> dict[str, Any]:
+    labels = {value: dict(label)} if label else {}
+    return {"name": f":{name}", "title": _translate(_TITLES[name]), "value": value, "format": None, "labels": labels}

@@ -1,0 +1,150 @@
+"""Places a new certificate among those that its holder has, by `certificate_replacement_rules`.
+
+This is for cases that have chosen no licence. The others follow `licences.approval`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+
+from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import VALID_UNTIL
+from services.cases.core import store as cases
+from services.cases.core.renewal_period import is_renewable
+from services.cases.core.second_officer.requirement import may_displace
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results import certificate_replacement_rules as rules
+from services.cases.documents.results import domain, holder, store
+from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
+from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.value_grounds import Issued
+from services.cases.rules.workflow import renewal
+from services.cases.rules.workflow.case import Case
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    """Among the certificates of one holder and kind about the same subject. Only one of them is valid."""
+
+    valid: Sequence[HeldCertificate]
+    previous: Sequence[HeldCertificate]
+    own: Sequence[HeldCertificate]
+    """The earlier results of the same case."""
+    later: HeldCertificate | None
+    """The valid certificate of a later application."""
+    does_later_stay: bool
+
+
+def lock(tx: Transaction, item: ServiceItem, case: Case) -> None:
+    declared = item.description.get("result", {})
+    if declared.get("electronic") and declared.get("replaces_by"):
+        store.lock_certificates(tx.session, case.applicant, declared["code"])
+
+
+def list_held(tx: Transaction, item: ServiceItem, case: Case) -> list[HeldCertificate]:
+    declared = item.description.get("result", {})
+    if not declared.get("electronic") or not (declared.get("replaces_by") or declared.get("valid_months")):
+        return []
+    return store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
+
+
+def find_position(
+    tx: Transaction, case: Case, issued: Issued, held: Sequence[HeldCertificate], newer: str | None
+) -> Position | None:
+    """Return None if there is nothing that the certificate could replace."""
+    result, fields = issued.result, issued.content.fields
+    if not held or not issued.item.description["result"].get("replaces_by"):
+        return None
+    same = [
+        each
+        for each in held
+        if holder.is_replaced(
+            issued.item, result.holder, each.content.fields, fields, each.result.company, result.company
+        )
+    ]
+    since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
+    order = (since, result.number, result.serial)
+    later = rules.newer_than(same, order, result.issued_on)
+    stays = later is not None and newer != renewal.REPLACE
+    valid = [each for each in same if each.result.status == domain.VALID]
+    replaced = [one for each in valid for one in rules.predecessors(held, each.result.id) if one.is_restorable]
+    previous = [
+        each for each in (*valid, *replaced) if each.result.number != case.number and (each.order < order or not stays)
+    ]
+    return Position(valid, previous, [each for each in held if each.result.number == case.number], later, stays)
+
+
+def find_last_day(
+    tx: Transaction, issued: Issued, held: Sequence[HeldCertificate], position: Position | None
+) -> date | None:
+    """The last day of an earlier result of the same case counts too, but that result is not treated as renewed."""
+    months, today = issued.item.description["result"].get("valid_months"), issued.result.issued_on
+    if position is None:
+        return domain.last_day(_find_renewed_until(tx, issued, held) or today, months)
+    last = max(position.previous, key=lambda each: each.order, default=None)
+    renewed = last.result.valid_until if last and is_renewable(tx, last.result.term) else None
+    return rules.last_day_after(today, months, [*position.previous, *position.own], renewed)
+
+
+def _find_renewed_until(tx: Transaction, issued: Issued, held: Sequence[HeldCertificate]) -> date | None:
+    """Return the last day of the certificate that this one renews, for an item whose certificates replace no others.
+
+    The older certificate must expire soon. It must also state the same answers, unless the application was begun as its
+    renewal.
+    """
+    result, item = issued.result, issued.item
+    declared = item.description["result"]
+    ends = []
+    for each in held:
+        older = each.result
+        if older.status_on(result.issued_on) != domain.VALID or older.valid_until is None:
+            continue
+        if not is_renewable(tx, older.term):
+            continue
+        companies = (older.company, result.company)
+        own = domain.stated(declared, holder.to_compare(item, result.holder, issued.content.fields, *companies))
+        answers = domain.stated(declared, holder.to_compare(item, result.holder, each.content.fields, *companies))
+        is_same = bool(answers) and answers == own
+        if is_same or cases.is_filed_with(tx.session, result.number, renewal.first_drafts(older.id)):
+            ends.append(older.valid_until)
+    return max(ends, default=None)
+
+
+def require_allowed(tx: Transaction, case: Case, result: Result, position: Position, newer: str | None) -> None:
+    """Raise `InvalidInput` if the certificate displaces a later one or takes days from a valid one, and the officer may
+    not do that alone, or has to be asked first."""
+    later = position.later
+    if later and newer == renewal.ASK:
+        raise InvalidInput([Fault(pointer="/newer", rule="choose", value=later.result.number)])
+    if position.does_later_stay:
+        return
+    if later and not may_displace(tx, case):
+        raise InvalidInput([Fault(pointer="/newer", rule="reopenedAlone", value=later.result.number)])
+    until = rules.latest([result.valid_until, *(each.result.valid_until for each in position.valid)])
+    if until == result.valid_until:
+        return
+    value = until.isoformat() if until else None
+    if not may_displace(tx, case):
+        raise InvalidInput([Fault(pointer=f"/granted/{VALID_UNTIL}", rule="reopenedShorter", value=value)])
+    if newer == renewal.ASK:
+        raise InvalidInput([Fault(pointer="/newer", rule="shorter", value=value)])
+
+
+def insert(tx: Transaction, result: Result, content: Content, position: Position) -> Result:
+    """Return the certificate as it was saved."""
+    later = position.later
+    if later and position.does_later_stay:
+        result = replace(result, status=domain.SUPERSEDED, ended_at=result.issued_at, end_reason=domain.RENEWED)
+        store.insert(tx.session, tx.ciphers.results, result, content, replaced_by=later.result.id)
+    else:
+        # it counts more than that one, and not more than what was filed after that one
+        preferred_at = later.since + timedelta.resolution if later else None
+        store.insert(tx.session, tx.ciphers.results, result, content, preferred_at=preferred_at)
+        if position.valid:
+            store.supersede_renewed(tx.session, [each.result.id for each in position.valid], result)
+    if position.own:
+        store.follow_own(tx.session, result)
+    return result
