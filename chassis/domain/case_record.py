@@ -68,6 +68,31 @@ class Party(TypedDict):
     current_name: str | None
 
 
+class NamedPerson(TypedDict):
+    """Somebody whom a case is about, but who is not its addressee. Nobody has verified them."""
+
+    name: str
+    id_number: str | None
+
+
+class NamedAccount(TypedDict):
+    """Where a service without a bank question was asked to pay."""
+
+    number: str
+    holder: str | None
+    bank: str | None
+
+
+class AppliedFor(TypedDict):
+    """For whom the applicant has said that they apply. `relation` is `self`, `child`, `adult`, `deceased` or
+    `employee`. `person` is null if the form's own answers name them."""
+
+    relation: str | None
+    person: NamedPerson | None
+    account: NamedAccount | None
+    named_by_officer: NamedPerson | None
+
+
 class Person(TypedDict):
     """Somebody who has acted. `system` is the department's own system in which they did."""
 
@@ -297,6 +322,7 @@ class CaseRecord(TypedDict):
     licence: Licence | None
     offer: Offer | None
     parties: list[Party]
+    for_whom: NotRequired[AppliedFor | None]
     answers: dict[str, Any]
     comparisons: dict[str, str]
     corrections: list[Correction]

@@ -19,6 +19,8 @@ from services.cases.casework.offer_views import describe_offer
 from services.cases.casework.reminders import store as reminders
 from services.cases.casework.step_records.queries import records_for
 from services.cases.core import contact_details, store
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.views import describe_record
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.form_versions.store import load_for_parts
 from services.cases.core.joint_parts import store as joint
@@ -118,9 +120,9 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     rows = store.list_cases(tx.session, {"applicant": tx.actor.subject}, before=before, limit=size + 1)
     numbers = [case.number for case in rows[:size]]
     cases, history = store.cases.c, store.case_history.c
-    forms: dict[str, Any] = {
-        row.number: row.form
-        for row in tx.session.execute(select(cases.number, cases.form).where(cases.number.in_(numbers)))
+    stored = {
+        row.number: row
+        for row in tx.session.execute(select(cases.number, cases.form, cases.for_whom).where(cases.number.in_(numbers)))
     }
     entries: dict[str, list[Any]] = {number: [] for number in numbers}
     lines = select(store.case_history).where(history.number.in_(numbers)).order_by(history.number, history.sequence)
@@ -141,10 +143,12 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     def view(case: Case) -> dict[str, Any]:
         procedure = tx.item(case.item, case.item_version).procedure
         attached = files[case.number]
+        for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, stored[case.number].for_whom)
         filer = filers.get(case.joint or case.number)
         return {
             **case_view(case, tx.catalogue),
-            "form": forms[case.number],
+            "form": stored[case.number].form,
+            "for_whom": describe_record(for_whom),
             "answer_changes": changes[case.number],
             "history": [entry_view(entry) for entry in entries[case.number]],
             "files": [attachment_view(file) for file in attached if not (file.is_of_step or file.is_result)],

@@ -8,6 +8,7 @@ from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from chassis.domain.case_record import (
+    AppliedFor,
     Correction,
     Document,
     Evidence,
@@ -127,10 +128,23 @@ def _list_parties(words: Wording) -> Iterator[Row]:
     t = words.translate
     for party in words.record["parties"]:
         yield t(f"archive.role-{party['role']}"), join_lines(*_describe_party(words, party))
+    if applied_for := words.record.get("for_whom"):
+        yield from _describe_for_whom(t, applied_for)
     if words.record["route"]:
         yield t("archive.route"), t(f"archive.route-{words.record['route']}")
     if differing := [key for key, outcome in words.record["comparisons"].items() if outcome == "differs"]:
         yield t("archive.remark"), t("filed-by.differs", questions=t("list.comma").join(map(words.question, differing)))
+
+
+def _describe_for_whom(t: Catalogue, applied_for: AppliedFor) -> Iterator[Row]:
+    if relation := applied_for["relation"]:
+        person = applied_for["person"]
+        named = (person["name"], person["id_number"]) if person else ()
+        yield t("for-whom.label"), join_lines(t.word("for-whom.relation", relation), *named)
+    if person := applied_for["named_by_officer"]:
+        yield t("archive.named-by-officer"), join_lines(person["name"], person["id_number"])
+    if account := applied_for["account"]:
+        yield t("for-whom.payment"), join_lines(account["holder"], account["number"], account["bank"])
 
 
 def _describe_party(words: Wording, party: Party) -> Iterator[str]:

@@ -25,6 +25,8 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.catalogue.store import load_versions
 from services.cases.city.cross_region import issuing_authority
 from services.cases.core import access_log, store
+from services.cases.core.for_whom.subject import find_subject
+from services.cases.core.for_whom.views import describe_record
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.queries import get_filed_by
@@ -115,6 +117,7 @@ def _collect_record(
         "licence": _describe_licence(item, found.form),
         "offer": Offer(title=offer.title, line=offer.line) if offer else None,
         "parties": list_parties(found, item, filer),
+        "for_whom": describe_record(find_subject(tx, found).for_whom),
         "answers": found.form,
         "comparisons": dict(filer["comparisons"]),
         "corrections": corrections,

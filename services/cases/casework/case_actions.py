@@ -37,6 +37,7 @@ from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling import licence_correction
 from services.cases.documents.requirements import confirming, correction_effects, outstanding_requests
+from services.cases.documents.results import payee
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.rules import online_forms, validation
 from services.cases.rules.workflow import (
@@ -222,6 +223,8 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> 
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
     details = save_corrected(tx, case, form, requested)
+    if set(details[answer_changes.CHANGED]).intersection(payee.list_account_questions(item)):
+        payee.record_correction(tx, case.number)
     details |= confirmations.outdate_for_case(tx, case, CorrectedAnswers(filed, form))
     if has_licence:
         licence_correction.update_origins(tx, item, case, filed, sent)

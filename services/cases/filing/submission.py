@@ -10,6 +10,7 @@ from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.core import draft_access, store
 from services.cases.core.case_creation import file_case
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction
@@ -57,7 +58,7 @@ def submit_case(
         requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, item)
         unused = find_unused(tx, filing.applicant, item, form, filing.consents, requested_evidence)
         filing = replace(filing, unused_consents=unused)
-    if filing.partner is None and is_identified(tx, item, form):
+    if filing.partner is None and is_identified(tx, Subject(item, form, filing.for_whom)):
         filing = replace(filing, is_identified=True)
     filed = file_case(tx, filing, draft)
     if filed is None:

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Literal
+
+from onehall.contracts.identity_verification import Route
 
 
 class Relation(StrEnum):
@@ -41,3 +44,5 @@ class ForWhom:
     """Where a service without a bank question is to pay."""
     officers_person: ConcernedPerson | None = None
     """Whom the officer has named at the approval. The applicant's answer stays as it was."""
+    account_author: Route | Literal["unknown"] | None = None
+    """Who has entered the account, here or in the form. None if it is whoever has filed."""

@@ -22,7 +22,7 @@ def describe_filer(actor: Actor, account: Mapping[str, Any] | None, now: datetim
     filer = unknown_filer()
     if account is None or "verification" not in account:
         return filer
-    filer["route"] = _route(actor)
+    filer["route"] = find_route(actor)
     filer["agent"] = account.get("agent")
     if company := account.get("company"):
         filer["company"] = company["name"]
@@ -55,7 +55,7 @@ def _people(filer: Filer) -> Sequence[Person | None]:
     return [filer["person"]]
 
 
-def _route(actor: Actor) -> Route:
+def find_route(actor: Actor) -> Route:
     if roles.is_partner(actor):
         return "partner"
     if actor.act is None:

@@ -15,9 +15,11 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store
 from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson, ForWhom, Relation
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.transaction import Transaction
 from services.cases.documents.for_whom import question
+from services.cases.documents.results import payee
 from services.cases.rules import validation
 from services.cases.rules.validation import field_error
 from services.cases.rules.workflow.case import Case
@@ -121,6 +123,10 @@ def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> boo
         return False
     store.save(tx.session, tx.ciphers.for_whom, case.number, after)
     index_holder(tx, case, form, after)
+    if after.account != before.account:
+        payee.record_correction(tx, case.number)
+    if case.is_identified and Subject(item, form, after).is_somebody_else:
+        cases.clear_identified(tx.session, case.number)
     return True
 
 

@@ -11,18 +11,22 @@ from typing import Any
 from onehall.contracts.actors import IN_PERSON
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_differing
 
 
-def is_identified(
-    tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], sources: Mapping[str, str] | None = None
-) -> bool:
+def is_identified(tx: Transaction, subject: Subject, sources: Mapping[str, str] | None = None) -> bool:
     """Return whether the item asks for the applicant's ID card, and this application needs none.
 
     The pages of a draft do not load the account. They pass the `sources` of the answers that were filled in.
     """
-    if tx.actor.acr < IN_PERSON or not any(document.is_own_id for document in item.documents):
+    item, answers = subject.item, subject.answers
+    if (
+        subject.is_somebody_else
+        or tx.actor.acr < IN_PERSON
+        or not any(document.is_own_id for document in item.documents)
+    ):
         return False
     if tx.account is not None:
         return is_about_account(item, answers, tx.account)

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from typing import Literal
 
 from onehall.contracts.identity_verification import Route
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.for_whom import store as for_whom_store
-from services.cases.core.for_whom.domain import BankAccount
+from services.cases.core.for_whom.domain import BankAccount, ForWhom
 from services.cases.core.origins import Origins, State
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
+from services.cases.documents.applicant_identity.filer import find_route
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,8 +42,29 @@ def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee |
     account = _read_form(item, found) or stored.account
     if account is None:
         return None
+    return Payee(account, _find_author(tx, found, stored), is_half_replaced(item, found.prefilled))
+
+
+def record_correction(tx: Transaction, number: str) -> None:
+    record_author(tx, number, find_route(tx.actor))
+
+
+def record_author(tx: Transaction, number: str, author: Route | Literal["unknown"]) -> None:
+    """A case without an answer gets no record, because it must stay as releases up to 0.7 would have stored it."""
+    stored = for_whom_store.load(tx.session, tx.ciphers.for_whom, number)
+    if stored != ForWhom():
+        for_whom_store.save(tx.session, tx.ciphers.for_whom, number, replace(stored, account_author=author))
+
+
+def _find_author(tx: Transaction, found: LoadedCase, stored: ForWhom) -> Route | None:
+    case = found.case
+    if stored.account_author:
+        return None if stored.account_author == "unknown" else stored.account_author
+    if case.asked_at and not (stored.relation or stored.account):
+        # a correction may have replaced the account unrecorded
+        return None
     record = filers.decrypt(tx, case.joint or case.number, found.filer)
-    return Payee(account, record["filer"]["route"] if record else None, is_half_replaced(item, found.prefilled))
+    return record["filer"]["route"] if record else None
 
 
 def _read_form(item: ServiceItem, found: LoadedCase) -> BankAccount | None:

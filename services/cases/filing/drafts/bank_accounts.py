@@ -11,11 +11,13 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.domain import for_whom as for_whom_fields
 from onehall.contracts.actors import Actor
-from services.cases.catalogue.applicant_facts import BANK_ACCOUNT, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results import payee
 from services.cases.filing.drafts.domain import Draft
+from services.cases.rules.workflow.case import Case
 
 _IS_OWN_IN_CASES: Final = text(
     """
@@ -28,7 +30,8 @@ _IS_OWN_IN_CASES: Final = text(
 
 def record_authors(actor: Actor, item: ServiceItem, before: Draft, after: Draft) -> Draft:
     """Return the draft with the actor as the author of the accounts that a save has changed."""
-    changed = [name for name in _list_fields(item) if after.answers.get(name) != before.answers.get(name)]
+    old = _read_accounts(item, before)
+    changed = [name for name, account in _read_accounts(item, after).items() if account != old.get(name)]
     if not changed:
         return after
     return replace(after, authors={**after.authors, **dict.fromkeys(changed, actor.hand)})
@@ -40,7 +43,7 @@ def list_foreign(
     """Return the fields of such accounts. Answers that are not `prefilled` were typed into the `draft`."""
     person = tx.actor.member or tx.actor.subject
     foreign = []
-    for name in _list_fields(item):
+    for name in payee.list_account_questions(item):
         if name not in answers:
             continue
         if draft is None or name in prefilled:
@@ -53,9 +56,14 @@ def list_foreign(
     return foreign
 
 
-def _list_fields(item: ServiceItem) -> list[str]:
-    return [
-        question.name
-        for question in item.form.questions.values()
-        if question.kind in ("bank-card", "bank-account") or question.schema.get(MARK) == BANK_ACCOUNT
-    ]
+def move_to_cases(tx: Transaction, item: ServiceItem, draft: Draft, cases: Collection[Case]) -> None:
+    """Record if whoever files a draft has not entered its account."""
+    own = (tx.actor.hand, tx.actor.member)
+    if any(draft.authors.get(name, "") not in own for name in _read_accounts(item, draft)):
+        for case in cases:
+            payee.record_author(tx, case.number, "unknown")
+
+
+def _read_accounts(item: ServiceItem, draft: Draft) -> dict[str, Any]:
+    names = (*payee.list_account_questions(item), for_whom_fields.ACCOUNT)
+    return {name: entry.value for name in names if (entry := draft.entries.get(name)) and entry.value}

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from chassis.domain.responses.documents import DocumentsView, OfferView
+from services.cases.core.for_whom.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.confirmations.record import find_capacity, make_check_code
@@ -15,7 +16,7 @@ from services.cases.documents.requirements import loaders
 from services.cases.documents.requirements.checklist import Checklist, State, build
 from services.cases.documents.requirements.views import documents_view
 from services.cases.documents.requirements.ways import Facts, Visit
-from services.cases.filing.drafts import offers
+from services.cases.filing.drafts import for_whom, offers
 from services.cases.filing.drafts.domain import Draft
 from services.cases.filing.drafts.evidence import sources_for
 from services.cases.rules import validation
@@ -73,7 +74,7 @@ def _describe(tx: Transaction, draft: Draft, evidence: Mapping[str, str]) -> loa
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
     facts = Facts(
-        is_identified=is_identified(tx, item, answers, draft.sources),
+        is_identified=is_identified(tx, Subject(item, answers, for_whom.read(tx, item, draft)), draft.sources),
         evidence=evidence,
         fillable=[document.code for document in item.online_forms],
         may_confirm=find_capacity(tx.actor, tx.confirmation_assurance) is not None,

@@ -14,7 +14,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling.form_fill import list_payment_questions
 from services.cases.documents.prefilling.queries import is_rejected, known_answers
 from services.cases.documents.results.licences import choices
-from services.cases.filing.drafts import domain, store
+from services.cases.filing.drafts import bank_accounts, domain, store
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.rules.workflow.case import Case
 
@@ -97,6 +97,7 @@ def move_to_cases(
     draft = store.load(tx.session, tx.ciphers.drafts, draft_id, applicant) if draft_id else None
     if draft is None or draft.item != item.code:
         return
+    bank_accounts.move_to_cases(tx, item, draft, cases.values())
     found = _list_origins(item, record(draft, draft, {}), answers)
     fields = {part.item: part.fields for part in item.parts}
     for code, case in cases.items():

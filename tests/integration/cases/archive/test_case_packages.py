@@ -27,9 +27,11 @@ from services.cases.archive import ended_cases
 from services.cases.casework.rating_event_handler import enter_rating
 from services.cases.catalogue.in_memory import Catalogue
 from services.cases.core import store
+from services.cases.core.for_whom.domain import BankAccount
 from services.cases.core.handling import notes
 from services.cases.documents.results import commands as results
 from tests.support.cases.archive import Archive, make_archive_system
+from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.joint import Birth
 from tests.support.cases.linking import COMPANY
 from tests.support.cases.served_case import FAILED, ServedCase
@@ -395,3 +397,17 @@ def test_an_ending_or_a_note_is_a_change_but_a_rating_is_not(office):
     assert office.list(changed_since=office.now.isoformat()) == [office.number]
     for wrong in ("yesterday", "2026-03-02T09:00:00", "0001-01-01T00:00:00+08:00"):
         assert office.api(office.system, "GET", "/archive/cases", params={"changed_since": wrong}).status_code == 422
+
+
+def test_the_package_and_the_personal_data_export_say_for_whom_a_case_was(office):
+    say_for_whom(office, office.number, "deceased", "孙德厚", account=BankAccount("6222020200112233445", "孙小梅"))
+    office.act("withdraw", office.citizen)
+    package = office.package()
+    assert package.record["for_whom"] == {
+        "relation": "deceased",
+        "person": {"name": "孙德厚", "id_number": None},
+        "account": {"number": "6222020200112233445", "holder": "孙小梅", "bank": None},
+        "named_by_officer": None,
+    }
+    assert "孙德厚" in pypdfium2.PdfDocument(package.files["case.pdf"])[0].get_textpage().get_text_bounded()
+    assert office.call("list_own_cases", None, None)["items"][0]["for_whom"] == package.record["for_whom"]

@@ -17,9 +17,12 @@ from services.cases.catalogue import cache
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.core import store
+from services.cases.core.for_whom.domain import ForWhom, Relation
+from services.cases.core.for_whom.subject import Subject
 from services.cases.documents.attachments import blank_forms
 from services.cases.documents.attachments.commands import forget_attachments, take_unwanted
 from services.cases.documents.prefilling.commands import update_identified
+from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.requirements.loaders import load_for_case
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
@@ -28,6 +31,7 @@ from services.cases.filing.drafts.queries import get_draft
 from services.cases.item_editing import commands as item_drafts
 from services.cases.item_editing import new_items
 from services.cases.item_editing.domain import Draft
+from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.repository import ROOT
@@ -168,3 +172,14 @@ def test_a_copied_service_keeps_its_blank_when_the_original_removes_it(call, cas
     call(EDITOR, item_drafts.discard, code, 1)
     call(SYSTEM, forget_attachments, call(SYSTEM, take_unwanted, now=later))
     assert call(SYSTEM, take_unwanted, now=later) == [file]
+
+
+@pytest.mark.parametrize(
+    ("relation", "answers", "is_waived"),
+    [("self", FORM, True), ("self", FORM | {"full_name": "王小二"}, False), ("child", {}, False)],
+)
+def test_saying_for_whom_can_end_the_waiver_of_the_id_card_but_never_earns_it(
+    cases_database, relation, answers, is_waived
+):
+    subject = Subject(ITEM, answers, ForWhom(Relation(relation)))
+    assert Driver(cases_database).given(account=ACCOUNT).do(is_identified, subject) == is_waived

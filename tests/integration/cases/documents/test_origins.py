@@ -12,10 +12,14 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
+from services.cases.core.for_whom.domain import BankAccount
+from services.cases.core.store import load_many_to_show
 from services.cases.documents.results import store as results
 from services.cases.documents.results.access import require_own
+from services.cases.documents.results.payee import find_payee
 from services.cases.filing.drafts.for_licence import begin_anew
 from tests.support.cases.driver import Driver
+from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.transactions import ID_NUMBER
 
 OFFICER = Actor("eve", "web", roles=("officer", "supervisor"), department="market-regulation")
@@ -549,3 +553,48 @@ def test_a_second_child_of_the_same_parents_gets_no_file_of_the_first(holder):
     assert holder.offered("stall-birth", child="李大", spouse=MOTHER["id_number"]) == ["elder.pdf"]
     assert holder.offered("stall-birth", child="李二", spouse=MOTHER["id_number"]) == []
     assert holder.offered("stall-birth", spouse=MOTHER["id_number"]) == []
+
+
+@pytest.mark.parametrize(("said", "known"), [(["self"], FIRST), (["adult"], {}), (["child", "李小"], {})])
+def test_an_account_that_was_given_for_somebody_else_is_not_prefilled(holder, said, known):
+    say_for_whom(holder, holder.apply("stall-refund", **FIRST), *said)
+    assert holder.known() == known
+
+
+def test_a_file_about_a_concerned_person_is_offered_only_for_them(holder):
+    say_for_whom(holder, holder.hand_in("stall-rent", "father.pdf"), "deceased", "李老")
+    offered = []
+    for name in ("李老", "王老"):
+        draft = holder.change(holder.prefill("stall-rent"), forWhom="deceased", concernedName=name)
+        offered.append(bool(holder.call("list_earlier_files", {"draft": draft["id"]})))
+    assert (offered, holder.offered()) == ([True, False], [])
+
+
+def load_payee(driver, number):
+    with driver.transaction() as tx:
+        found = load_many_to_show(tx.session, [number, "unknown"])[number]
+        return find_payee(tx, tx.item(found.case.item, found.case.item_version), found)
+
+
+def test_the_payee_is_in_the_form_or_beside_it(client):
+    assert load_payee(client, number := client.apply("stall-pension")) is None
+    account = BankAccount(SECOND, "李桂芳")
+    assert load_payee(client, say_for_whom(client, number, "self", account=account)).account == account
+    assert not load_payee(client, client.apply("stall-refund", **FIRST)).is_half_replaced
+    draft = client.change(client.prefill("stall-refund"), bank_account=SECOND)
+    payee = load_payee(client, client.call("submit_draft", draft["id"])["number"])
+    assert (payee.account, payee.is_half_replaced) == (BankAccount(SECOND, bank=FIRST["bank"]), True)
+
+
+def test_an_account_that_a_clerk_has_typed_is_not_said_to_be_the_applicants_entry(holder):
+    holder.account = ACCOUNT | {"verification": None}
+    clerk = holder.given(citizen=replace(holder.citizen, client="hall", channel="hall", act="carol"))
+
+    def file(typist):
+        draft = typist.change(holder.prefill("stall-fare"), forWhom="self", bank_account=f"{uuid.uuid4().int}"[:19])
+        return holder.call("submit_draft", draft["id"])["number"]
+
+    own = file(holder)
+    assert [load_payee(holder, number).entered_by for number in (own, file(clerk))] == ["self", None]
+    clerk.correct(own, bank_account=SECOND)
+    assert load_payee(holder, own).entered_by == "counter"

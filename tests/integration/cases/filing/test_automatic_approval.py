@@ -168,6 +168,15 @@ def test_an_officer_gets_a_change_that_is_matched_only_by_its_title(city, change
     assert city.reasons(holder.file("booth-replaces", held_licence=held, **stated | change)) == reasons
 
 
+@pytest.mark.parametrize(
+    ("said", "reasons"),
+    [({"relation": "self"}, []), ({"relation": "deceased", "person": {"name": "陈老"}}, ["other-person"])],
+)
+def test_an_officer_gets_a_case_that_is_said_to_be_for_somebody_else(city, said, reasons):
+    ann = Applicant(city)
+    assert city.reasons(ann.submit(ann.begin("plain"), for_whom=said)) == reasons
+
+
 def test_a_proved_application_is_approved_once_with_the_usual_events(city):
     ann = Applicant(city)
     draft = ann.begin("record", SHEET)
