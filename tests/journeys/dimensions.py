@@ -87,10 +87,12 @@ PINNED = (
     "offline-partner-filled-correct-merged",
     "family-api-filled-correct-nothing",
     "parent-counter-imported-correct-nothing",
+    "person-web-written-change-nothing",
+    "person-web-lacking-approve-nothing",
     "person-kiosk-written-cancel-nothing",
 )
 """Journeys that have found a bug which takes three or more values, and automatic approvals and corrected forms, which
-take as many. The last two have rare values that CI would miss. A new value reshuffles only the others."""
+take as many. The last ones have rare values that CI would miss. A new value reshuffles only the others."""
 
 MAX_IN_CI = 50
 """How many journeys fit into the 200 seconds that CI has for them. The first ones cover the most pairs."""

@@ -137,9 +137,9 @@ def test_a_double_click_at_the_counter_completes_the_documents_of_one_case(brows
 def test_two_touches_at_a_kiosk_answer_one_question(browser, base, person, scripts):  # noqa: F811
     with at_kiosk(browser, base, person.username, scripts=scripts, name=None) as kiosk:
         kiosk.goto("/kiosk/apply/elderly-card")
-        wait_out_guard(kiosk, scripts=False)
         choose_myself(kiosk)
         kiosk.locator("#address").fill("四川省广安市广安区北街5号")
+        wait_out_guard(kiosk, scripts=False)
         kiosk.get_by_role("button", name=words_of(kiosk)("kiosk-filing.next")).click()
         choice = kiosk.locator("button[name=delivery][value=hall]")
         press_at_once(choice)

@@ -15,6 +15,7 @@ from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relati
 from services.cases.core.transaction import Transaction
 from services.cases.documents.for_whom import answer
 from services.cases.documents.for_whom.question import find_question
+from services.cases.documents.results.holder import list_marked
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.rules.validation import field_error
@@ -73,7 +74,7 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
     A page without scripts posts them together with the choice. They keep their source then, so they are emptied, too.
     """
     if _is_about_other(tx, item, draft):
-        return _set_aside(tx, item, draft)
+        return _set_aside(tx, item, before, draft)
     if _is_about_other(tx, item, before):
         return _restore(tx, item, before, draft)
     return draft
@@ -83,15 +84,21 @@ def _is_about_other(tx: Transaction, item: ServiceItem, draft: Draft) -> bool:
     return draft.for_whom.get(fields.CHOICE) in fields.OTHERS_IN_FORM and _find_question(tx, item, draft) is not None
 
 
-def _set_aside(tx: Transaction, item: ServiceItem, draft: Draft) -> Draft:
+def _set_aside(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
     personal = _list_personal(tx, item)
     sources = draft.sources
     own = {name: Prefill(sources[name], draft.form[name]) for name in personal if sources.get(name) in _OWN_SOURCES}
     if not own:
         return draft
     owner = tx.actor.member or ""
+    emptied = list(own)
+    if before.for_whom.get(fields.CHOICE) == fields.SELF and own.keys() & list_marked(item, [facts.NAME]):
+        # a number that was typed under the applicant's own name is theirs, too
+        emptied += [
+            name for name in list_marked(item, [facts.ID_NUMBER]) if draft.form.get(name) == before.form.get(name)
+        ]
     return replace(
-        _change(tx, draft, dict.fromkeys(own), {}),
+        _change(tx, draft, dict.fromkeys(emptied), {}),
         prefills={name: prefill for name, prefill in draft.prefills.items() if name not in personal},
         own_facts={**draft.own_facts, owner: {**draft.own_facts.get(owner, {}), **own}},
     )

@@ -3,6 +3,7 @@
 import json
 import re
 import uuid
+from dataclasses import replace
 
 import pytest
 
@@ -72,7 +73,7 @@ class Applicant:
         return Filled(self.page.text, form).fields
 
     def send(self, form="application", **typed):
-        url = re.search(rf'<form id="{form}"[^>]* action="([^"]+)"', self.page.text)[1].replace("/check", "/submit")
+        url = re.search(rf' id="{form}"[^>]* action="([^"]+)"', self.page.text)[1].replace("/check", "/submit")
         self.page = self.client.post(url, data=self.fields(form) | typed, headers=HEADERS, follow_redirects=True)
         return self.page.status_code
 
@@ -133,6 +134,21 @@ def test_a_parents_name_and_number_are_never_filed_for_a_child(city):
     case = city.call("get_case", person.place)
     assert case["for_whom"] == {"relation": "child"}
     assert case["form"].items() >= (CHILD | {"telephone": "13912340987"}).items()
+
+
+def test_an_unverified_parents_typed_number_is_emptied_too(city):
+    typed = {"forWhom": "self", "id_number": PARENT["id_number"]}
+    draft = city.call("begin_draft", str(uuid.uuid4()), "travel", ACCOUNT | {"documents": []}, typed)["id"]
+    assert city.call("save_draft", draft, None, {"forWhom": "child"}, None)["form"].keys().isdisjoint(PARENT)
+
+
+def test_a_colleague_is_asked_again_and_gets_no_facts_of_the_first_member(city):
+    draft = city.call("begin_draft", str(uuid.uuid4()), "travel", ACCOUNT, {"forWhom": "employee"}, actor=COMPANY)["id"]
+    colleague = replace(COMPANY, act="eve")
+    assert city.call("get_draft", draft, actor=colleague)["for_whom"]["answers"] == {}
+    for choice in ("employee", "self"):
+        saved = city.call("save_draft", draft, None, {"forWhom": choice}, None, actor=colleague)
+        assert saved["form"].keys().isdisjoint(PARENT)
 
 
 def test_another_choice_on_the_last_page_is_shown_before_it_is_filed(city):
