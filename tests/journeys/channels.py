@@ -325,7 +325,8 @@ class Client(Channel):
         draft = api.send("/drafts", {"item": item.code, "form": form, "prefill": True})["id"]
         path = f"/drafts/{draft}"
         documents = api.read(f"{path}/documents")
-        offered = [offer["document"] for offer in documents.get("offers", ()) if agent.person.is_verified]
+        may_fetch = agent.person.is_verified and not journey.child
+        offered = [offer["document"] for offer in documents.get("offers", ()) if may_fetch]
         if offered:
             api.send(f"{path}/evidence", {"documents": dict.fromkeys(offered)})
             wait_until("the library has responded", lambda: api.read(f"{path}/documents")["fetched"])

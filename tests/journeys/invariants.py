@@ -66,7 +66,8 @@ def only_own_verified_documents_are_spared(journey: Journey) -> None:
         return
     _, licence, card = journey.item.documents
     is_company = journey.company is not None
-    is_fetched = not is_company and journey.filer.person.is_verified and journey.combination.channel.name != "partner"
+    is_own = not (is_company or journey.child)
+    is_fetched = is_own and journey.filer.person.is_verified and journey.combination.channel.name != "partner"
     documents = journey.city.staff_api.read(f"/cases/{journey.number}/documents")
     brought = {*documents["seen"], *(asked["code"] for asked in documents["asked"] if asked["files"])}
     spared = (licence not in brought, card not in brought)

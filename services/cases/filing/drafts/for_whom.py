@@ -73,14 +73,14 @@ def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draf
 
     A page without scripts posts them together with the choice. They keep their source then, so they are emptied, too.
     """
-    if _is_about_other(tx, item, draft):
+    if is_about_other(tx, item, draft):
         return _set_aside(tx, item, before, draft)
-    if _is_about_other(tx, item, before):
+    if is_about_other(tx, item, before):
         return _restore(tx, item, before, draft)
     return draft
 
 
-def _is_about_other(tx: Transaction, item: ServiceItem, draft: Draft) -> bool:
+def is_about_other(tx: Transaction, item: ServiceItem, draft: Draft) -> bool:
     return draft.for_whom.get(fields.CHOICE) in fields.OTHERS_IN_FORM and _find_question(tx, item, draft) is not None
 
 

@@ -37,6 +37,7 @@ from services.cases.documents.evidence.source_requests_and_history import (
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts.domain import Draft
 from services.cases.filing.drafts.evidence import MAX_REQUESTS_PER_DAY, end_consent, evidence_of
+from services.cases.filing.drafts.for_whom import is_about_other
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -53,6 +54,9 @@ def list_offers(tx: Transaction, draft: Draft, needed: Collection[str]) -> list[
     if not documents:
         return []
     choices = _find_choices(tx, draft.applicant, documents)
+    if not tx.actor.is_company and is_about_other(tx, item, draft):
+        # sources are asked only by the account's number, so such a consent would be refused
+        choices = {code: [choice for choice in found if choice.certificate] for code, found in choices.items()}
     existing = evidence_of(tx, draft.id)
     offers = []
     for code, linked in documents.items():
