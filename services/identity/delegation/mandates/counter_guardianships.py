@@ -50,7 +50,8 @@ class _Child:
 
 
 def list_guardianships(tx: Transaction, visit: str) -> CounterGuardianships:
-    """Return the wards of the person who is being served, and their guardians if they are a minor."""
+    """Return the wards of the person who is being served, and their guardians. Of an adult's guardians, only the one
+    at the counter is listed, because an adult ward must not have the guardianship ended alone."""
     served = _require_visit(tx, visit)
     listed = CounterGuardianships(wards=[], guardians=[], obstacle=_find_obstacle(tx, served))
     if listed["obstacle"]:
@@ -59,7 +60,7 @@ def list_guardianships(tx: Transaction, visit: str) -> CounterGuardianships:
     for named in store.list_guardianships(tx.session, served.subject, tx.now):
         if named.mandate.agent == served.subject:
             listed["wards"].append(_view(named.mandate, named.principal))
-        elif is_minor or named.mandate.proof:
+        elif is_minor or named.mandate.proof or named.mandate.id == served.guardianship:
             listed["guardians"].append(_view(named.mandate, named.agent or ""))
     return listed
 
