@@ -113,6 +113,8 @@ def _build_choice(page: Page, choices: list[str], *, is_required: bool) -> dict[
     relations = {fields.CHOICES[code].relation for code in choices}
     if page.acting:
         labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.acting.name)
+    elif page.visitor and page.visitor.actor.guardian_at_counter:
+        labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.visitor.name)
     elif "employee" in relations:
         labels[fields.SELF] = _translate("for-whom.choice.company")
     elif page.channel is VISIT_CHANNEL:
