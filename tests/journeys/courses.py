@@ -38,7 +38,12 @@ class Course(Value):
             _inspect(journey, journey.number)
         if journey.combination.service.needs_visit:
             _visit(journey)
+        draft = staff.read(f"/cases/{journey.number}/result/draft")
         _approve_on_page(journey)
+        issued = staff.read(f"/cases/{journey.number}/result/details")
+        rows = [*issued["fields"], *issued["particulars"]]
+        shown = [row for row in draft["fields"] if row["name"] != "result_name"]
+        journey.record("result.as-shown", rows == shown, (shown, rows))
         if journey.joint:
             parts = staff.read(f"/joint-cases/{journey.joint}")["parts"]
             journey.later_parts = [part["number"] for part in parts[1:]]
@@ -76,12 +81,22 @@ def _visit(journey: Journey) -> None:
     journey.city.desk.post(f"{url}/actions", version | {"action": "finish_step"}).require_ok()
 
 
+def _complete_draft(journey: Journey) -> dict[str, list[str]]:
+    """Return the draft of the result as the page has it, with a tick wherever it asks for one."""
+    form = journey.city.desk.open(f"/cases/{journey.number}").form("/actions")
+    if "_result" not in form.values:
+        raise DeadEnd("the officer's page shows no draft of the result")
+    shown = {name: values for name, values in form.values.items() if name.lstrip("_").startswith(("result", "granted"))}
+    ticks = ("result.checked", "result.no_sum", "result.concerns_nobody")
+    return shown | {name: ["1"] for name in ticks if name in form.fields}
+
+
 def _approve_on_page(journey: Journey) -> None:
     """One press approves, unless the applicant is in doubt. API clients are not asked to confirm that."""
     staff = journey.city.staff_api
     url = f"/cases/{journey.number}"
     press = {"action": "approve", "_version": staff.read(url)["sequence"]}
-    page = journey.city.desk.post(f"{url}/actions", press)
+    page = journey.city.desk.post(f"{url}/actions", press | _complete_draft(journey))
     is_approved = staff.read(url)["status"] == "closed"
     if journey.foreign_case:
         journey.record("grounds.warned", not is_approved and journey.foreign_case in page.text, page)

@@ -64,7 +64,8 @@ def list_prefilled(file: CaseFile) -> dict[str, Any]:
     """Return the values of a list's row, of the predecessor, or of the last approval, by the names of their inputs."""
     offer = file.get("list_offer")
     values = {**(offer["granted"] if offer else {}), **(file.get("granted_before") or {})}
-    return {PREFIX + name: value for name, value in values.items()}
+    fields = file["item"].get("result", {}).get("granted", {}).get("properties", {})
+    return {PREFIX + name: value for name, value in values.items() if name in fields and _NUMBER not in fields[name]}
 
 
 def _before_typing(form: FilledForm, item: dict[str, Any], application: FiledApplication) -> FilledForm:

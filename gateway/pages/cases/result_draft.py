@@ -12,14 +12,14 @@ from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, licence_warnings, result_edits
 from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
-from gateway.pages.forms.fields import Field, as_posted, build_field, value_of
+from gateway.pages.forms.fields import Field, Section, as_posted, build_field, value_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.printing.certificates.template_context import describe_annex, describe_validity
 from gateway.questions.answer_text import answer_in_words, in_words
 from gateway.web.page import text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import Fault
-from onehall.contracts.responses.result_drafts import MAX_LINE, ResultDraft
+from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, MAX_LINE, ResultDraft
 
 _POINTER: Final = "/result/"
 _ENTRY_OF_ROW: Final = {
@@ -181,9 +181,12 @@ def _add_differences(
 ) -> FilledForm:
     rows = draft["granted_rows"].items()
     old = {approval_fields.PREFIX + name: before[row] for name, row in rows if row in before}
-    if not old:
-        return granted
-    return granted.with_sources({name: translate("result-draft.before", value=words) for name, words in old.items()})
+    fields = []
+    for field in granted.sections[0].fields:
+        source = translate("result-draft.before", value=old[field.name]) if field.name in old else ""
+        is_needed = draft["describes_change"] and field.name == approval_fields.PREFIX + LICENCE_PARTICULARS
+        fields.append(replace(field, source=source, is_required=field.is_required or is_needed))
+    return replace(granted, sections=(Section("", tuple(fields)),))
 
 
 def _describe_validity(draft: ResultDraft, granted: FilledForm, translate: Catalogue) -> str:

@@ -5,6 +5,8 @@ from typing import Any, Final, Literal, TypedDict
 MAX_LINE: Final = 500
 MAX_NAME: Final = 100
 
+LICENCE_PARTICULARS: Final = "licence_particulars"
+"""The granted field that is the free line of a confirmed family."""
 GRANTED_ROWS: Final = (":granted_line", ":amount", ":months")
 """The private rows of a result that say what was granted. The others say for whom, and to which account."""
 
@@ -79,6 +81,8 @@ class ResultDraft(TypedDict):
     unstated: list[dict[str, Any]]
     notes: list[str]
     """warnings to show with the draft. An approval with `result` need not confirm them"""
+    describes_change: bool
+    """the applicant has written what changes, so the result must state a change or have a file"""
     needs_check: bool
     """whether the approval must send `checked`"""
     asks: AskedEntries

@@ -9,15 +9,10 @@ from services.cases.catalogue.result_fields import granted_in
 from services.cases.documents.results import money_format
 
 
-def list_amounts(description: Mapping[str, Any]) -> list[str]:
-    fields = granted_in(description)
-    return [name for name, field in fields.items() if field.get("x-kind") == "amount" or money_format.is_amount(field)]
-
-
 def grants_nothing(description: Mapping[str, Any], granted: Mapping[str, Any]) -> bool:
     """One of several amounts may be 0. So may all, while another is still to be computed from the application."""
     fields = granted_in(description)
-    names = list_amounts(description)
+    names = money_format.list_amounts(description)
     if any("x-computed" in fields[name] and name not in granted for name in names):
         return False
     amounts = [money_format.number_in(granted[name]) for name in names if name in granted]

@@ -20,9 +20,10 @@ from services.cases.city.cross_region.issuing_authority import Issuer, name_on_r
 from services.cases.core import case_creation
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, numbering, validity, views
+from services.cases.documents.results import domain, numbering, views
 from services.cases.documents.results.collection import find_collection
-from services.cases.documents.results.stated_details import select_annex
+from services.cases.documents.results.composition import Entries, compose, load_basis
+from services.cases.documents.results.licences.approval import Approval
 from services.cases.item_editing import access, queries, validation_errors
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
@@ -75,8 +76,7 @@ def get_preview(tx: Transaction, code: str, view: str, region: str, answers: dic
     return preview
 
 
-def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> CaseFile:
-    catalogue = tx.catalogue.with_item(item)
+def _make_case(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> LoadedCase:
     case = Case(
         number=_NUMBER,
         item=item.code,
@@ -89,10 +89,14 @@ def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> C
         submitted_at=tx.now,
         updated_at=tx.now,
     )
-    found = LoadedCase(case_creation.begin(tx, case, item), answers, [], False, False, (), False, False)
+    return LoadedCase(case_creation.begin(tx, case, item), answers, [], False, False, (), False, False)
+
+
+def _case_file(tx: Transaction, item: ServiceItem, answers: dict[str, Any]) -> CaseFile:
+    catalogue = tx.catalogue.with_item(item)
     # reading a case records that the officer is looking at it
     with tx.session.begin_nested() as savepoint:
-        file = case_file.file_of(replace(tx, read_catalogue=lambda: catalogue), found, [])
+        file = case_file.file_of(replace(tx, read_catalogue=lambda: catalogue), _make_case(tx, item, answers), [])
         savepoint.rollback()
     return file
 
@@ -105,28 +109,8 @@ def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[s
     granted |= {name: numbering.spell(each[NUMBER], today, 1) for name, each in fields.items() if NUMBER in each}
     if last_day := find_granted_days(item.description).get("until"):
         granted[last_day] = str(domain.last_day(today, declared.get("valid_months", 12)))
-    period = validity.find_period(item, answers, granted)
-    result = domain.Result(
-        id="",
-        number=_NUMBER,
-        serial=1,
-        paper=declared["code"],
-        form=domain.form_of(declared, "approved"),
-        decision="approved",
-        holder="",
-        item=item.code,
-        item_version=item.version,
-        department=item.department,
-        issued_at=tx.now,
-        issued_on=today,
-        valid_from=period.first,
-        valid_until=period.last or domain.last_day(today, declared.get("valid_months")),
-    )
-    content = domain.Content(
-        _NUMBER,
-        {**domain.stated(declared, answers), **domain.in_order(fields, granted)},
-        annex=select_annex(item, answers),
-        collection=find_collection(item, answers),
-    )
+    draft = compose(tx, load_basis(tx, _make_case(tx, item, answers), Approval(item)), Entries(granted))
+    # nobody knows whether a person or a company will apply
+    content = replace(draft.content, code=_NUMBER, person=None, collection=find_collection(item, answers))
     issuer = Issuer(item.authority, name_on_results(tx.places, tx.catalogue, item, item.region, item.department))
-    return views.printed_view(result, content, item, issuer)
+    return views.printed_view(draft.result, content, item, issuer)

@@ -5,7 +5,17 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, translate, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import (  # noqa: F401 - fixtures
+    base,
+    browser,
+    expect_history,
+    follow,
+    open_signed_in,
+    press,
+    read_draft,
+    translate,
+    visiting,
+)
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
 from tests.variants import long, with_scripts, without_scripts
@@ -209,6 +219,7 @@ def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts
         page.locator("#note").fill("The card is needed.")
         page.locator("#notes summary").click()
         page.locator("#text").fill("Called them.")
+        read_draft(page)
         follow(page.locator("button[value=accept_and_approve]"))
         # documents are missing, so a question comes first, and what was typed stays
         expect(page.get_by_role("heading", name=translate("originals.title"))).to_be_visible()

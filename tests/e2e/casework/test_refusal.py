@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.checks.accessibility import require_for_everybody
-from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, follow, press, read_draft, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.id_numbers import new_id_number
 from tests.variants import browser_variants
 
@@ -50,5 +50,6 @@ def test_approving_takes_one_press(browser, base, people):  # noqa: F811
     with visiting(browser, base) as officer:
         sign_in_unseen(officer, "officer")
         officer.goto(f"/cases/{number}")
+        read_draft(officer)
         follow(officer.locator("button[name=next][value=accept_and_approve]"))
     assert people.history(number)[-1]["event"] == "case.closed"

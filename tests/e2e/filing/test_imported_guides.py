@@ -21,6 +21,7 @@ from tests.support.e2e.pages import (
     choose_myself,
     follow,
     open_signed_in,
+    read_draft,
     send,
     translate,
     visiting,
@@ -141,6 +142,7 @@ def test_on_a_phone_and_approved_with_one_press(browser, base):
         officer.locator("#result-file").set_input_files(
             {"name": "许可证.pdf", "mimeType": "application/pdf", "buffer": LICENCE}
         )
+        read_draft(officer)
         follow(officer.locator("button[value=accept_and_approve]"))
 
         phone.goto(f"/cases/{number}")

@@ -11,7 +11,18 @@ from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.item_editor import Editor, t
-from tests.support.e2e.pages import base, begin, browser, choose_myself, follow, open_signed_in, press, send, visiting
+from tests.support.e2e.pages import (
+    base,
+    begin,
+    browser,
+    choose_myself,
+    follow,
+    open_signed_in,
+    press,
+    read_draft,
+    send,
+    visiting,
+)
 
 __all__ = ("base", "browser")
 
@@ -113,5 +124,6 @@ def test_a_bundle_of_three_departments_is_made_agreed_to_filed_and_decided(brows
             pages[part].goto(f"/cases/{parts()[part]['number']}")
             for text in (answer, "scan0.pdf"):
                 expect(pages[part].locator("main")).to_contain_text(text)
+            read_draft(pages[part])
             follow(pages[part].locator("button[value=accept_and_approve]").first)
         assert [each["state"] for each in parts().values()] == ["approved"] * 3

@@ -7,7 +7,18 @@ from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.item_editor import Editor, t
-from tests.support.e2e.pages import base, begin, browser, choose_myself, follow, open_signed_in, press, send, visiting
+from tests.support.e2e.pages import (
+    base,
+    begin,
+    browser,
+    choose_myself,
+    follow,
+    open_signed_in,
+    press,
+    read_draft,
+    send,
+    visiting,
+)
 from tests.support.gateway.item_editor import FOOD_QUESTIONS
 
 __all__ = ("base", "browser")
@@ -115,6 +126,7 @@ def test_the_food_licence_is_entered_from_nothing_then_filed_and_decided(
         open_signed_in(citizen, "/cases")
         number = file_for_a_lost_licence(citizen, code)
         officer.goto(f"/cases/{number}")
+        read_draft(officer)
         follow(officer.locator("button[value=accept_and_approve]").first)
         citizen.goto("/certificates")
         expect(citizen.locator("main")).to_contain_text("食品经营许可证")

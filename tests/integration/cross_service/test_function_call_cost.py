@@ -16,7 +16,7 @@ CALLS = {
     "filing": {"gateway": 650, "services": 1660},
     "home page": {"gateway": 2080, "services": 410},
     "worklist": {"gateway": 2620, "services": 1210},
-    "officer's case page": {"gateway": 5750, "services": 2560},
+    "officer's case page": {"gateway": 5750, "services": 3280},
 }
 TOLERANCE = 0.1
 """It also holds downwards, so that a gain is written down and cannot be lost again unnoticed."""

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 
 from onehall.contracts.errors import Fault, InvalidInput
 from tests.support.checks.accessibility import require_for_everybody
-from tests.support.e2e.pages import browser, follow, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import browser, follow, read_draft, visiting  # noqa: F401 - fixtures
 from tests.support.gateway.fakes import BASE, CASE, ITEM, NAME, documents_of
 from tests.support.gateway.staff_case import PAGE, staff, with_worklist
 from tests.variants import long
@@ -69,6 +69,7 @@ def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, 
     with showing(browser, gateway, f"{PAGE}?lang=zh-Hans&text-size={text}", width, height) as page:
         for button in page.locator(".oh-decisions button").all():
             assert button.evaluate(IS_UNCOVERED)
+        read_draft(page)
         follow(page.locator(".oh-decisions button").first)
         assert page.locator(".govuk-error-summary").evaluate(IS_UNCOVERED)
         page.locator(".govuk-error-summary a").click()
@@ -84,6 +85,20 @@ def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, 
             shown = field.locator("xpath=following-sibling::label") if field.get_attribute("type") == "file" else field
             assert shown.evaluate(IS_UNCOVERED), field.get_attribute("name")
         assert page.locator(".oh-desk__bar").evaluate("bar => bar.scrollHeight <= bar.clientHeight")
+
+
+def test_a_press_approves_no_draft_that_was_never_in_view(browser):  # noqa: F811
+    rpc, gateway = staff(file=TO_DECIDE)
+    with showing(browser, gateway, PAGE, 390, 600) as page:
+        approve = page.locator(".oh-decisions button").first
+        expect(page.locator("#result-draft")).not_to_be_in_viewport()
+        approve.click()
+        expect(page.locator("#result-draft-unseen")).not_to_be_empty()
+        expect(page.locator("#result-draft-title")).to_be_in_viewport()
+        assert not rpc.of("cases.act_on_case")
+        with page.expect_response(lambda response: response.request.method == "POST"):
+            approve.click()
+        assert len(rpc.of("cases.act_on_case")) == 1
 
 
 COMPANY = "广安市广安区思源现代农业综合开发有限责任公司"
@@ -141,17 +156,16 @@ def case_of_imported_guide(filed_by, missing):
     [(BY_PERSON, 0, "陈晓明"), (BY_PERSON, 12, "陈晓明"), (BY_COMPANY, 0, COMPANY), (BY_UNVERIFIED, 1, "陈晓明")],
     ids=["complete", "many-missing", "company", "unverified"],
 )
-def test_the_first_screen_has_applicant_checks_answers_and_documents(browser, filed_by, missing, name, language):  # noqa: F811
+def test_the_first_screen_has_applicant_checks_and_draft(browser, filed_by, missing, name, language):  # noqa: F811
     _, gateway = staff(file=case_of_imported_guide(filed_by, missing))
     # the line about the previous decision takes room, too
     url = f"{PAGE}?lang={language}&did=approve&before=OH-0"
     with showing(browser, gateway, url, 1366, 650) as page:
         expect(page.locator("#filed-by")).to_contain_text(name)
-        for part in (".oh-done", "#filed-by", ".oh-first", ".oh-decisions", ".oh-proof__name", ".oh-proof__answers dd"):
+        for part in (".oh-done", "#filed-by", ".oh-first", ".oh-decisions", "#result-draft-title", ".oh-draft__row"):
             expect(page.locator(part).first).to_be_in_viewport(ratio=1)
         picture = page.locator(".oh-paper__page").first.bounding_box()
         answer = page.locator(".oh-proof__answers dd").first.bounding_box()
-        assert picture["y"] < 650 - 40
         assert picture["x"] + picture["width"] <= answer["x"]
 
 

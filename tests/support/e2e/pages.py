@@ -186,3 +186,8 @@ def expect_history(page: Page, *events: str, words: str = "happened") -> None:
     """Check that the page lists these events as the history of a case, with the latest one first. `words` names the
     texts for the events: those for staff differ from those for applicants."""
     expect(page.locator(".oh-timeline__event")).to_have_text([translate.word(words, event) for event in events])
+
+
+def read_draft(page: Page) -> None:
+    """Scroll to the draft of the result, as an officer must before the button approves."""
+    page.locator("#result-draft").focus()

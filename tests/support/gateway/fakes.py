@@ -202,6 +202,7 @@ RESULT_DRAFT: ResultDraft = {
     "editable": [],
     "unstated": [],
     "notes": [],
+    "describes_change": False,
     "needs_check": False,
     "asks": {"granted_line": "open", "payment": "folded", "concerned": "folded", "valid_until": "folded"},
     "proposed": {"granted_line": None, "payment": None, "concerned": None, "valid_until": None},

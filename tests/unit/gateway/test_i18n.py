@@ -148,7 +148,7 @@ KEY_PREFIXES = (
     *(f"client-{family}." for family in ("about", "add", "authentication", "change", "effect", "fault", "kind")),
     "client-scope.", "client-status.", "client-sure.", "system-scope.",
     "report-figure.", "concern.",
-    "granted-column.", "granted-entered-by.", "granted-kind.", "granted-period.",
+    "granted-column.", "granted-entered-by.", "granted-kind.", "granted-period.", "result-entry.",
     "usage.count-", "usage.handed-over",
     "workbook.rule-", "workbook.field-", "workbook.kind-", "workbook.change-", "workbook.invited-", "workbook.cli-",
     "rectification-", "rectification.shown-", "rectification.next-", "rectification.own-", "rectification.link-",

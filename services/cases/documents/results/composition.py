@@ -10,6 +10,7 @@ from typing import Any
 from chassis.util import readable_codes
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
+from services.cases.catalogue.licence_change import WHAT_CHANGES
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.city.cross_region.issuing_authority import name_on_results
 from services.cases.core import store as cases
@@ -74,6 +75,11 @@ class Basis:
         """Whether the result follows a licence, which may be on paper."""
         paper = self.approval.paper
         return (paper.effect if paper else self.approval.effect) in ("replaces", "renews")
+
+    @property
+    def describes_change(self) -> bool:
+        """Whether the applicant has written what changes, which only an officer can turn into values."""
+        return self.is_change and bool(self.answers.get(WHAT_CHANGES))
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from onehall.contracts import typed, typed_forms
-from services.cases.catalogue.result_fields import NUMBER, UNIQUE, is_free_entry
+from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry
 
 _IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")
 _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
@@ -23,6 +23,12 @@ def is_amount(field: Mapping[str, Any]) -> bool:
         and not is_number_of_result
         and _IN_YUAN.search(field["x-title"].get("zh-Hans", "")) is not None
     )
+
+
+def list_amounts(description: Mapping[str, Any]) -> list[str]:
+    """Return the granted amounts. One in the application is a claim, and not what is paid."""
+    fields = granted_in(description)
+    return [name for name, field in fields.items() if field.get("x-kind") == "amount" or is_amount(field)]
 
 
 def normalized(field: Mapping[str, Any], value: Any) -> Any:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Literal
+from typing import Any, Literal
 
+from chassis.domain.question_kinds import KINDS
 from onehall.contracts.identity_verification import Route
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -28,11 +30,14 @@ class Payee:
 
 
 def list_account_questions(item: ServiceItem) -> list[str]:
-    return [
-        question.name
-        for question in item.form.questions.values()
-        if question.kind in ("bank-card", "bank-account") or question.schema.get(facts.MARK) == facts.BANK_ACCOUNT
-    ]
+    return [name for name, question in item.form.questions.items() if is_account(question.schema)]
+
+
+def is_account(schema: Mapping[str, Any]) -> bool:
+    """Of a source's kind `bank-account`, only the pattern is left in the compiled item."""
+    if schema.get(facts.MARK) == facts.BANK_ACCOUNT or schema.get("format") == "bank-card":
+        return True
+    return bool(schema.get("pattern") == KINDS["bank-account"].schema["pattern"])
 
 
 def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee | None:

@@ -14,7 +14,7 @@ from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from onehall.contracts.listed_numbers import normalize_listed
 from onehall.contracts.responses.offers import BATCH_SIZE, MAX_DAYS, MAX_ROWS, MAX_TITLE, NewList, SheetRow
-from services.cases.casework.offer_amounts import grants_nothing, list_amounts
+from services.cases.casework.offer_amounts import grants_nothing
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.draft_access import require_id
@@ -22,6 +22,7 @@ from services.cases.core.offers import list_store, store
 from services.cases.core.offers.domain import Entitlement, OfferList
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import money_format
+from services.cases.documents.results.money_format import list_amounts
 from services.cases.item_editing.offer_lists import jobs
 from services.cases.item_editing.offer_lists.access import require_listed_item
 from services.cases.rules import validation

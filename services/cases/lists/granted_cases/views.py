@@ -8,12 +8,11 @@ from datetime import date
 
 from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
 from onehall.contracts.responses.offers import Field
-from services.cases.casework.offer_amounts import list_amounts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.scope import is_payment
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.money_format import number_in
+from services.cases.documents.results.money_format import list_amounts, number_in
 from services.cases.documents.results.particulars import Particulars, Payment
 from services.cases.documents.results.payee import find_payee
 from services.cases.documents.results.views import fields_with_holder

@@ -7,8 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.responses.result_drafts import AskedEntries
-from services.cases.catalogue.licence_change import WHAT_CHANGES
+from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, VALID_UNTIL, granted_in
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
@@ -78,9 +77,9 @@ def _list_change_faults(tx: Transaction, draft: Draft, edits: Edits) -> Iterator
     basis = draft.basis
     if not basis.is_change or not basis.found.is_upgraded:
         return
-    if basis.answers.get(WHAT_CHANGES) and not _states_change(tx, draft, edits):
-        if proposal.LICENCE_PARTICULARS in granted_in(basis.item.description):
-            yield Fault(pointer=f"/granted/{proposal.LICENCE_PARTICULARS}", rule="statesChange", value=True)
+    if basis.describes_change and not _states_change(tx, draft, edits):
+        if LICENCE_PARTICULARS in granted_in(basis.item.description):
+            yield Fault(pointer=f"/granted/{LICENCE_PARTICULARS}", rule="statesChange", value=True)
         else:
             yield make_fault("granted_line", "statesChange")
     # one officer may reopen a refusal, and could otherwise rewrite a valid licence that way
@@ -95,7 +94,7 @@ def _states_change(tx: Transaction, draft: Draft, edits: Edits) -> bool:
     if basis.approval.licence:
         is_stated = bool(set(list_changed(tx, draft)) - {LICENCE_NUMBER})
     else:
-        is_stated = bool(edits.values or draft.granted.get(proposal.LICENCE_PARTICULARS))
+        is_stated = bool(edits.values or draft.granted.get(LICENCE_PARTICULARS))
     if is_stated:
         return True
     return bool(result_file.pending_in(attachments.list_of_case(tx.session, tx.ciphers.files, basis.case.number)))

@@ -5,13 +5,12 @@ from __future__ import annotations
 import hashlib
 import json
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any
 
 from onehall.contracts.doubts.words import is_placeholder
 from onehall.contracts.events import CaseCorrected, CaseSupplied
-from onehall.contracts.responses.result_drafts import AskedEntries, Asking
-from services.cases.catalogue.licence_change import WHAT_CHANGES
-from services.cases.catalogue.result_fields import find_granted_days, granted_in, stated_in
+from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
+from services.cases.catalogue.result_fields import find_granted_days, granted_in
 from services.cases.core import store as cases
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.questions import list_other_questions
@@ -22,9 +21,6 @@ from services.cases.documents.results.composition import Basis, Draft, Entries, 
 from services.cases.documents.results.drafts import stated_values
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
-
-LICENCE_PARTICULARS: Final = "licence_particulars"
-"""The granted field that is the free line of a confirmed family."""
 
 
 def propose(tx: Transaction, basis: Basis) -> Draft:
@@ -90,9 +86,9 @@ def list_asked(tx: Transaction, draft: Draft) -> AskedEntries:
     if not draft.basis.found.is_upgraded:
         return AskedEntries(granted_line="no", payment="no", concerned="no", valid_until="no")
     return AskedEntries(
+        concerned=_ask_concerned(tx, draft.basis),
         granted_line=_ask_line(draft),
         payment=_ask_payment(draft),
-        concerned=_ask_concerned(tx, draft.basis),
         valid_until=_ask_last_day(draft),
     )
 
@@ -105,19 +101,12 @@ def _ask_line(draft: Draft) -> Asking:
     if LICENCE_PARTICULARS in granted:
         return "no"
     is_bare = basis.item.is_generated and not (granted or basis.may_pay or basis.approval.licence)
-    return "open" if is_bare or (basis.is_change and basis.answers.get(WHAT_CHANGES)) else "folded"
+    return "open" if is_bare or basis.describes_change else "folded"
 
 
 def _ask_payment(draft: Draft) -> Asking:
-    basis = draft.basis
-    granted = granted_in(basis.item.description)
-    # an amount that the applicant has typed is a claim, and not what is paid
-    own = [
-        field for name, field in stated_in(basis.item.description).items() if name in granted or "x-computed" in field
-    ]
-    if basis.may_pay:
-        has_amount = any(field.get("x-kind") == "amount" or money_format.is_amount(field) for field in own)
-        return "no" if has_amount else "required"
+    if draft.basis.may_pay:
+        return "no" if money_format.list_amounts(draft.basis.item.description) else "required"
     return "folded" if draft.result.form == domain.DECISION else "no"
 
 

@@ -29,6 +29,7 @@ from services.cases.documents.results.edits import POINTER, make_fault
 from services.cases.documents.results.granted_fields import restrictions
 from services.cases.documents.results.licences import removals, values
 from services.cases.documents.results.licences.values import Stated
+from services.cases.documents.results.payee import is_account
 from services.cases.documents.results.views import describe_values
 from services.cases.rules import validation
 from services.cases.rules.answer_validation import standalone
@@ -44,7 +45,7 @@ OF_HOLDER: Final = frozenset(
         facts.CREDIT_CODE,
     }
 )
-_FIXED_KINDS: Final = ("id-number", "credit-code", "bank-card", "bank-account")
+_FIXED_KINDS: Final = ("id-number", "credit-code")
 _FIXED_KEYWORDS: Final = ("x-computed", NUMBER, UNIQUE, AT_MOST)
 
 
@@ -89,7 +90,9 @@ def list_editable(tx: Transaction, draft: Draft) -> Fields:
 def _is_fixed(schema: Mapping[str, Any]) -> bool:
     if schema.get(facts.MARK) in OF_HOLDER | facts.OF_PAYMENT or schema.get("format") in facts.NUMBER_FORMATS:
         return True
-    return kind_of(schema) in _FIXED_KINDS or any(schema.get(keyword) for keyword in _FIXED_KEYWORDS)
+    if kind_of(schema) in _FIXED_KINDS or is_account(schema):
+        return True
+    return any(schema.get(keyword) for keyword in _FIXED_KEYWORDS)
 
 
 def _list_decisive(tx: Transaction, item: ServiceItem) -> set[str]:

@@ -60,6 +60,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         editable=_describe_editable(tx, draft, editable) if editable else [],
         unstated=stated_values.list_unstated(draft),
         notes=notes,
+        describes_change=basis.describes_change,
         needs_check=review.needs_check(tx, draft, notes),
         asks=asks,
         has_unnamed_grants=basis.may_pay

@@ -51,8 +51,8 @@ def officer(licence: dict[str, Any], refusal: InvalidInput | None = None, **more
     return gateway
 
 
-def test_the_page_shows_what_changes_and_what_is_added() -> None:
-    page = officer(LICENCE).get(PAGE).text
+def test_a_step_without_a_draft_shows_what_changes_and_what_is_added() -> None:
+    page = officer(LICENCE, actions=[]).get(PAGE).text
     assert translate("licence.becomes", value="bass") in page
     assert translate("licence.added", value="well") in page
     assert translate("licence.table-changes") in page
@@ -60,9 +60,14 @@ def test_the_page_shows_what_changes_and_what_is_added() -> None:
 
 def test_the_page_shows_what_is_removed() -> None:
     removals = {"fields": ["Fish"], "tables": [named("Carts")]}
-    page = officer(LICENCE | {"changes": []}, licence_removals=removals).get(PAGE).text
+    page = officer(LICENCE | {"changes": []}, licence_removals=removals, actions=[]).get(PAGE).text
     assert page.count(translate("licence.removed")) == 2
     assert page.count("carp") == 1
+    draft = FILE["result_draft"] | {"before": LICENCE["fields"]}
+    page = officer(LICENCE, licence_removals=removals, result_draft=draft).get(PAGE).text
+    assert translate("result-draft.removed", value="carp") in page
+    assert translate("licence.removed") in page
+    assert translate("licence.table-changes") in page
 
 
 def test_a_correction_shows_the_values_of_another_licence_before_it_is_sent() -> None:
