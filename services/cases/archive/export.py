@@ -25,9 +25,9 @@ from services.cases.catalogue.item_result import ACTS_ON_HELD
 from services.cases.catalogue.store import load_versions
 from services.cases.city.cross_region import issuing_authority
 from services.cases.core import access_log, store
-from services.cases.core.for_whom.subject import find_subject
 from services.cases.core.for_whom.views import describe_record
 from services.cases.core.form_versions import queries as form_versions
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.attachments import store as attachments

@@ -37,11 +37,11 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import list_repeats
 from services.cases.core.for_whom.domain import ForWhom, Relation
-from services.cases.core.for_whom.subject import load_subject
 from services.cases.core.grounds.domain import Grounds, ListRow
 from services.cases.core.grounds.warnings import list_kinds
 from services.cases.core.handling import notes
 from services.cases.core.holdings.scope import is_payment, may_pay
+from services.cases.core.holdings.subject import load_subject
 from services.cases.core.offers import store as offers
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.parties import store as parties

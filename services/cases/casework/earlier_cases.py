@@ -25,11 +25,11 @@ from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import describe_office
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ConcernedPerson
-from services.cases.core.for_whom.subject import find_subject, load_subject
 from services.cases.core.holdings.domain import Holding, Holdings
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.holdings.queries import find_holder, load_for_case, lock_holder
 from services.cases.core.holdings.scope import find_scope
+from services.cases.core.holdings.subject import find_subject, load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case

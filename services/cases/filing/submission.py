@@ -10,7 +10,7 @@ from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from services.cases.core import draft_access, store
 from services.cases.core.case_creation import file_case
-from services.cases.core.for_whom.subject import Subject
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.locking_and_history import require_case
 from services.cases.core.store import Filing
 from services.cases.core.transaction import Transaction

@@ -16,7 +16,6 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.encryption import Ciphers
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom
-from services.cases.core.for_whom.subject import Subject
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
 from services.cases.core.holdings import domain, store
 from services.cases.core.holdings.questions import (
@@ -26,6 +25,7 @@ from services.cases.core.holdings.questions import (
     list_required_others,
 )
 from services.cases.core.holdings.scope import find_scope
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.parties.stated_company import find_code
 from services.cases.core.transaction import Transaction
 from services.cases.rules import online_forms

@@ -16,11 +16,11 @@ from sqlalchemy import Row
 from onehall.contracts.actors import is_company
 from services.cases.core import form_index
 from services.cases.core.for_whom.domain import ForWhom
-from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings import domain, index, store
 from services.cases.core.holdings.domain import Holder, Holding, Holdings
 from services.cases.core.holdings.questions import names_employee
 from services.cases.core.holdings.scope import find_scope
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from chassis.domain.name_comparison import is_same_name
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MARK, NAME, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core.for_whom.subject import find_subject
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store

@@ -21,7 +21,7 @@ from services.cases.catalogue.links.proposals import Proposer
 from services.cases.core import access_log
 from services.cases.core.authorization_sql import Scope
 from services.cases.core.for_whom import store as for_whom_store
-from services.cases.core.for_whom.subject import Subject
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, joint_documents, private_files, store
 from services.cases.documents.attachments.access import UploadTarget

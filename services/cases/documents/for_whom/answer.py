@@ -15,8 +15,8 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store
 from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson, ForWhom, Relation
-from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings.index import index_holder
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.for_whom import question
 from services.cases.documents.results import payee

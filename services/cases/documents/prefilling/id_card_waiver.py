@@ -11,7 +11,7 @@ from typing import Any
 from onehall.contracts.actors import IN_PERSON
 from services.cases.catalogue.applicant_facts import ACCOUNT, ID_NUMBER, MARK, NAME
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core.for_whom.subject import Subject
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_differing
 

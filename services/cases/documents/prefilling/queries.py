@@ -15,7 +15,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import access_log
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ForWhom
-from services.cases.core.for_whom.subject import Subject
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.prefilling import store
 from services.cases.documents.prefilling.form_fill import Answers, fill

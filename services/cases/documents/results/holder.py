@@ -15,7 +15,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.document_kinds import HeldBy, shipped_types
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases
-from services.cases.core.for_whom.subject import Subject, find_subject
+from services.cases.core.holdings.subject import Subject, find_subject
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary

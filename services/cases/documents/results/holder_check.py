@@ -15,7 +15,7 @@ from onehall.contracts.approval_warnings import MEMBER_AS_HOLDER, NO_HOLDER
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
-from services.cases.core.for_whom.subject import find_subject
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary

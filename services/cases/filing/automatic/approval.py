@@ -15,9 +15,9 @@ from onehall.contracts.events import CaseSubmitted
 from services.cases.casework.one_step_decision import decide_at_once
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
-from services.cases.core.for_whom.subject import load_subject
 from services.cases.core.grounds.domain import Ground, Grounds, Source
 from services.cases.core.holdings.queries import find_holder, lock_holder
+from services.cases.core.holdings.subject import load_subject
 from services.cases.core.responsibility import with_responsible
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view

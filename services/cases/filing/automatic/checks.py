@@ -14,9 +14,9 @@ from services.cases.catalogue.validation.automatic_rules import list_obstacles
 from services.cases.core.duplicate_claims.commands import is_backfill_behind
 from services.cases.core.duplicate_claims.domain import counted_in
 from services.cases.core.duplicate_claims.queries import lock_repeats
-from services.cases.core.for_whom.subject import Subject
 from services.cases.core.grounds.domain import Check, Grounds
 from services.cases.core.holdings.scope import is_payment
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import list_comparable
 from services.cases.documents.applicant_identity.filer import describe_filer

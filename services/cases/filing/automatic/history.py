@@ -8,11 +8,11 @@ from typing import Any
 from onehall.contracts.actors import is_company
 from services.cases.casework.earlier_payments import list_paid
 from services.cases.catalogue.automatic_approval import Automatic
-from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings.domain import Holding
 from services.cases.core.holdings.index import read_numbers
 from services.cases.core.holdings.queries import find_holder, load_for_case
 from services.cases.core.holdings.scope import find_scope
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from chassis.domain.responses.documents import DocumentsView, OfferView
-from services.cases.core.for_whom.subject import Subject
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import joint_documents
 from services.cases.documents.confirmations.record import find_capacity, make_check_code

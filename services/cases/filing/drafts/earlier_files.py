@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.core.for_whom.subject import Subject, load_subject
+from services.cases.core.holdings.subject import Subject, load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import reusable_files
 from services.cases.documents.attachments.access import require_target

@@ -146,10 +146,20 @@ def city(cases_database):
     city = GroundsDriver(cases_database)
     city.publish(
         read_guide("quarry", "申请人身份证") | MINE | {"result": LICENCE | {"effect": "issues"}},
-        read_guide("quarry-change") | MINE | {"result": LICENCE | {"effect": "replaces"}},
         read_guide("quarry-blast", "采矿许可证") | {"automatic": {}, "result": RECEIPT},
         read_guide("quarry-home") | HOME | {"result": LICENCE | {"effect": "issues", "fields": HOME_FIELDS}},
         read_guide("quarry-blast-home", "采矿许可证") | HOME | {"result": RECEIPT | {"fields": HOME_FIELDS}},
+        # only a value that is marked as a fact is changed automatically
+        *(
+            read_guide(f"pit-{effect}")
+            | MINE
+            | {
+                "applicant": ["address"],
+                "result": LICENCE
+                | {"code": "pit", "name": "矿坑证", "effect": effect, "fields": [*LICENCE["fields"], "address"]},
+            }
+            for effect in ("issues", "replaces")
+        ),
         read_guide("feed") | FEED,
         read_guide("graded") | GRADED,
         read_guide("stall") | STALL_UNTIL | {"automatic": {}},
@@ -252,15 +262,15 @@ def test_without_its_key_nothing_of_a_result_counts_as_checked(city):
 @pytest.mark.parametrize(("acr", "changed"), [(3, "statement"), (2, "office")])
 def test_a_statement_stays_one_in_a_successor(city, is_recorded, acr, changed):
     ann = Miner(city)
-    first = ann.file("quarry", **ANSWERS)
+    first = ann.file("pit-issues", **ANSWERS, address="北街66号")
     if not is_recorded:
         city.forget_grounds(first)
     ann.actor = replace(ann.actor, acr=acr)
-    second = ann.file("quarry-change", held_licence=f"{first}-1", site=ANSWERS["site"], ore="砂岩")
+    second = ann.file("pit-replaces", held_licence=f"{first}-1", **ANSWERS, address="南街88号")
     if changed == "office":
         city.act(second, "accept_and_approve")
     sources = list_sources(city, second)
-    assert (sources["site"], sources["ore"]) == ("statement", changed)
+    assert (sources["site"], sources["address"]) == ("statement", changed)
     assert sources["full_name"] in ("account", "predecessor")
 
 

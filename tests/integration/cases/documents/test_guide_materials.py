@@ -18,7 +18,7 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_source
 from services.cases.core import store
 from services.cases.core.for_whom.domain import ForWhom, Relation
-from services.cases.core.for_whom.subject import Subject
+from services.cases.core.holdings.subject import Subject
 from services.cases.documents.attachments import blank_forms
 from services.cases.documents.attachments.commands import forget_attachments, take_unwanted
 from services.cases.documents.prefilling.commands import update_identified

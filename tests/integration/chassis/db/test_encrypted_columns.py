@@ -16,6 +16,8 @@ from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encrypted_columns as cases_columns
 from services.cases.casework.step_records import store as step_records
 from services.cases.core import encryption
+from services.cases.core.for_whom import store as for_whom
+from services.cases.core.for_whom.domain import ForWhom, Relation
 from services.cases.core.form_versions import store as form_versions
 from services.cases.core.grounds import store as grounds
 from services.cases.core.grounds.domain import Grounds
@@ -276,6 +278,7 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
             text("INSERT INTO form_confirmations VALUES (:id, :number, 'd', 1, now(), true, :content)"),
             {"id": file, "number": result, "content": confirmation},
         )
+        for_whom.save(session, cipher_for(encryption.FOR_WHOM, COOKIE_KEY), result, ForWhom(Relation.SELF))
         grounds.save(session, cipher_for(encryption.RESULTS, COOKIE_KEY), result, Grounds())
         address = cipher_for(encryption.ADDRESSES, COOKIE_KEY).encrypt(b"{}", result.encode())
         session.execute(text("INSERT INTO case_addresses VALUES (:id, :content)"), {"id": result, "content": address})

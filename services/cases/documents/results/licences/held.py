@@ -11,11 +11,11 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core.for_whom.subject import Subject
 from services.cases.core.holdings.domain import Holder, list_numbers
 from services.cases.core.holdings.index import read_numbers
 from services.cases.core.holdings.queries import find_holder, load_for_case
 from services.cases.core.holdings.questions import names_employee
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, store
 from services.cases.documents.results.domain import Licence

@@ -18,9 +18,9 @@ from services.cases.catalogue.licence_change import HELD_NUMBER, is_about_death
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, Fields, granted_in
 from services.cases.core import store as cases
 from services.cases.core.for_whom.domain import Relation
-from services.cases.core.for_whom.subject import find_subject
 from services.cases.core.holdings.domain import list_numbers
 from services.cases.core.holdings.questions import list_other_questions, list_own_questions
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.results import domain, number_blind_index
