@@ -52,9 +52,9 @@ from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
 from services.cases.documents.requirements.confirming import has_unread_form, lacks_corrected_form, lacks_form
 from services.cases.documents.results.composition import Draft
+from services.cases.documents.results.drafts.licence_warnings import list_licence_warnings
 from services.cases.documents.results.drafts.review import is_note
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
-from services.cases.documents.results.licences.warnings import list_licence_warnings
 from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case, Change

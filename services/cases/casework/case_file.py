@@ -19,6 +19,7 @@ from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.action_options import load_options
 from services.cases.casework.applicant_contact.queries import call_view
 from services.cases.casework.applicant_questions.queries import thread_of
+from services.cases.casework.case_licence import add_licence
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
@@ -57,7 +58,6 @@ from services.cases.documents.requirements.ways import Visit
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as result_queries
 from services.cases.documents.results.licences import renewal_views
-from services.cases.documents.results.licences.case_view import add_licence
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import actions as workflow_actions
 from services.cases.rules.workflow import (

@@ -15,9 +15,9 @@ from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import proposal, review, stated_values
+from services.cases.documents.results.drafts.licence_warnings import list_changed
 from services.cases.documents.results.edits import Edits, make_fault, read_edits
 from services.cases.documents.results.granted_fields import require_granted
-from services.cases.documents.results.licences.warnings import list_changed
 from services.cases.rules.workflow.action_context import Details
 
 

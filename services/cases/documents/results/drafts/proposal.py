@@ -76,7 +76,7 @@ def make_digest(draft: Draft) -> str:
     """It covers what the officer reads, without the day of issue and what they enter themselves."""
     result, content, basis = draft.result, draft.content, draft.basis
     rows = [row for row in views.list_printed_fields(result, content, basis.item) if row["name"] != ENDED_NUMBER]
-    shown = [rows, content.annex, result.form, result.issuer_name, result.valid_from, result.valid_until]
+    shown: list[object] = [rows, content.annex, result.form, result.issuer_name, result.valid_from, result.valid_until]
     shown += [content.person, content.situation, content.line, basis.found.form, basis.found.is_upgraded]
     return hashlib.sha256(json.dumps(shown, sort_keys=True, default=str).encode()).hexdigest()
 

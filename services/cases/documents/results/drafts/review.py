@@ -7,9 +7,9 @@ from typing import Final
 from onehall.contracts import approval_warnings as warnings
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import Draft
+from services.cases.documents.results.drafts.licence_warnings import list_changed, list_licence_warnings
 from services.cases.documents.results.drafts.stated_values import list_unstated
 from services.cases.documents.results.granted_fields import list_unknown_stated
-from services.cases.documents.results.licences.warnings import list_changed, list_licence_warnings
 
 _NOTES: Final = frozenset(
     {

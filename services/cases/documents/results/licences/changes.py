@@ -1,4 +1,4 @@
-"""What a successor would state differently from its licence. The case's page and the warnings read the same."""
+"""Compares the answers of a change with what its licence states."""
 
 from __future__ import annotations
 
@@ -11,11 +11,10 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain
-from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import approval, values
 from services.cases.documents.results.stated_details import select_annex
-from services.cases.documents.results.views import annex_view, describe_values, stated_fields
+from services.cases.documents.results.views import annex_view, describe_values
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,24 +25,6 @@ class Changes:
     """The titles of the annex's tables that are changed or added."""
     removed_fields: list[str]
     removed_tables: list[dict[str, str]]
-
-
-def find_changes(tx: Transaction, draft: Draft, licence: Licence) -> Changes:
-    item, planned = draft.basis.item, draft.basis.approval
-    before = stated_fields(licence.content, tx.item(licence.result.item, licence.result.item_version))
-    after = stated_fields(replace(draft.content, grounds=licence.content.grounds), item)
-    removed = approval.load_stated(tx, licence).values.keys() - draft.content.fields.keys()
-    unchanged = {(field["name"], read_value(field)) for field in before}
-    return Changes(
-        [field for field in after if (field["name"], read_value(field)) not in unchanged],
-        list_changed_tables(item, licence, draft.basis.answers),
-        [field["name"] for field in before if field["name"] in removed],
-        [
-            table["title"]
-            for table in annex_view(licence.content)
-            if table["title"]["zh-Hans"] in planned.removals.tables
-        ],
-    )
 
 
 def list_unused(tx: Transaction, item: ServiceItem, licence: Licence, answers: Mapping[str, Any]) -> list[str]:

@@ -18,8 +18,8 @@ from services.cases.core.holdings.domain import Holdings
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.domain import AT_REQUEST, RENEWED, VALID, Licence
+from services.cases.documents.results.drafts.differences import find_changes
 from services.cases.documents.results.licences import approval, choices, on_paper
-from services.cases.documents.results.licences.changes import find_changes
 from services.cases.documents.results.licences.held import HeldLicences, load_held
 from services.cases.documents.results.views import stated_fields
 from services.cases.rules.workflow import roles, states

@@ -39,11 +39,11 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results import holder, validity
 from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.domain import VALID, Licence
+from services.cases.documents.results.drafts.differences import find_changes
 from services.cases.documents.results.licences import choices, values
 from services.cases.documents.results.licences.approval import load_stated
 from services.cases.documents.results.licences.changes import (
     Changes,
-    find_changes,
     list_misquoted,
     list_placeholders,
     list_unused,
