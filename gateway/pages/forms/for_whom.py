@@ -105,7 +105,7 @@ def has_followed(saved: SavedDraft, sent: Mapping[str, Any]) -> bool:
     if fields.CHOICE not in changed or changed[fields.CHOICE] != sent.get(fields.CHOICE):
         return False
     unseen = [name for name, value in changed.items() if value != sent.get(name)]
-    return changed[fields.CHOICE] in fields.OTHERS_IN_FORM or any(name in saved["sources"] for name in unseen)
+    return any(changed[name] is None or name in saved["sources"] for name in unseen)
 
 
 def _build_choice(page: Page, choices: list[str], *, is_required: bool) -> dict[str, dict[str, Any]]:

@@ -88,15 +88,20 @@ def _set_aside(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) 
     personal = _list_personal(tx, item)
     sources = draft.sources
     own = {name: Prefill(sources[name], draft.form[name]) for name in personal if sources.get(name) in _OWN_SOURCES}
-    if not own:
-        return draft
-    owner = tx.actor.member or ""
     emptied = list(own)
     if before.for_whom.get(fields.CHOICE) == fields.SELF and own.keys() & list_marked(item, [facts.NAME]):
         # a number that was typed under the applicant's own name is theirs, too
         emptied += [
             name for name in list_marked(item, [facts.ID_NUMBER]) if draft.form.get(name) == before.form.get(name)
         ]
+    if not tx.actor.is_company:
+        # what was typed over is restored, too. A company's `prefills` may be those of a colleague
+        own = {
+            name: old for name, old in draft.prefills.items() if name in personal and old.source in _OWN_SOURCES
+        } | own
+    if not own:
+        return draft
+    owner = tx.actor.member or ""
     return replace(
         _change(tx, draft, dict.fromkeys(emptied), {}),
         prefills={name: prefill for name, prefill in draft.prefills.items() if name not in personal},
