@@ -33,6 +33,7 @@ from services.cases.documents.results.domain import Content, HoldingCompany, Res
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.approval import Approval
+from services.cases.documents.results.money_format import list_amounts
 from services.cases.documents.results.particulars import Particulars
 from services.cases.documents.results.payee import Payee, find_payee
 from services.cases.documents.results.value_grounds import Issued
@@ -216,7 +217,7 @@ def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Pa
     particulars = Particulars(situation=situation, relation=basis.for_whom.relation, concerned=edits.concerned)
     if basis.decision != "approved":
         return particulars
-    is_paid = basis.may_pay or is_decision
+    is_paid = basis.may_pay or is_decision or bool(list_amounts(basis.item.description))
     return replace(
         particulars,
         granted_line=edits.granted_line,
