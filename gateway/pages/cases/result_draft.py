@@ -156,8 +156,12 @@ def _list_rows(
         field = replace(editable[name], source=difference) if name in editable else None
         rows.append(Row(name, title, words, difference, field))
     stated_names = {stated["name"] for stated in draft["fields"]}
+    for name, emptied in editable.items():
+        if name not in stated_names:
+            source = translate("result-draft.before", value=before[name]) if name in before else ""
+            rows.append(Row(name, emptied.label, "", field=replace(emptied, source=source)))
     for old in draft["before"]:
-        if old["name"] not in stated_names:
+        if old["name"] not in stated_names and old["name"] not in editable:
             removed = translate("result-draft.removed", value=before[old["name"]])
             rows.append(Row(old["name"], translate.pick(old["title"]), "", removed))
     numbered = translate("result-draft.numbered")
@@ -191,6 +195,10 @@ def _add_differences(
 
 def _describe_validity(draft: ResultDraft, granted: FilledForm, translate: Catalogue) -> str:
     """A last day that the officer must enter has its own row, and "no expiry" would be wrong beside it."""
+    if draft["proposed"]["valid_until"] and draft["asks"]["valid_until"] != "no":
+        default = describe_validity({**draft, "valid_until": draft["default_until"]}, translate)
+        label = translate("result-draft.last-day")
+        return translate("result-draft.unless-entered", validity=default, field=label) if default else ""
     line = describe_validity(draft, translate) or ""
     name = f"{approval_fields.PREFIX}{draft['granted_until']}"
     field = next((field for field in granted.sections[0].fields if field.name == name), None)

@@ -41,7 +41,9 @@ def read_edits(posted: FormData) -> dict[str, Any]:
     edited = list_edited(posted)
     typed = approval_fields.read_values(posted, VALUE_PREFIX, text_in(posted, VALUE_KINDS).split())
     edits["values"] = {name: typed.get(name) for name in _strip(edited, VALUE_PREFIX)}
-    edits["emptied"] = _strip((name for name in edited if not text_in(posted, name)), approval_fields.PREFIX)
+    edits["emptied"] = _strip(
+        (name for name in list_marked(posted) if not text_in(posted, name)), approval_fields.PREFIX
+    )
     return {"result": edits}
 
 

@@ -72,6 +72,8 @@ class ResultDraft(TypedDict):
     has_validity: bool
     valid_from: str | None
     valid_until: str | None
+    default_until: str | None
+    """the last day if the approval clears the proposed one"""
     granted_until: str | None
     """the granted field that is the last day"""
     granted_rows: dict[str, str]

@@ -268,8 +268,6 @@ def file_of(
         file["unseen"] = checklist.unseen
     if checklist.visit is Visit.DUE:
         file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
-    if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
-        file["granted_before"] = result_queries.granted_before(tx, number, item)
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
     planned = add_licence(tx, file, item, found, earlier)

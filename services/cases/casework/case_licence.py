@@ -50,7 +50,7 @@ def add_licence(
     planned = approval.plan(tx, item, answers, licence, found.prefilled)
     if paper:
         planned = approval.add_paper(planned, paper, is_asked=True)
-        file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
+        file["granted_before"] = dict(planned.kept)
     file["item"] = file["item"] | {"result": planned.item.description["result"]}
     if held_licence.is_in(item.description):
         offered = [licence] if licence else []
@@ -81,7 +81,7 @@ def add_licence(
             view["changes"] = changes.fields
             view["changed_tables"] = changes.tables
             file["licence_removals"] = LicenceRemovals(fields=changes.removed_fields, tables=changes.removed_tables)
-        file["granted_before"] = {**planned.kept, **file.get("granted_before", {})}
+        file["granted_before"] = dict(planned.kept)
     file["licence"] = view
     return planned
 

@@ -8,6 +8,7 @@ from chassis.domain.responses.case_file import CaseFile
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import load_basis
+from services.cases.documents.results.drafts import reopened
 from services.cases.documents.results.drafts.proposal import propose
 from services.cases.documents.results.drafts.view import describe_draft
 from services.cases.documents.results.holder_check import fit_to_holder
@@ -23,3 +24,5 @@ def add_draft(tx: Transaction, file: CaseFile, found: LoadedCase, planned: Appro
     planned = replace(planned, is_deemed_granted="renewal" in file and file["renewal"]["is_deemed_granted"])
     basis = load_basis(tx, found, fit_to_holder(tx, planned, found))
     file["result_draft"] = describe_draft(tx, propose(tx, basis))
+    if found.case.reopened_at:
+        file["granted_before"] = {**planned.kept, **reopened.list_granted(tx, basis)}

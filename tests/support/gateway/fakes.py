@@ -196,6 +196,7 @@ RESULT_DRAFT: ResultDraft = {
     "has_validity": False,
     "valid_from": None,
     "valid_until": None,
+    "default_until": None,
     "granted_until": None,
     "granted_rows": {},
     "before": [],

@@ -89,7 +89,7 @@ class Entries:
 
     granted: Mapping[str, Any] = field(default_factory=dict)
     edits: Edits | None = None
-    """None for an API client that has seen no draft, and for an automatic approval."""
+    """None stands for `find_default_edits`."""
     note: str | None = None
     newer: str | None = None
 
@@ -205,16 +205,27 @@ def _apply_values(content: Content, values: Mapping[str, Any]) -> Content:
 
 def find_default_edits(basis: Basis) -> Edits:
     """Return what a result states unless an officer changes it. A licence's line may restrict it, so it stays."""
+    before = _get_inherited(basis)
+    line = before.granted_line if basis.approval.effect in GIVES_DOCUMENT else None
+    return Edits(granted_line=line, concerned=basis.for_whom.person or before.concerned)
+
+
+def _get_inherited(basis: Basis) -> Particulars:
     licence = basis.approval.licence
-    before = licence.content.particulars if licence and basis.approval.effect in GIVES_DOCUMENT else None
-    return Edits(granted_line=before.granted_line if before else None, concerned=basis.for_whom.person)
+    return (licence.content.particulars if licence else None) or Particulars()
+
+
+def without_edits(tx: Transaction, draft: Draft) -> Draft:
+    entries = Entries(edits=find_default_edits(draft.basis))
+    return draft if draft.entries == entries else compose(tx, draft.basis, entries)
 
 
 def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Particulars:
     edits = edits or find_default_edits(basis)
     is_decision = result.form == domain.DECISION
     situation = stated_details.name_situation(basis.item, basis.answers) if is_decision else {}
-    particulars = Particulars(situation=situation, relation=basis.for_whom.relation, concerned=edits.concerned)
+    relation = basis.for_whom.relation or _get_inherited(basis).relation
+    particulars = Particulars(situation=situation, relation=relation, concerned=edits.concerned)
     if basis.decision != "approved":
         return particulars
     is_paid = basis.may_pay or is_decision or bool(list_amounts(basis.item.description))

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import find_granted_days
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import certificate_replacement_rules, domain, holder, store
+from services.cases.documents.results.composition import compose, load_basis
+from services.cases.documents.results.drafts.proposal import propose
+from services.cases.documents.results.licences.approval import Approval
 from services.cases.rules.case_number import filing_day, is_case_number
-from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow import renewal, roles, states
 
 
 def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
@@ -50,6 +56,7 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
         "number": other.number,
         "submitted_at": time_view(other.submitted_at),
         "may_replace": may_displace(tx, case),
+        "replacing_until": _find_replacing_until(tx, item, found),
         "answers": [
             {
                 "title": properties[name]["x-title"],
@@ -62,3 +69,12 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
             if own_fields.get(name) != newer_fields.get(name)
         ],
     }
+
+
+def _find_replacing_until(tx: Transaction, item: ServiceItem, found: cases.LoadedCase) -> str | None:
+    """A certificate that replaces the later one takes over its days, which the draft has not shown."""
+    if "until" in find_granted_days(item.description):
+        return None
+    shown = propose(tx, load_basis(tx, found, Approval(item)))
+    until = compose(tx, shown.basis, replace(shown.entries, newer=renewal.REPLACE)).result.valid_until
+    return until.isoformat() if until and until != shown.result.valid_until else None

@@ -12,9 +12,7 @@ from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound, ServiceError
 from services.cases.catalogue.amendment_services import amendments_of
-from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD
-from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.beneficiary_name import list_named
@@ -119,17 +117,6 @@ def _is_renewal_offered(tx: Transaction, result: Result, content: Content) -> bo
     is_due = period.is_open(today) and result.issued_on < today and result.status_on(today) == domain.VALID
     is_holder = tx.actor.subject == result.holder and tx.actor.mandate is None
     return is_due and is_holder and family.can_be_renewed(tx.catalogue, result)
-
-
-def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str, Any]:
-    """Return what the office granted when it last approved the case, so that nobody has to type it again."""
-    names = granted_in(item.description)
-    decided = store.list_of_case(tx.session, tx.ciphers.results, number) if names else []
-    for result, content in reversed(decided):
-        if result.decision == "approved":
-            last_day = {VALID_UNTIL: result.valid_until.isoformat()} if result.valid_until else {}
-            return {name: value for name, value in {**content.fields, **last_day}.items() if name in names}
-    return {}
 
 
 def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from datetime import date
 from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
 from onehall.contracts.responses.offers import Field
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.core.holdings.scope import is_payment
+from services.cases.core.holdings.scope import may_pay
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.money_format import list_amounts, number_in
@@ -69,7 +69,7 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
         return "correction"
     has_amount = _has_amount(case.item, grant)
     has_account = grant.content.particulars and grant.content.particulars.account
-    if not (has_amount or has_account or is_payment(tx.catalogue, case.item)):
+    if not (has_amount or has_account or may_pay(tx.catalogue, case.item)):
         return "new"
     # such a result repeats or alters the amount of an earlier case
     if case.item.result and case.item.result.effect_for(case.loaded.form) in ("replaces", "ends"):

@@ -24,7 +24,8 @@ from services.cases.rules.workflow.action_context import Details
 def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> Draft:
     """Return the result of an approval, or raise `InvalidInput`. Without `result`, nothing but `granted` is asked."""
     if sent.result is None:
-        return compose(tx, basis, Entries(require_granted(tx, basis.case, basis.item, sent), None, note, sent.newer))
+        granted = require_granted(tx, basis.case, basis.item, sent)
+        return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis), note, sent.newer))
     shown = proposal.propose(tx, basis)
     if sent.result.get("digest") != proposal.make_digest(shown):
         raise InvalidInput([make_fault("digest", "draftChanged")])
@@ -40,6 +41,19 @@ def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> 
     if faults := [*_list_change_faults(tx, draft, edits), *faults]:
         raise InvalidInput(faults)
     return draft
+
+
+def _keep_restrictions(tx: Transaction, basis: Basis) -> Edits | None:
+    """A client that knows no drafts must not widen what an officer has granted before the case was reopened."""
+    if basis.last_approval is None:
+        return None
+    shown = proposal.propose(tx, basis)
+    last = shown.entries.edits or Edits()
+    # a department's system can send a last day, so it also decides that there is none
+    keeps_day = tx.actor.program is None and proposal.list_asked(tx, shown)["valid_until"] != "no"
+    return Edits(
+        granted_line=last.granted_line, concerned=last.concerned, valid_until=last.valid_until if keeps_day else None
+    )
 
 
 def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits:
@@ -83,7 +97,8 @@ def _list_change_faults(tx: Transaction, draft: Draft, edits: Edits) -> Iterator
         else:
             yield make_fault("granted_line", "statesChange")
     # one officer may reopen a refusal, and could otherwise rewrite a valid licence that way
-    if basis.last_approval is None and _rewrites_licence(basis, edits) and not may_displace(tx, basis.case):
+    was_approved = bool(basis.earlier) and basis.earlier[-1][0].decision == "approved"
+    if not was_approved and _rewrites_licence(basis, edits) and not may_displace(tx, basis.case):
         yield make_fault("values", "reopenedEdits")
 
 
@@ -104,5 +119,8 @@ def _rewrites_licence(basis: Basis, edits: Edits) -> bool:
     licence = basis.approval.licence
     if licence is None:
         return False
+    inherited = find_default_edits(basis)
+    if (edits.granted_line, edits.concerned) != (inherited.granted_line, inherited.concerned):
+        return True
     is_edited = any(value != licence.content.fields.get(name) for name, value in edits.values.items())
     return is_edited or edits.valid_until not in (None, licence.result.valid_until)

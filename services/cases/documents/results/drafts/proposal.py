@@ -8,18 +8,15 @@ from dataclasses import replace
 from typing import Any
 
 from onehall.contracts.doubts.words import is_placeholder
-from onehall.contracts.events import CaseCorrected, CaseSupplied
 from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
 from services.cases.catalogue.result_fields import find_granted_days, granted_in
-from services.cases.core import store as cases
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.questions import list_other_questions
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, money_format, views
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
-from services.cases.documents.results.drafts import stated_values
-from services.cases.documents.results.edits import Edits
+from services.cases.documents.results.drafts import reopened, stated_values
 from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
 
 
@@ -28,7 +25,7 @@ def propose(tx: Transaction, basis: Basis) -> Draft:
     draft = compose(tx, basis, Entries(edits=defaults))
     if not basis.found.is_upgraded:
         return draft
-    edits = _repeat_last_approval(tx, draft) or replace(defaults, values=_keep_unchanged(tx, draft))
+    edits = reopened.repeat_edits(tx, draft) or replace(defaults, values=_keep_unchanged(tx, draft))
     return draft if edits == defaults else compose(tx, basis, Entries(edits=edits))
 
 
@@ -47,29 +44,6 @@ def _keep_unchanged(tx: Transaction, draft: Draft) -> dict[str, Any]:
         if not (row["labels"] or row["format"] or row.get("unit"))
     }
     return {name: before[name] for name in names if name in editable and name in texts}
-
-
-def _repeat_last_approval(tx: Transaction, draft: Draft) -> Edits | None:
-    """Correcting a clerical error must not lose the other entries, or give the result further days."""
-    basis = draft.basis
-    if basis.last_approval is None:
-        return None
-    result, content = basis.last_approval
-    since = {entry.event for entry in cases.load_history(tx.session, result.number) if entry.at > result.issued_at}
-    if content.is_lost or since & {CaseCorrected.type, CaseSupplied.type}:
-        return None
-    editable = stated_values.list_editable(tx, draft)
-    values = {name: content.fields.get(name) for name in editable}
-    edits = replace(
-        find_default_edits(basis),
-        values={name: value for name, value in values.items() if value != draft.content.fields[name]},
-    )
-    is_over = result.valid_until is not None and result.valid_until < draft.result.issued_on
-    if not is_over and "until" not in find_granted_days(basis.item.description):
-        edits = replace(edits, valid_until=result.valid_until)
-    if last := content.particulars:
-        edits = replace(edits, granted_line=last.granted_line, payment=last.payment, concerned=last.concerned)
-    return edits
 
 
 def make_digest(draft: Draft) -> str:

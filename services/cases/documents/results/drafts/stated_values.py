@@ -24,9 +24,10 @@ from services.cases.catalogue.result_fields import (
     list_inputs,
 )
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.composition import Draft
+from services.cases.documents.results.composition import Draft, without_edits
 from services.cases.documents.results.edits import POINTER, make_fault
 from services.cases.documents.results.granted_fields import restrictions
+from services.cases.documents.results.holder import NAME_OF_PERSON, is_own_question
 from services.cases.documents.results.licences import removals, values
 from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.payee import is_account
@@ -46,7 +47,7 @@ OF_HOLDER: Final = frozenset(
     }
 )
 _FIXED_KINDS: Final = ("id-number", "credit-code")
-_FIXED_KEYWORDS: Final = ("x-computed", NUMBER, UNIQUE, AT_MOST)
+_FIXED_KEYWORDS: Final = ("x-computed", "x-identifies", NUMBER, UNIQUE, AT_MOST)
 
 
 def match_rows(draft: Draft, fields: Fields) -> dict[str, str]:
@@ -71,6 +72,8 @@ def list_editable(tx: Transaction, draft: Draft) -> Fields:
     basis = draft.basis
     if not basis.is_change or not basis.found.is_upgraded:
         return {}
+    # a value that an earlier approval has removed can be entered again
+    draft = without_edits(tx, draft)
     schemas = Stated.of(draft.content, basis.item).schemas
     fixed = {SITUATION, LICENCE_NUMBER, *match_granted(draft).values()}
     decisive = _list_decisive(tx, basis.item)
@@ -80,6 +83,8 @@ def list_editable(tx: Transaction, draft: Draft) -> Fields:
     if basis.company is None:
         # the first field names the holder (`Content.named`)
         fixed.update(list(schemas)[:1])
+    if basis.company is None or basis.company.get("is_for_person"):
+        fixed.update(name for name, schema in schemas.items() if is_own_question(schema, NAME_OF_PERSON))
     return {
         name: standalone(schema, "x-hint", "default")
         for name, schema in schemas.items()

@@ -12,7 +12,7 @@ from services.cases.core.holdings.queries import has_unnamed_grants
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import holder, stated_details, views
 from services.cases.documents.results.access import issuer_in
-from services.cases.documents.results.composition import Draft, find_grounds
+from services.cases.documents.results.composition import Draft, find_grounds, without_edits
 from services.cases.documents.results.domain import Content
 from services.cases.documents.results.drafts import proposal, review, stated_values
 from services.cases.documents.results.edits import Edits
@@ -32,6 +32,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
     editable = stated_values.list_editable(tx, draft)
     granted = granted_in(item.description)
     edits = draft.entries.edits or Edits()
+    default_until = without_edits(tx, draft).result.valid_until if edits.valid_until else result.valid_until
     return responses.ResultDraft(
         digest=proposal.make_digest(draft),
         form=result.form,
@@ -50,6 +51,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         has_validity=public["has_validity"],
         valid_from=public["valid_from"],
         valid_until=public["valid_until"],
+        default_until=default_until.isoformat() if default_until else None,
         granted_until=find_granted_days(item.description).get("until"),
         granted_rows={
             name: row
@@ -103,7 +105,7 @@ def _describe_editable(tx: Transaction, draft: Draft, editable: dict[str, Any]) 
     required = stated_values.list_required(tx, draft)
     return [
         responses.EditableValue(
-            name=name, question=schema, value=draft.content.fields[name], is_required=name in required
+            name=name, question=schema, value=draft.content.fields.get(name), is_required=name in required
         )
         for name, schema in editable.items()
     ]

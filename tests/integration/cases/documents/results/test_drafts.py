@@ -159,12 +159,15 @@ def test_an_edit_keeps_the_holder_and_the_limits(office, name, value, rule):
         assert office.approve(number, values={name: value}, checked=True) == {f"/result/values/{name}": rule}
 
 
-def test_who_has_reopened_a_refusal_alone_cannot_rewrite_the_licence(office):
+@pytest.mark.parametrize("edits", [{"values": {"area": 1}}, {"granted_line": "限白天"}])
+def test_who_has_reopened_a_refusal_alone_cannot_rewrite_the_licence(office, edits):
     officer = replace(SUPERVISOR, subject="dan", roles=("officer",))
     number = office.apply("change", get_stall(office), **FIRST)
-    office.act(number, "accept_and_refuse", officer)
+    office.approve(number, checked=True)
+    office.act(number, "reopen")
+    office.act(number, "refuse")
     office.act(number, "reopen", officer)
-    assert office.approve(number, officer, values={"area": 1}, checked=True) == {"/result/values": "reopenedEdits"}
+    assert office.approve(number, officer, **edits, checked=True) == {"/result/values": "reopenedEdits"}
 
 
 def test_a_changed_paper_states_its_change_and_a_later_change_can_remove_that(office):
@@ -218,6 +221,55 @@ def test_a_clerical_error_is_corrected_from_the_last_result(office):
     assert office.press(number, {"result.concerned.name": "孙有福"}).status_code == 303
     assert office.rows(number) == dict(before["rows"]) | {"涉及人员": "孙有福", "被取代的文书": f"{number}-1"}
     assert office.printed(number)["valid"] == before["valid"]
+
+
+def test_a_reopened_draft_says_what_an_empty_last_day_gives(office):
+    number = office.apply("road")
+    office.press(number, {"granted.closing": "2026-04-01", "result.valid_until": "2026-04-01"})
+    office.act(number, "reopen")
+    assert translate("result.valid-always") in office.open(number).text
+
+
+def test_a_reopened_case_keeps_its_restrictions_without_a_draft(office):
+    number = office.apply("plain", situation="age")
+    office.approve(number, valid_until="2026-04-01", granted_line="限白天")
+    before = office.printed(number)
+    office.act(number, "reopen")
+    office.act(number, "approve")
+    assert (office.printed(number)["valid"], office.rows(number)["准予内容"]) == (before["valid"], "限白天")
+
+
+def test_a_reopened_change_can_restore_an_emptied_value(office):
+    number = office.apply("change", get_stall(office), **FIRST)
+    office.press(number, CHECKED | {"result.values.goods": ""})
+    office.act(number, "reopen")
+    assert office.press(number, CHECKED | {"result.values.goods": "干果"}).status_code == 303
+    assert office.rows(number)["经营品种"] == "干果"
+
+
+def test_a_reopened_change_begins_with_what_was_granted_under_any_name(cases_database):
+    def granting(effect, *names):
+        titles = ("核准范围", "核准地点", "备注")
+        asks = {name: {"title": title, "optional": True} for name, title in zip(names, titles, strict=True)}
+        return service(f"granting-{effect}", result=STALL | {"effect": effect, "asks": asks})
+
+    office = Office(cases_database, [granting("issues", "aa", "bb", "dd"), granting("replaces", "bb", "cc", "dd")])
+    first = office.apply("granting-issues")
+    office.approve(first, granted={"aa": "水果", "bb": "北街", "dd": "限白天"})
+    number = office.apply("granting-replaces", first)
+    office.press(number, CHECKED | {"granted.bb": "蔬菜", "granted.cc": "南街", "granted.dd": ""})
+    before = office.rows(number)
+    office.act(number, "reopen")
+    assert office.press(number, CHECKED).status_code == 303
+    assert office.rows(number) == before | {"被取代的文书": f"{number}-1"}
+
+
+def test_a_successor_keeps_its_line_and_its_person(office):
+    first = office.apply("issue", **FIRST)
+    office.approve(first, granted_line="限白天", concerned={"name": "孙有福"})
+    number = office.apply("change", first, **FIRST | {"area": 9})
+    office.press(number, CHECKED)
+    assert office.rows(number).items() >= {"准予内容": "限白天", "涉及人员": "孙有福"}.items()
 
 
 def test_during_an_upgrade_the_draft_is_only_read(office):
