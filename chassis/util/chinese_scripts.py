@@ -26,8 +26,10 @@ _SPLIT_SIGNATURE = "(?:(?<=[中書頁便封求])|(?<=[招投中目商]標))籤(?
 # likewise a long beard (長鬚) in 家长须到场, and many animals (多隻) in 最多只能
 _SPLIT_MUST = "(?<=長)鬚(?!鯨)"
 _SPLIT_ONLY = "(?<=[最至]多)隻"
-_WRONG = re.compile("|".join([_UNKNOWN_SIGNATURE, _SPLIT_SIGNATURE, _SPLIT_MUST, _SPLIT_ONLY, *_PLACES]))
-_RIGHT = _PLACES | {"籤": "簽", "鬚": "須", "隻": "只"}
+# and a change of hair (換髮) in 许可证换发
+_REISSUE = "(?<=換)髮(?!型)"
+_WRONG = re.compile("|".join([_UNKNOWN_SIGNATURE, _SPLIT_SIGNATURE, _SPLIT_MUST, _SPLIT_ONLY, _REISSUE, *_PLACES]))
+_RIGHT = _PLACES | {"籤": "簽", "鬚": "須", "隻": "只", "髮": "發"}
 
 
 def to_traditional(text: str) -> str:
