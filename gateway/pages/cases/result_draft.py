@@ -72,6 +72,10 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     typed = {name: str(value) for name, value in inputs.items() if name.startswith(PREFIX)}
     asked = {name: asking for name, asking in draft["asks"].items() if asking != "no"}
     in_use = {name.split(".")[1] for name, text in (typed | errors).items() if text and "." in name}
+    earlier = file.get("earlier_cases")
+    if earlier and any("details" in other and other["details"]["finding"] == "granted" for other in earlier["items"]):
+        # a second payment is warned of only if it is entered as an amount
+        in_use.add("payment")
     folded = [name for name, asking in asked.items() if asking == "folded" and name not in in_use]
     kinds = approval_fields.list_marks({"properties": {each["name"]: each["question"] for each in draft["editable"]}})
     return ShownDraft(

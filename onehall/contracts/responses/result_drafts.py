@@ -65,6 +65,8 @@ class ResultDraft(TypedDict):
     """the name of the chosen situation; empty if there is none"""
     person: str | None
     """the person who holds it, although the form names a company"""
+    company_name: str | None
+    """the holding company's registered name, which no correction of the case changes"""
     fields: list[dict[str, Any]]
     annex: list[dict[str, Any]]
     numbered: list[dict[str, str]]

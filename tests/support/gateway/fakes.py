@@ -190,6 +190,7 @@ RESULT_DRAFT: ResultDraft = {
     "department_name": NAME,
     "situation": {},
     "person": None,
+    "company_name": None,
     "fields": [{"name": "holder", "title": NAME, "value": "何春生", "format": None, "labels": {}}],
     "annex": [],
     "numbered": [],

@@ -17,7 +17,7 @@ _TITLES: Final = {
     "granted_line": ("准予内容", "准予內容", "What is granted"),
     "amount": ("给付金额", "給付金額", "Amount"),
     "months": ("给付期间", "給付期間", "Period"),
-    "account": ("收款账户", "收款賬戶", "Bank account"),
+    "account": ("收款账户", "收款帳戶", "Bank account"),
     "corrects": ("被取代的文书", "被取代的文書", "Replaces document"),
 }
 _TITLES_OF_PERSON: Final[Mapping[Relation | None, tuple[str, str, str]]] = {

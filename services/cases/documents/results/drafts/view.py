@@ -41,6 +41,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         department_name=public["department_name"],
         situation=dict(stated_details.name_situation(item, basis.answers)),
         person=content.person,
+        company_name=result.company["name"] if result.company and not holder.is_for_person(result.company) else None,
         fields=views.list_printed_fields(result, content, item),
         annex=views.annex_view(content),
         numbered=[

@@ -43,6 +43,7 @@ ITEMS = [
     stall("change", "replaces", valid_months=12),
     stall("move", "replaces", {"moved": "经营地点变更为"}, fields=["full_name"]),
     service("road", result=STALL | {"code": "road", "asks": {"closing": {"title": "到期日", "kind": "date"}}}),
+    service("permit", result=STALL | {"code": "permit", "valid_months": 12, "replaces_by": ["id_number"]}),
     service("card", result=STALL | {"code": "card", "valid_months": 12}),
 ]
 
@@ -105,6 +106,34 @@ def test_a_decision_states_the_account_and_may_state_no_sum(office):
     number = office.apply("refund", bank="工商银行", bank_account="6222020200112233446")
     assert office.approve(number, no_sum=True) == {}
     assert "6222020200112233446" in str(office.rows(number))
+
+
+def test_a_wrong_account_is_requested_by_a_tick(office):
+    said = {"relation": "self", "account": {"number": "6222020200112233446", "holder": "陈大山"}}
+    number = office.call("submit_case", "pension", office.form, None, for_whom=said)["number"]
+    page = office.open(number).text
+    assert page.count('name="missing_text" value="收款账户"') == 1
+    posted = PageForm(page, "acts").fields | {"missing_text": "收款账户", "action": "request_correction"}
+    assert office.client.post(f"/cases/{number}/actions", data=posted).status_code == 303
+    assert office.history(number)[-1]["details"]["missing"] == [{"text": "收款账户"}]
+
+
+def test_an_earlier_grant_unfolds_the_amount_and_a_second_payment_is_warned_of(office):
+    first = office.apply("plain", situation="age")
+    assert "给付金额、截止日期" in office.open(first).text
+    office.press(first, MONTHLY)
+    second = office.apply("plain", situation="age")
+    assert "给付金额、截止日期" not in office.open(second).text
+    assert f'value="granted-before:{first}"' in office.press(second, MONTHLY).text
+
+
+def test_a_certificate_that_replaces_a_later_one_has_the_day_that_was_asked_about(office):
+    older, later = office.apply("permit"), office.apply("permit")
+    office.approve(later)
+    office.now += timedelta(days=350)
+    assert translate.day("2028-03-02") in office.press(older).text
+    assert office.press(older, {"newer": "replace"}).status_code == 303
+    assert office.call("get_result", older)["valid_until"] == "2028-03-02"
 
 
 def test_a_released_request_is_asked_for_nothing_new(office):

@@ -169,3 +169,10 @@ def test_a_revocation_leads_back_to_the_case_that_waits_for_it(waiting: str, loc
     sent = {"reason": "ground-gone", "note": "The holder has died.", "sure": "yes"}
     response = gateway.post(f"/cases/OH-0/result/revocation?for_case={waiting}", data=sent, follow_redirects=False)
     assert response.headers["location"] == location
+
+
+def test_the_officer_confirms_a_companys_name_and_reads_how_it_is_changed() -> None:
+    change = {"describes_change": True, "needs_check": True, "unstated": [stated("What changes", "Our name")]}
+    page = officer(LICENCE, result_draft=FILE["result_draft"] | change | {"company_name": "Old Clinic"}).get(PAGE).text
+    assert "the holder is to be named Old Clinic" in page
+    assert "entered at a counter" in page
