@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from chassis.domain.responses.result_drafts import GRANTED_ROWS
 from gateway.i18n import Catalogue
 from gateway.questions.presentations import get_presentation
 from onehall.contracts.questions import decimals
-from onehall.contracts.responses.result_drafts import GRANTED_ROWS
 
 
 def title_with_unit(title: str, unit: str) -> str:

@@ -534,6 +534,7 @@ leads-back:
 
 # They say the same to everybody, or are about the caller's own account.
 open:
+  - POST /api/v1/joint-cases
   - GET /api/v1/items/{code}
   - GET /api/v1/items/{code}/known-answers
   - GET /api/v1/items/{code}/licences

@@ -9,11 +9,11 @@ from chassis.domain.responses.earlier_cases import EarlierCases
 from chassis.domain.responses.for_whom import ForWhomQuestion
 from chassis.domain.responses.held_licences import HeldLicenceList
 from chassis.domain.responses.renewals import CaseRenewal
+from chassis.domain.responses.result_drafts import ResultDraft
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 from onehall.contracts.responses.licences import CaseLicence
 from onehall.contracts.responses.offers import CaseOffer
-from onehall.contracts.responses.result_drafts import ResultDraft
 
 
 class StepRecordView(TypedDict):

@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from chassis.domain.responses.result_drafts import MAX_LINE, MAX_NAME
 from gateway.api.schemas import Body, Code, Form, Text
-from onehall.contracts.responses.result_drafts import MAX_LINE, MAX_NAME
 
 _Short = Annotated[Text, Field(max_length=MAX_NAME)]
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pydantic import BaseModel, Field
 
+from chassis.domain.responses import result_drafts
 from gateway.api.response_models import describes
 from gateway.api.results.result_schemas import AnnexTable, StatedField
-from onehall.contracts.responses import result_drafts
 
 
 @describes(result_drafts.AskedEntries)

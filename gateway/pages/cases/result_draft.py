@@ -9,6 +9,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, MAX_LINE, ResultDraft
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, licence_warnings, result_edits
 from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
@@ -19,7 +20,6 @@ from gateway.questions.answer_text import answer_in_words, in_words
 from gateway.web.page import text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import Fault
-from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, MAX_LINE, ResultDraft
 
 _POINTER: Final = "/result/"
 _ENTRY_OF_ROW: Final = {

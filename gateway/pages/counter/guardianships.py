@@ -8,6 +8,7 @@ from typing import Final
 
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.responses.guardianships import PROOFS, CounterGuardianships, GuardianshipEntry
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.http.lazy_routes import Router
 from gateway.pages.counter import queue
@@ -20,7 +21,6 @@ from gateway.web.dates import last_day
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts
-from onehall.contracts.responses.guardianships import PROOFS, CounterGuardianships, GuardianshipEntry
 
 router = Router(prefix="/guardianships")
 

@@ -8,12 +8,12 @@ from typing import Any, Final, TypedDict
 from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView
+from chassis.domain.responses.result_drafts import ResultDraft
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.errors import ELSEWHERE, OWN_CASE, ActionNotAllowed, NotFound, NotPermitted
 from onehall.contracts.responses.form_versions import AnswerChangeList
-from onehall.contracts.responses.result_drafts import ResultDraft
 from services.cases.casework import earlier_cases, joint_case_file, offer_views, result_draft
 from services.cases.casework.action_handlers import list_offered_actions
 from services.cases.casework.action_options import load_options

@@ -20,6 +20,7 @@ from joserfc.jwk import ECKey, KeySet
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseDetail, CaseRow, HistoryEntry
 from chassis.domain.responses.documents import DocumentsView
+from chassis.domain.responses.result_drafts import ResultDraft
 from chassis.webhooks.ssrf_guard import HostNotFound
 from gateway.http.head_requests import require_read_only
 from gateway.http.webhook_url_check import WebhookUrlChecker
@@ -30,7 +31,6 @@ from gateway.settings import GatewaySettings
 from gateway.web.state import GatewayState
 from onehall.contracts.actors import Actor
 from onehall.contracts.files import MAX_BYTES
-from onehall.contracts.responses.result_drafts import ResultDraft
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})

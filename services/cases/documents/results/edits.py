@@ -8,10 +8,10 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, Final, get_args
 
+from chassis.domain.responses.result_drafts import MAX_LINE, MAX_NAME
 from onehall.contracts import typed
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.identity_documents import recognized
-from onehall.contracts.responses.result_drafts import MAX_LINE, MAX_NAME
 from services.cases.core.for_whom.domain import ConcernedPerson
 from services.cases.documents.results.particulars import Payment, Period
 from services.cases.rules import validation

@@ -14,7 +14,7 @@ _LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 _TITLES: Final = {
     "situation": ("办理情形", "辦理情形", "Applied for"),
     "concerned": ("涉及人员", "涉及人員", "Person concerned"),
-    "granted_line": ("准予内容", "准予內容", "What is granted"),
+    "granted_line": ("准予内容", "准予內容", "What is approved"),
     "amount": ("给付金额", "給付金額", "Amount"),
     "months": ("给付期间", "給付期間", "Period"),
     "account": ("收款账户", "收款帳戶", "Bank account"),

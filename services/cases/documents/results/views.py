@@ -8,12 +8,12 @@ from dataclasses import asdict, replace
 from datetime import date
 from typing import Any, Final
 
+from chassis.domain.responses.result_drafts import GRANTED_ROWS
 from chassis.util.timestamps import time_view
 from onehall.contracts.collection import PAYMENT
 from onehall.contracts.id_numbers import as_typed, id_number
 from onehall.contracts.questions import Question, decimals
 from onehall.contracts.questions.question import questions_of
-from onehall.contracts.responses.result_drafts import GRANTED_ROWS
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import (

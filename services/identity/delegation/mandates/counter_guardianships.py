@@ -11,11 +11,7 @@ from datetime import date
 from typing import Final
 
 from chassis.domain.name_comparison import is_same_name
-from chassis.util.timestamps import time_view
-from onehall.contracts import access, identity_documents, typed
-from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, SessionEnded
-from onehall.contracts.events import GuardianshipEnded
-from onehall.contracts.responses.guardianships import (
+from chassis.domain.responses.guardianships import (
     PROOFS,
     CounterGuardianships,
     GuardianshipEntry,
@@ -23,6 +19,10 @@ from onehall.contracts.responses.guardianships import (
     Obstacle,
     Proof,
 )
+from chassis.util.timestamps import time_view
+from onehall.contracts import access, identity_documents, typed
+from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, SessionEnded
+from onehall.contracts.events import GuardianshipEnded
 from services.identity.authentication.counter_presence import enumeration_limit
 from services.identity.authentication.counter_presence.domain import CLERK, ID_NUMBER, Visit, require_clerk
 from services.identity.authentication.counter_presence.store import find_visit

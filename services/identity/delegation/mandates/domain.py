@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, timezone
 from typing import Final
 
+from chassis.domain.responses.guardianships import Proof
 from chassis.domain.working_days import birthday
 from onehall.contracts import typed
 from onehall.contracts.actors import MANDATE, Actor
 from onehall.contracts.errors import Fault, InvalidInput, NotPermitted
 from onehall.contracts.filters import is_part
-from onehall.contracts.responses.guardianships import Proof
 
 TOKEN_TYPE: Final = "urn:onehall:params:oauth:token-type:mandate"  # noqa: S105 (the name of a kind)
 

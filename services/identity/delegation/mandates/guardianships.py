@@ -9,12 +9,12 @@ from typing import Any, Final
 
 from chassis.db import feature_gates
 from chassis.db.database import Session
+from chassis.domain.responses.guardianships import Proof
 from chassis.messaging import outbox
 from onehall.contracts import access, identity_documents, typed
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import Fault, InvalidInput, NotFound
 from onehall.contracts.events import AccountEvent, AccountRegistered, CoGuardianAdded, GuardianAdded
-from onehall.contracts.responses.guardianships import Proof
 from services.identity.authentication.counter_presence.domain import CLERK, require_clerk
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account

@@ -185,7 +185,7 @@ def test_the_workbook_has_what_results_state_and_text_stays_text(office):
     [first, second], [apart] = map(read_rows, book)
     assert (first["报销金额（元）"], first["收款账号"]) == (88.5, office.example()["account_number"])
     assert (first["账户填写人"], second["账户填写人"]) == ("申请人", "不详")
-    assert (second["金额（元）"], second["发放周期"], second["起始月份"]) == (1200.5, "每月", "2026-04")
+    assert (second["金额（元）"], second["发放频次"], second["起始月份"]) == (1200.5, "每月", "2026-04")
     assert (second["涉及人员"], second["收款账号"], second["准予内容"]) == ("王老", "0012345678901234567", "=1+1")
     assert not [cell for row in book.active for cell in row if cell.data_type == "f"]
     assert apart["办件编号"] == revoked

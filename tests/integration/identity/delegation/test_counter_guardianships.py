@@ -174,6 +174,7 @@ def test_the_released_request_compares_no_name_and_needs_no_proof(counter):
     assert counter.notices(counter.child) == ["guardian-added"]
 
 
+@pytest.mark.attack("a stranger is recorded as a child's guardian")
 def test_the_family_learns_of_a_false_guardian_and_has_the_record_ended(counter):
     childs_visit = counter.do(open_ward_visit, counter.mother, counter.record())
     number = counter.number(50)

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries
 from onehall.contracts.errors import Fault, InvalidInput
-from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries
 from services.cases.catalogue.result_fields import LICENCE_NUMBER, VALID_UNTIL, granted_in
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction

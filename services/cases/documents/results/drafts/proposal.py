@@ -7,8 +7,8 @@ import json
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
 from onehall.contracts.doubts.words import is_placeholder
-from onehall.contracts.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
 from services.cases.catalogue.result_fields import find_granted_days, granted_in
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.questions import list_other_questions

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import Any, cast
 
-from onehall.contracts.responses import result_drafts as responses
+from chassis.domain.responses import result_drafts as responses
 from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, find_granted_days, granted_in, label_of
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.holdings.queries import has_unnamed_grants
