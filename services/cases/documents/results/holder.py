@@ -15,6 +15,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.document_kinds import HeldBy, shipped_types
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import store as cases
+from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.subject import Subject, find_subject
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
@@ -122,6 +123,20 @@ def is_for_person(company: HoldingCompany | None) -> bool:
     return company is not None and company.get("is_for_person", False) and has_beneficiary(company)
 
 
+def gives_certificate(item: ServiceItem) -> bool:
+    """It may be on paper."""
+    return bool(item.description.get("result", {}).get("form") == domain.CERTIFICATE)
+
+
+def is_for_concerned(tx: Transaction, result: Result, content: Content) -> bool:
+    """Return whether a decision stands for the certificate of a concerned person. Its addressee holds nothing."""
+    if result.paper != domain.DECISION or content.ended_licence:
+        return False
+    said = content.particulars
+    is_named = said is not None and said.concerned is not None and said.relation not in (None, Relation.SELF)
+    return is_named and gives_certificate(tx.item(result.item, result.item_version))
+
+
 def list_agent_fields(item: ServiceItem, *companies: HoldingCompany | None) -> set[str]:
     """Return the questions that are about the member in all these results."""
     if any(map(has_beneficiary, companies)):
@@ -179,6 +194,8 @@ def describe_publicly(
 ) -> PublicHolder:
     if is_company(result.holder):
         return _describe_company(tx, result, content, item)
+    if is_for_concerned(tx, result, content):
+        return {"holder": None}
     # anybody can type a company's name, and the document may have no other
     if questions := list_marked(item, _OF_COMPANY):
         answers = {**(form or cases.load_form(tx.session, result.number)), **content.fields}

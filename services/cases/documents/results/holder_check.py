@@ -19,7 +19,7 @@ from services.cases.core.holdings.subject import find_subject
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary
-from services.cases.documents.results import holder
+from services.cases.documents.results import domain, holder
 from services.cases.documents.results.licences.approval import Approval, load_stated
 
 
@@ -32,7 +32,21 @@ def fit_to_holder(tx: Transaction, approval: Approval, found: LoadedCase) -> App
         return _fit_to_person(tx, approval, found)
     if held_by == "company" and not is_company(found.case.applicant):
         return _fit_to_company(tx, approval, found)
-    return approval
+    return approval if is_company(found.case.applicant) else _fit_to_concerned(tx, approval, found)
+
+
+def _fit_to_concerned(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
+    """A certificate for somebody who is named beside the form would name the applicant, and replace their own."""
+    item = approval.item
+    if approval.licence or not holder.gives_certificate(item) or find_subject(tx, found).for_whom.person is None:
+        return approval
+    names_applicant = any(holder.states(item, found.form, fact) for fact in (facts.NAME, facts.ID_NUMBER))
+    if not names_applicant or holder.states_own_question(item, found.form, holder.NAME_OF_PERSON):
+        return approval
+    decided = _decide_only(approval)
+    # with the licence's type, the decision would count as the applicant's licence on paper
+    untyped = decided.item.description["result"] | {"code": domain.DECISION}
+    return replace(decided, item=ServiceItem(item.description | {"result": untyped}))
 
 
 def _fit_to_person(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:

@@ -20,6 +20,7 @@ from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, store
 from services.cases.documents.results.domain import Licence, Result
+from services.cases.documents.results.holder import is_for_concerned
 from services.cases.documents.results.licences import family
 from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.case_number import filing_day, is_case_number
@@ -98,8 +99,10 @@ def _list(tx: Transaction, item: ServiceItem, holder: str, case: str | None = No
 
 
 def is_licence(tx: Transaction, approved: Licence) -> bool:
-    """Return whether an approval has given a document, unlike a cancellation."""
+    """Return whether an approval has given its applicant a document, unlike a cancellation."""
     result = approved.result
+    if is_for_concerned(tx, result, approved.content):
+        return False
     answers = {SITUATION: approved.situation}
     effect = find_effect(tx.item(result.item, result.item_version), answers)
     if effect is None and result.item in tx.catalogue:

@@ -121,13 +121,13 @@ def load_paper_case(
 
 def may_have_relatives_number(tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any]) -> bool:
     """Return whether the holder has died, and the form's ID number may be the applicant's. The service's name counts
-    only if the applicant was not asked."""
+    unless the applicant has named somebody else, because a relative may well answer "for myself"."""
     answered = {name for name in list_own_questions(item) if answers.get(name)}
     found = cases.load_to_show(tx.session, case.number) if answered and not is_company(case.applicant) else None
     if found is None:
         return False
     subject = find_subject(tx, found)
-    if subject.relation is None:
+    if subject.relation in (None, Relation.SELF):
         return is_about_death(*choices.name_purpose(item, answers)) and answered.isdisjoint(found.differing)
     if subject.relation is not Relation.DECEASED:
         return False

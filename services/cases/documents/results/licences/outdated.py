@@ -12,10 +12,8 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain.name_comparison import is_same_name
-from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.licence_changes import ChangedFact
 from services.cases.catalogue import applicant_facts as facts
-from services.cases.catalogue.item_result import GIVES_DOCUMENT
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
 from services.cases.documents.results import domain, store
@@ -73,11 +71,7 @@ def _is_held(tx: Transaction, licence: Licence) -> bool:
         return False
     if family.type_of(tx.catalogue, result) is None:
         return result.form == domain.CERTIFICATE
-    answers = {SITUATION: licence.situation}
-    effect = choices.find_effect(tx.item(result.item, result.item_version), answers)
-    if effect is None and result.item in tx.catalogue:
-        effect = choices.find_effect(tx.catalogue.get(result.item), answers)
-    return effect is None or effect in GIVES_DOCUMENT
+    return choices.is_licence(tx, licence)
 
 
 def _compare(tx: Transaction, licence: Licence, current: Mapping[str, str]) -> Outdated:

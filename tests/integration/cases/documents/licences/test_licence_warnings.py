@@ -265,11 +265,11 @@ def test_a_cancellation_for_the_dead_does_not_name_the_relative_unseen(office):
     ("item", "said", "warnings"),
     [
         ("stall-card-dead", ["deceased"], []),
-        ("stall-card-dead", ["self"], []),
+        ("stall-card-dead", ["self"], ["dead-applicant"]),
         ("stall-card-ends", ["deceased", "陈老"], ["dead-applicant"]),
     ],
 )
-def test_what_the_applicant_says_about_a_death_counts_and_not_the_title(office, item, said, warnings):
+def test_only_naming_the_dead_in_the_form_settles_whose_number_it_has(office, item, said, warnings):
     assert office.warnings(say_for_whom(office, office.apply(item), *said), ended_number="残7") == warnings
 
 
