@@ -110,6 +110,8 @@ class Approve(Handler):
         approval = fit_to_holder(tx, require_approval(tx, self.item, case, sent), found)
         succession.lock(tx, approval.item, case)
         self._draft = complete(tx, load_basis(tx, found, approval), sent, self.note)
+        if particulars := self._draft.content.particulars:
+            earlier_cases.index_approval(tx, found, particulars.concerned, pays=self._draft.pays)
         change, self._grounds = require_confirmed(tx, self.item, change, self._draft, sent)
         return add_collection(self.item, self._draft, change)
 

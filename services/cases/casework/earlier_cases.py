@@ -54,16 +54,25 @@ class _Found:
 def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | None = None) -> None:
     """Of two approvals for one person, the second must see the first, also if that has asked for no warnings.
 
-    `person` is whom the officer has named. They are saved and indexed here, so that the checks include them.
+    `person` is whom the officer has named. Anybody whom a draft proposes is stored with the case already.
     """
     if not (person or _needs_check(tx, case)):
         return
     subject = load_subject(tx, case.number)
     if person:
         subject = replace(subject, for_whom=replace(subject.for_whom, officers_person=person))
-        for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, subject.for_whom)
-        index_holder(tx, case, subject.answers, subject.for_whom)
     lock_holder(tx, find_holder(tx, case, subject))
+
+
+def index_approval(tx: Transaction, found: store.LoadedCase, person: ConcernedPerson | None, *, pays: bool) -> None:
+    """Save and index the `person` whom the result names, in place of an earlier result's. The warnings read them."""
+    case = found.case
+    before = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom)
+    after = replace(before, officers_person=None if person == before.person else person)
+    if after != before:
+        for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, after)
+    if after != before or (pays and find_scope(tx.catalogue, case.item).is_unknown):
+        index_holder(tx, case, found.form, after, is_forced=True)
 
 
 def list_warnings(
@@ -79,7 +88,7 @@ def list_warnings(
     answers = subject.answers
     if item.result and item.result.effect_for(answers) == "ends":
         return []
-    holder = find_holder(tx, case, subject)
+    holder = find_holder(tx, case, subject, pays=pays)
     if is_undeclared_payment:
         # such a service has locked no offer and no certificate, so the order of locks holds
         lock_holder(tx, holder)

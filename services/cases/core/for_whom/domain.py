@@ -43,6 +43,6 @@ class ForWhom:
     account: BankAccount | None = None
     """Where a service without a bank question is to pay."""
     officers_person: ConcernedPerson | None = None
-    """Whom the officer has named at the approval. The applicant's answer stays as it was."""
+    """Whom the last approval names, unless that is `person`. The applicant's answer stays as it was."""
     account_author: Route | Literal["unknown"] | None = None
     """Who has entered the account, here or in the form. None if it is whoever has filed."""

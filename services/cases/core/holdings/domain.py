@@ -27,7 +27,7 @@ class Holder:
     """A payment is claimed for somebody else, whom an earlier case may name only on an uploaded blank."""
     hides_person: bool = False
     """Such a person's number is missing here, because only an uploaded blank has it."""
-    others: tuple[ConcernedPerson, ...] = ()
+    paid_for: tuple[ConcernedPerson, ...] = ()
     """Those for whom a payment is said to be. Their names count where one of two cases has no number."""
 
 

@@ -85,21 +85,23 @@ def _list_hidden(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, 
     return unread.intersection(list_other_questions(item))
 
 
-def list_paid_for(catalogue: Catalogue, subject: Subject) -> list[ConcernedPerson]:
+def list_paid_for(catalogue: Catalogue, subject: Subject, applicant: str) -> list[ConcernedPerson]:
     """Like `FormNumbers.others`, they count only where money may be paid."""
     scope = find_scope(catalogue, subject.item.code)
-    return subject.list_others() if scope.pays or scope.is_unknown else []
+    return subject.list_named(applicant) if scope.pays or scope.is_unknown else []
 
 
-def index_holder(tx: Transaction, case: Case, answers: Mapping[str, Any], for_whom: ForWhom | None = None) -> None:
+def index_holder(
+    tx: Transaction, case: Case, answers: Mapping[str, Any], for_whom: ForWhom | None = None, *, is_forced: bool = False
+) -> None:
     """Index a new or corrected case. `for_whom` is loaded unless it is given. This costs nothing if the service is
-    known neither to pay nor to license."""
+    known neither to pay nor to license. If its effect is unknown, the case needs `for_whom` or `is_forced`."""
     scope = find_scope(tx.catalogue, case.item)
     if not (scope.is_indexed or scope.is_unknown):
         return
     if for_whom is None:
         for_whom = for_whom_store.load(tx.session, tx.ciphers.for_whom, case.number)
-    if scope.is_indexed or for_whom != ForWhom():
+    if scope.is_indexed or is_forced or for_whom != ForWhom():
         form = FiledForm(case.item_version, case.applicant, answers, case.joint, for_whom)
         _INDEX.save(tx.session, tx.ciphers.answers, _make_rule(tx.catalogue, tx.ciphers, case.item), case.number, form)
 
@@ -156,7 +158,7 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
     may_be_handler = is_company(form.applicant) and not subject.has_other_in_form
     make_own_text = domain.make_member_text if may_be_handler else domain.make_person_text
     texts = [*map(make_own_text, numbers.own), *map(domain.make_person_text, numbers.others)]
-    for person in list_paid_for(catalogue, subject):
+    for person in list_paid_for(catalogue, subject, form.applicant):
         number = domain.normalize_number(person.id_number)
         texts.append(domain.make_name_text(person.name, has_number=number is not None))
         if number:

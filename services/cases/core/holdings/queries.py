@@ -25,11 +25,14 @@ from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
 
-def find_holder(tx: Transaction, case: Case, subject: Subject) -> Holder:
-    """Return whom a case is about: those whom it names, and its applicant. A company's costs a statement."""
+def find_holder(tx: Transaction, case: Case, subject: Subject, *, pays: bool = False) -> Holder:
+    """Return whom a case is about: those whom it names, and its applicant. A company's costs a statement.
+
+    `pays` says that an officer has entered an amount.
+    """
     accounts = tuple(filter(None, (case.applicant, case.stated_company)))
     scope = find_scope(tx.catalogue, case.item)
-    if not (scope.is_indexed or (scope.is_unknown and subject.for_whom != ForWhom())):
+    if not (scope.is_indexed or (scope.is_unknown and (pays or subject.for_whom != ForWhom()))):
         return Holder(accounts=(case.applicant,))
     item, answers = subject.item, subject.answers
     numbers = index.read_numbers(tx.catalogue, item, answers)
@@ -43,22 +46,22 @@ def find_holder(tx: Transaction, case: Case, subject: Subject) -> Holder:
     elif tx.account and tx.actor.subject == case.applicant:
         # an earlier form may have another of the applicant's documents, which only their own calls bring along
         own = list(dict.fromkeys([*own, *(number for _, number in tx.account.get("documents", ()))]))
-    others = index.list_paid_for(tx.catalogue, subject)
-    of_others = filter(None, (domain.normalize_number(person.id_number) for person in others))
+    paid_for = index.list_paid_for(tx.catalogue, subject, case.applicant)
+    of_paid = filter(None, (domain.normalize_number(person.id_number) for person in paid_for))
     return Holder(
-        id_numbers=(*own, *numbers.others, *of_others),
+        id_numbers=(*own, *numbers.others, *of_paid),
         credit_codes=tuple(dict.fromkeys(filter(None, codes))),
         accounts=accounts,
         names_others=bool(numbers.others),
         hides_person=index.hides_person(tx.catalogue, item, answers, case.joint),
-        others=tuple(others),
+        paid_for=tuple(paid_for),
     )
 
 
 def lock_holder(tx: Transaction, holder: Holder) -> None:
     """Wait for whoever is deciding for this holder. This lock comes before those of offers and of certificates."""
     texts = [*map(domain.make_person_text, holder.id_numbers), *map(domain.make_company_text, holder.credit_codes)]
-    texts += [domain.make_name_text(person.name, has_number=False) for person in holder.others]
+    texts += [domain.make_name_text(person.name, has_number=False) for person in holder.paid_for]
     hashes = {hashed for text in texts for hashed in tx.ciphers.answers.hashes(text)}
     form_index.lock_names(tx.session, hashes | {f"automatic {account}" for account in holder.accounts})
 
@@ -108,7 +111,7 @@ class _Keys:
         self.of_person = [hashed for number in numbers for hashed in hashes(domain.make_person_text(number))]
         self.of_member = [hashed for number in numbers for hashed in hashes(domain.make_member_text(number))]
         self.of_company = [hashed for code in holder.credit_codes for hashed in hashes(domain.make_company_text(code))]
-        names = [text for person in holder.others for text in domain.list_namesake_texts(person)]
+        names = [text for person in holder.paid_for for text in domain.list_namesake_texts(person)]
         self.of_name = [hashed for text in names for hashed in hashes(text)]
         self.plain = (*holder.accounts, *holder.credit_codes)
 

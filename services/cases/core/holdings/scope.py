@@ -23,8 +23,8 @@ class Scope:
     is_indexed: bool
     """Whether it pays, licenses or takes lists. Other cases are found only by their account and company."""
     is_unknown: bool = False
-    """Nobody has said what it does, so an officer may enter an amount. Only cases that say for whom they are have
-    hashes."""
+    """Nobody has said what it does, so an officer may enter an amount. Only cases that say for whom they are, or
+    that got an amount, have hashes."""
 
     @property
     def codes(self) -> list[str]:

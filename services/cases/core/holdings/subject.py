@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from chassis.domain.name_comparison import is_same_name
+from onehall.contracts.actors import is_company
 from onehall.contracts.questions import Document
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
@@ -62,11 +63,12 @@ class Subject:
         """The form's applicant is not the person of the account. Saying "for myself" does not change that."""
         return self.differs_from_account or self.has_other_in_form
 
-    def list_others(self) -> list[ConcernedPerson]:
-        """Return everybody else for whom it is said to be. An officer's correction hides nobody from a check."""
+    def list_named(self, applicant: str) -> list[ConcernedPerson]:
+        """Return everybody for whom it is said to be. An officer's correction hides nobody from a check."""
         people = [self.for_whom.person, self.for_whom.officers_person]
         schema = self.item.description.get("form", {})
-        if self.has_other_in_form and (name := facts.find_answer(schema, self.answers, facts.NAME)):
+        is_in_form = self.has_other_in_form or (self.relation is Relation.SELF and not is_company(applicant))
+        if is_in_form and (name := facts.find_answer(schema, self.answers, facts.NAME)):
             people.append(ConcernedPerson(name, facts.find_answer(schema, self.answers, facts.ID_NUMBER)))
         return list(filter(None, people))
 

@@ -457,6 +457,7 @@ def warn_of_payment(city, number, person=None, **fields):
         tx = replace(begun, **fields)
         case = cases.load_case(tx.session, number)
         earlier_cases.lock_for_approval(tx, case, person=person)
+        earlier_cases.index_approval(tx, cases.load_to_show(tx.session, number), person, pays=True)
         return earlier_cases.list_warnings(tx, tx.item(case.item, case.item_version), case, [], pays=True)
 
 
@@ -464,8 +465,8 @@ def warn_of_payment(city, number, person=None, **fields):
 def test_a_person_whom_the_officer_names_is_found_also_with_a_new_key(city, item):
     father = ConcernedPerson("吴老", new_id_number())
     sons, daughters = Person(city).file(item), Person(city).file(item)
-    assert warn_of_payment(city, sons, father) == []
     city.grant(sons)
+    assert warn_of_payment(city, sons, father) == []
     rotating = ciphers_of("B" * 43, KEY)
     city.backfill(rotating, [rotating.answers.id])
     new_hashes = replace(CIPHERS, answers=ciphers_of("B" * 43).answers)
