@@ -55,6 +55,7 @@ from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.drafts.licence_warnings import list_licence_warnings
 from services.cases.documents.results.drafts.review import is_note
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
+from services.cases.documents.results.licences.choices import is_page
 from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case, Change
@@ -73,7 +74,7 @@ def require_confirmed(
         return change, _begin_grounds(tx, item, change.case)
     if change.before and item.procedure.step(change.before.step, change.before.status).in_person:
         raise InvalidInput([Fault(pointer="/action", rule="visitRecorded", value=True)])
-    identity = list(_identity_warnings(tx, item, change.case, pays=pays))
+    identity = list(_identity_warnings(tx, item, change.case, sent, pays=pays))
     company = list(_company_warnings(tx, change.case))
     limits = [f"{UNKNOWN_LIMIT}:{name}" for name in list_unknown_limits(tx, change.case, item, granted)]
     fields = item.description.get("result", {}).get("granted", {}).get("properties", {})
@@ -128,7 +129,7 @@ def _begin_grounds(tx: Transaction, item: ServiceItem, case: Case) -> Grounds:
     return replace(grounds, list_row=row)
 
 
-def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case, *, pays: bool) -> Iterator[str]:
+def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case, sent: Details, *, pays: bool) -> Iterator[str]:
     """A city's whole backlog is not recorded, and officers who confirm every case stop reading. So that is a warning
     only where the service demands a verified identity."""
     status = lock_identity_status(tx, case)
@@ -139,7 +140,8 @@ def _identity_warnings(tx: Transaction, item: ServiceItem, case: Case, *, pays: 
         yield NOT_RECORDED
     if status == "verified" and is_demanded and _names_other_person(tx, item, case):
         yield EMPLOYEE if _names_employee(tx, item, case) else OTHER_PERSON
-    elif _pays_for_other(tx, item, case, has_amount=pays):
+    # released API clients send no `result`, and must meet no new refusal
+    elif (is_page(tx.actor) or sent.result is not None) and _pays_for_other(tx, item, case, has_amount=pays):
         yield EMPLOYEE if is_company(case.applicant) else OTHER_PERSON
 
 
