@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from onehall.contracts.doubts import Doubt, numbers
+
 CHOICE: Final = "forWhom"
 NAME: Final = "concernedName"
 ID_NUMBER: Final = "concernedNumber"
@@ -90,3 +92,9 @@ def to_answers(stored: Mapping[str, Any], offered: list[str]) -> dict[str, str]:
 
 def without_fields(answers: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in answers.items() if name not in FIELDS}
+
+
+def list_account_doubts(item: Mapping[str, Any], answers: Mapping[str, Any], number: str) -> list[Doubt]:
+    """Check the account's number as if the item's form had asked for it."""
+    properties = {**item["form"]["properties"], ACCOUNT: SCHEMAS[ACCOUNT]}
+    return [doubt for doubt in numbers.find(properties, {**answers, ACCOUNT: number}) if doubt.field == ACCOUNT]

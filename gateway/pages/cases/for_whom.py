@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from chassis.domain.for_whom import list_account_doubts
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
+from gateway.pages.forms.plausibility import describe_warning
 from gateway.web.masking import mask
 
 
@@ -19,6 +21,14 @@ def describe_for_whom(file: CaseFile, translate: Catalogue, *, masked: bool) -> 
     if account := given.get("account"):
         lines["for-whom.payment"] = [account.get("holder", ""), show(account["number"]), account.get("bank", "")]
     return [(translate(key), " · ".join(filter(None, parts))) for key, parts in lines.items()]
+
+
+def describe_account_doubts(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
+    """Return pairs of a label and a plausibility warning."""
+    item, case = file["item"], file["case"]
+    account = case.get("for_whom", {}).get("account")
+    doubts = list_account_doubts(item, case["form"], account["number"]) if account else []
+    return [(translate("for-whom.account.number"), describe_warning(doubt, item, translate)) for doubt in doubts]
 
 
 def is_corrected(file: CaseFile) -> bool:

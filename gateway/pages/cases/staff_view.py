@@ -31,6 +31,7 @@ from gateway.pages.cases import (
     worklist,
 )
 from gateway.pages.cases.action_forms import FORMS, REASONED, Choice, Correction, Layout, find_form, list_forms
+from gateway.pages.cases.for_whom import describe_account_doubts
 from gateway.pages.cases.grounds import describe_for_staff
 from gateway.pages.cases.held_licence import is_blocked_by_licence
 from gateway.pages.cases.referral_reasons import describe_reasons
@@ -139,7 +140,9 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "correction": correction,
         "answered": action_forms.answered_of(file, page.translate),
         "differing": action_forms.differing_of(file, page.translate),
-        "doubts": filed_by.list_other_names(file, page.translate) + _warnings(common["form"]),
+        "doubts": filed_by.list_other_names(file, page.translate)
+        + _warnings(common["form"])
+        + describe_account_doubts(file, page.translate),
         "referral": describe_reasons(
             file.get("referral_reasons", ()), document_names(file["item"], page.translate), page.translate
         ),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final, TypedDict
 
+from chassis.domain.for_whom import list_account_doubts
 from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView
@@ -37,6 +38,7 @@ from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.holdings.domain import Holdings
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
 from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by, list_parties
@@ -91,7 +93,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     _add_for_whom(tx, shown, found)
     if repeated := duplicate_claims.list_repeats(tx, case, form):
         shown["repeats"] = repeated
-    if doubts := _plausibility_warnings(tx, case, form):
+    if doubts := _plausibility_warnings(tx, found):
         shown["doubts"] = doubts
     if _works_on(tx, case):
         shown["filed_by"] = get_filed_by(tx, found)
@@ -106,7 +108,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
 
 def _add_for_whom(tx: Transaction, shown: CaseDetail, found: store.LoadedCase) -> None:
     stored = for_whom_store.decrypt(tx.ciphers.for_whom, found.case.number, found.for_whom)
-    if given := for_whom_answer.describe(stored):
+    if given := for_whom_answer.describe(for_whom_answer.mask(tx, stored)):
         shown["for_whom"] = given
 
 
@@ -114,12 +116,16 @@ def _works_on(tx: Transaction, case: Case) -> bool:
     return not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case))
 
 
-def _plausibility_warnings(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
+def _plausibility_warnings(tx: Transaction, found: store.LoadedCase) -> list[dict[str, str]]:
     """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
     departments get any."""
-    if not _works_on(tx, case):
+    if not _works_on(tx, found.case):
         return []
-    return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
+    subject = find_subject(tx, found)
+    doubts = find_doubts(subject.item.description, found.form)
+    if account := subject.for_whom.account:
+        doubts += list_account_doubts(subject.item.description, found.form, account.number)
+    return [doubt._asdict() for doubt in doubts]
 
 
 def get_history(tx: Transaction, number: str, purpose: str | None = None) -> History:

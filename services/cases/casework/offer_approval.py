@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from onehall.contracts.approval_warnings import LISTED_NAME
 from services.cases.casework.offer_names import compare_name
-from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER
+from services.cases.catalogue.applicant_facts import CREDIT_CODE
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
+from services.cases.core.holdings.subject import load_subject
 from services.cases.core.offers import domain, store
-from services.cases.core.offers.matching import is_listed, list_typed_keys
+from services.cases.core.offers.matching import is_listed, list_person_keys, list_typed_keys
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
@@ -35,9 +36,9 @@ def claim_contested(tx: Transaction, case: Case, item: ServiceItem) -> None:
     reasons = (case.referral_reasons or "").split()
     if {domain.USED, domain.UNPROVED}.isdisjoint(reasons) or store.load_for_case(tx, case.number):
         return
-    form = cases.load_form(tx.session, case.number)
+    subject = load_subject(tx, case.number)
     # in a company's form, the ID number is its handler's
-    keys = list_typed_keys(item, form, CREDIT_CODE) or list_typed_keys(item, form, ID_NUMBER)
+    keys = list_typed_keys(item, subject.answers, CREDIT_CODE) or list_person_keys(subject)
     available = [offer for offer in store.lock_running(tx, case.item, keys) if offer.is_available]
     if available:
         store.claim(tx.session, available[0].id, case.number, None)

@@ -19,9 +19,16 @@ _SHOWN: Final = {ID_NUMBER: 4, **dict.fromkeys(HOME_ADDRESSES, 0)}
 
 
 def masked_fields(tx: Transaction, item: ServiceItem) -> MaskedFields:
-    if not (tx.actor.is_company and tx.actor.speaks_for_applicant):
-        return {}
-    return list_maskable(item)
+    return list_maskable(item) if _is_member(tx) else {}
+
+
+def mask_id_number(tx: Transaction, number: str) -> str:
+    """Return an ID number from beside the form as this reader would get it in the form."""
+    return _mask_text(number, _SHOWN[ID_NUMBER]) if _is_member(tx) else number
+
+
+def _is_member(tx: Transaction) -> bool:
+    return tx.actor.is_company and tx.actor.speaks_for_applicant
 
 
 def list_maskable(item: ServiceItem) -> MaskedFields:

@@ -82,7 +82,7 @@ def submit_case(
     if usable:
         consent.consent_with_filing(tx, case.number, usable)
         case = require_case(store.load_case(tx.session, case.number), case.number)
-    view = approve_or_refer(tx, case, item, form, facts, wants_officer=filing.wants_officer)
+    view = approve_or_refer(tx, case, facts, wants_officer=filing.wants_officer)
     if offer is not None:
         require_shown(tx, case, offer)
     return {**view, **unused_view({case.number: filing.unused_consents})}

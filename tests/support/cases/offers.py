@@ -32,7 +32,7 @@ class OfferDriver(LiveDriver):
     note = "理由"
     versions = "*"
 
-    def publish_subsidy(self, code, amount=AMOUNT):
+    def publish_subsidy(self, code, amount=AMOUNT, *, asks_for_card=True):
         guide = "实施编码,事项名称,事项类型,实施主体,行政区划代码,法定办结时限,承诺办结时限\n"
         guide += f"{code},取暖补贴{code},行政给付,民政局,511602,20个工作日,5个工作日\n"
         source = ListReader().read([("list.csv", guide.encode())]).sources[0]
@@ -40,7 +40,8 @@ class OfferDriver(LiveDriver):
             "automatic": {"listed": True, "assurance": 2},
             "result": {"name": "核定书", "effect": "pays", "asks": {"amount": amount}},
         }
-        source["asks"] = {"收款": {"card": "银行卡号"}}
+        if asks_for_card:
+            source["asks"] = {"收款": {"card": "银行卡号"}}
         self.publish(source)
 
     def run(self, work, *arguments):

@@ -9,6 +9,7 @@ from onehall.contracts.authorization import may_file
 from onehall.contracts.listed_numbers import normalize_listed
 from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.offers import domain, names, store
 from services.cases.core.offers.domain import Offer
 from services.cases.core.transaction import Transaction
@@ -63,6 +64,22 @@ def release_if_corrected(tx: Transaction, case: Case, before: Mapping[str, Any],
     removed = set(list_typed_keys(item, before, fact)).difference(list_typed_keys(item, answers, fact))
     if offer.entitlement.key in removed:
         store.release(tx.session, case.number)
+
+
+def release_if_other_person(tx: Transaction, case: Case, corrected: Subject) -> None:
+    """Free the row of a person for whom the case no longer is."""
+    offer = store.load_for_case(tx, case.number) if is_listed(tx.catalogue, corrected.item) else None
+    if offer and not offer.entitlement.is_company and offer.entitlement.key not in list_person_keys(corrected):
+        store.release(tx.session, case.number)
+
+
+def list_person_keys(subject: Subject) -> list[str]:
+    """If somebody is named beside the form, the form's ID number is only the applicant's."""
+    person = subject.for_whom.person
+    if person is None:
+        return list_typed_keys(subject.item, subject.answers, ID_NUMBER)
+    number = normalize_listed(person.id_number or "", is_company=False)
+    return [domain.make_key(number, is_company=False)] if number else []
 
 
 def list_typed_keys(item: ServiceItem, form: Mapping[str, Any], fact: str) -> list[str]:

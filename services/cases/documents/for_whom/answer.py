@@ -15,8 +15,10 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store
 from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson, ForWhom, Relation
+from services.cases.core.handler_id_masking import mask_id_number
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.holdings.subject import Subject
+from services.cases.core.offers.matching import release_if_other_person
 from services.cases.core.transaction import Transaction
 from services.cases.documents.for_whom import question
 from services.cases.documents.results import payee
@@ -115,19 +117,38 @@ def list_own_identity_errors(
 def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> bool:
     """Replace the answer of a locked case whose corrected form is saved. Return whether it has changed."""
     form = cases.load_form(tx.session, case.number)
-    given = parse(sent)
-    require_fitting(tx, item, case.applicant, form, given)
     before = store.load(tx.session, tx.ciphers.for_whom, case.number)
+    given = parse(_unmask(tx, sent, before))
+    require_fitting(tx, item, case.applicant, form, given)
     after = replace(before, relation=given.relation, person=given.person, account=given.account)
     if after == before:
         return False
     store.save(tx.session, tx.ciphers.for_whom, case.number, after)
-    index_holder(tx, case, form, after)
+    index_holder(tx, case, form, after, is_forced=True)
+    if after.person != before.person:
+        release_if_other_person(tx, case, Subject(item, form, after))
     if after.account != before.account:
         payee.record_correction(tx, case.number)
     if case.is_identified and Subject(item, form, after).is_somebody_else:
         cases.clear_identified(tx.session, case.number)
     return True
+
+
+def mask(tx: Transaction, for_whom: ForWhom) -> ForWhom:
+    person = for_whom.person
+    if person is None or person.id_number is None:
+        return for_whom
+    return replace(for_whom, person=replace(person, id_number=mask_id_number(tx, person.id_number)))
+
+
+def _unmask(tx: Transaction, sent: object, stored: ForWhom) -> object:
+    """Put the stored ID number in the place of a masked one that came back unchanged."""
+    number = stored.person.id_number if stored.person else None
+    if not (number and isinstance(sent, dict) and isinstance(sent.get("person"), dict)):
+        return sent
+    if sent["person"].get("id_number") != mask_id_number(tx, number):
+        return sent
+    return sent | {"person": sent["person"] | {"id_number": number}}
 
 
 def describe(for_whom: ForWhom) -> ForWhomView:

@@ -13,7 +13,6 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import CaseSubmitted
 from services.cases.casework.one_step_decision import decide_at_once
-from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.grounds.domain import Ground, Grounds, Source
 from services.cases.core.holdings.queries import find_holder, lock_holder
@@ -34,9 +33,7 @@ log = logging.getLogger(__name__)
 _GRANTED: Final = "/granted"
 
 
-def approve_or_refer(
-    tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any], facts: Facts, *, wants_officer: bool
-) -> CaseView:
+def approve_or_refer(tx: Transaction, case: Case, facts: Facts, *, wants_officer: bool) -> CaseView:
     """Approve a new case, or save why an officer gets it. The published version says whether its service is automatic,
     so that switching it off also covers forms that were begun."""
     rule = tx.catalogue.get(case.item).automatic
@@ -45,7 +42,7 @@ def approve_or_refer(
     subject = load_subject(tx, case.number)
     # this lock comes before all reads of other cases, so that one of two simultaneous filings sees the other
     lock_holder(tx, find_holder(tx, case, subject))
-    listing = claim_listing(tx, case, item, form) if rule.is_listed else Listing()
+    listing = claim_listing(tx, case, subject) if rule.is_listed else Listing()
     if wants_officer:
         listing = replace(listing, reasons=("officer-wanted", *listing.reasons))
     try:

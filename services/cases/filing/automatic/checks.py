@@ -52,7 +52,7 @@ def examine(
     """The `listing` was claimed before, because a case holds its row even if a check raises an error."""
     item, form = subject.item, subject.answers
     identity = _check_identity(tx, rule.assurance)
-    proofs = load_proofs(tx, case, item, form, filed)
+    proofs = load_proofs(tx, case, subject, filed)
     verdicts = {
         Check.SERVICE: _check_service(tx, case, item, rule),
         Check.IDENTITY: identity,

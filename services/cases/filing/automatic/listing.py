@@ -8,10 +8,10 @@ from typing import Any
 
 from services.cases.casework.offer_amounts import grants_nothing
 from services.cases.casework.offer_views import fit_to_item
-from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER
-from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.applicant_facts import CREDIT_CODE
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.offers import domain, names, store
-from services.cases.core.offers.matching import list_typed_keys
+from services.cases.core.offers.matching import list_person_keys, list_typed_keys
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -23,10 +23,11 @@ class Listing:
     granted: Mapping[str, Any] = field(default_factory=dict)
 
 
-def claim_listing(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any]) -> Listing:
+def claim_listing(tx: Transaction, case: Case, subject: Subject) -> Listing:
     """Let the case hold the applicant's row. One that goes to an officer holds it, too, even by a typed number, because
     its approval and a later confirmation would otherwise grant the row twice. It yields to an applicant with proof."""
-    rows = store.lock_running(tx, case.item, _list_keys(tx, item, form))
+    item = subject.item
+    rows = store.lock_running(tx, case.item, _list_keys(tx, subject))
     proved = []
     if domain.is_checked_in_person(tx.actor):
         proved = [offer for offer in rows if names.is_entitled(offer.entitlement, tx.account)]
@@ -56,10 +57,11 @@ def claim_listing(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[
     return Listing(granted=granted)
 
 
-def _list_keys(tx: Transaction, item: ServiceItem, form: Mapping[str, Any]) -> list[str]:
-    """A form that names somebody else must not use up the row of whoever has sent it."""
+def _list_keys(tx: Transaction, subject: Subject) -> list[str]:
+    """A case that names somebody else must not use up the row of whoever has sent it."""
     verified = domain.list_verified_keys(tx.account)
     if tx.actor.is_company:
         return verified
-    others = [key for key in list_typed_keys(item, form, ID_NUMBER) if key not in verified]
-    return [*(others or verified), *list_typed_keys(item, form, CREDIT_CODE)]
+    others = [key for key in list_person_keys(subject) if key not in verified]
+    persons = others if others or subject.is_for_other else verified
+    return [*persons, *list_typed_keys(subject.item, subject.answers, CREDIT_CODE)]

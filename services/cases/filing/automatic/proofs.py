@@ -12,6 +12,7 @@ from services.cases.core.grounds.domain import DocumentProof, Ground, Source
 from services.cases.core.holdings.domain import Holder
 from services.cases.core.holdings.queries import load_holdings
 from services.cases.core.holdings.scope import find_scope
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.account_comparison import find_matches, list_comparable
@@ -34,8 +35,9 @@ from services.cases.rules.evidence_comparison import DocumentComparison, Outcome
 from services.cases.rules.workflow.case import Case
 
 
-def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[str, Any], filed: Facts) -> Proofs:
+def load_proofs(tx: Transaction, case: Case, subject: Subject, filed: Facts) -> Proofs:
     """`filed` is what the filing has said about the documents."""
+    item, form = subject.item, subject.answers
     checklist = loaders.load_for_new_case(
         tx, loaders.Application(case.number, case.applicant, item.description, form, filed)
     )
@@ -63,6 +65,7 @@ def load_proofs(tx: Transaction, case: Case, item: ServiceItem, form: Mapping[st
         answers=answers,
         certificates=_load_certificates(tx, case, item),
         is_account_mixed=_is_account_mixed(tx, case, item),
+        bank_account=subject.for_whom.account,
     )
 
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, Final
 
+from chassis.domain.for_whom import list_account_doubts
 from onehall.contracts.doubts import find_doubts
 from onehall.contracts.questions import ApplicableDocument, Document, held_licence
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
@@ -24,6 +25,7 @@ from services.cases.catalogue.validation.automatic_rules import (
     list_unprovable,
     means_none_of_these,
 )
+from services.cases.core.for_whom.domain import BankAccount
 from services.cases.core.grounds.domain import Check, DocumentProof, Ground
 from services.cases.documents.requirements.checklist import Checklist
 from services.cases.documents.requirements.ways import Category
@@ -64,6 +66,8 @@ class Proofs:
     """Whether the applicant holds a certificate, by its type."""
     is_account_mixed: bool = False
     """Whether the bank may be that of another account than the number."""
+    bank_account: BankAccount | None = None
+    """The one that is named beside the form."""
 
 
 def list_proofs(checklist: Checklist, item: ServiceItem, catalogue: Catalogue) -> Proofs:
@@ -182,6 +186,8 @@ def _check_answers(item: ServiceItem, form: Mapping[str, Any], proofs: Proofs) -
 def _has_doubts(item: ServiceItem, form: Mapping[str, Any], proofs: Proofs) -> bool:
     """An odd name is no doubt once it is confirmed, and whoever gets their result at once needs no phone."""
     doubts = find_doubts(item.description, form)
+    if proofs.bank_account:
+        doubts += list_account_doubts(item.description, form, proofs.bank_account.number)
     return any(doubt.rule != "no-phone" and doubt.field not in proofs.answers for doubt in doubts)
 
 

@@ -43,7 +43,8 @@ def list_foreign(
     """Return the fields of such accounts. Answers that are not `prefilled` were typed into the `draft`."""
     person = tx.actor.member or tx.actor.subject
     foreign = []
-    for name in payee.list_account_questions(item):
+    answers = {**answers, **(draft.for_whom if draft else {})}
+    for name in _list_fields(item):
         if name not in answers:
             continue
         if draft is None or name in prefilled:
@@ -65,5 +66,8 @@ def move_to_cases(tx: Transaction, item: ServiceItem, draft: Draft, cases: Colle
 
 
 def _read_accounts(item: ServiceItem, draft: Draft) -> dict[str, Any]:
-    names = (*payee.list_account_questions(item), for_whom_fields.ACCOUNT)
-    return {name: entry.value for name in names if (entry := draft.entries.get(name)) and entry.value}
+    return {name: entry.value for name in _list_fields(item) if (entry := draft.entries.get(name)) and entry.value}
+
+
+def _list_fields(item: ServiceItem) -> list[str]:
+    return [*payee.list_account_questions(item), for_whom_fields.ACCOUNT]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.for_whom import SELF, to_request
 from chassis.domain.responses.offer_page import OfferForm, OfferPage
 from onehall.contracts import access
 from onehall.contracts.questions import held_licence
@@ -42,6 +43,9 @@ def _describe_form(tx: Transaction, offer: Offer, account: Mapping[str, Any] | N
         return None
     draft = _load_newest_draft(tx, item, account)
     if draft and (draft.item_version != item.version or member_answers.list_masked_fields(tx, draft)):
+        return None
+    if draft and to_request(draft.for_whom) not in ({}, {"relation": SELF}):
+        # only the pages of an application show and file another person, or an account beside the form
         return None
     answers = draft.form if draft else {}
     sources = draft.sources if draft else {}

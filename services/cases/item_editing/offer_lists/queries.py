@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Sequence
-from typing import Final
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, Final
 
 from chassis.domain.audit_log import DataAccess, Viewer, record_all
+from chassis.domain.for_whom import ACCOUNT, BANK, HOLDER
 from onehall.contracts import access as accesses
 from onehall.contracts.events import DataViewed
 from onehall.contracts.responses.offers import (
     BATCH_SIZE,
     ExportedRow,
+    Field,
     ListDetail,
     ListedItem,
     ListSummary,
@@ -31,6 +33,7 @@ from services.cases.core.offers.domain import Offer, OfferList
 from services.cases.core.offers.matching import takes_lists
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import store as results
+from services.cases.documents.results.domain import Content
 from services.cases.documents.results.value_grounds import is_answer_stated
 from services.cases.documents.results.views import describe_values
 from services.cases.item_editing.access import is_editor
@@ -44,6 +47,11 @@ log = logging.getLogger(__name__)
 
 PAGE_SIZE: Final = 50
 _UNUSED: Final = ("open", "cancelled")
+_ACCOUNT_COLUMNS: Final = {
+    ACCOUNT: {"x-title": {"zh-Hans": "银行账号", "zh-Hant": "銀行賬號", "en": "Account number"}},
+    HOLDER: {"x-title": {"zh-Hans": "户名", "zh-Hant": "戶名", "en": "Account holder"}},
+    BANK: {"x-title": {"zh-Hans": "开户银行", "zh-Hant": "開戶銀行", "en": "Bank"}},
+}
 
 
 def get_offer_lists(tx: Transaction, page: int = 1) -> OfferLists:
@@ -114,8 +122,18 @@ def get_offer_export(tx: Transaction, list_id: str, first_line: int = 0) -> list
                 row["granted"] = describe_values(granted_in(item.description), content.fields)
                 for answer in row["answers"]:
                     answer["is_statement"] = is_answer_stated(content, answer["name"], asked[answer["name"]])
+                row["answers"] += _describe_account(content, forms[case.number])
         rows.append(row)
     return rows
+
+
+def _describe_account(content: Content, form: Mapping[str, Any]) -> list[Field]:
+    """Return the result's bank account, unless the form has it."""
+    account = content.particulars.account if content.particulars else None
+    if account is None or account.number in form.values():
+        return []
+    values = {ACCOUNT: account.number, HOLDER: account.holder, BANK: account.bank}
+    return describe_values(_ACCOUNT_COLUMNS, {name: value for name, value in values.items() if value})
 
 
 def _describe_item(tx: Transaction, item: ServiceItem) -> ListedItem:

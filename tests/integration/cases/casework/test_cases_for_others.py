@@ -1,0 +1,122 @@
+"""What follows at an approval from the person and the account that are named beside a form."""
+
+from dataclasses import replace
+
+import pytest
+
+from onehall.contracts.errors import InvalidInput
+from services.cases.catalogue.links.model import Links, ResultLink
+from tests.support.cases.result_drafts import Office, service, translate
+from tests.support.factories.id_numbers import new_id_number
+
+PAYMENT = {"amount": "100", "period": "once"}
+PERMIT = {"code": "permit", "name": "居住证", "form": "certificate", "electronic": True}
+SELF = {"relation": "self"}
+
+
+def in_family(effect):
+    link = ResultLink((("", effect),), "cn-nurse-licence", is_unlimited=True)
+    return service(effect, Links(results={effect: link}), generated=True)
+
+
+ITEMS = [
+    service("permit", result=PERMIT | {"fields": ["full_name", "id_number"], "replaces_by": ["id_number"]}),
+    service("benefit", generated=True, kind="benefit"),
+    service("unknown", generated=True, kind="public-service"),
+    in_family("issues"),
+    in_family("ends"),
+]
+
+
+@pytest.fixture
+def office(cases_database):
+    return Office(cases_database, ITEMS)
+
+
+def file(office, item, for_whom=None, **answers):
+    return office.call("submit_case", item, office.form | answers, None, for_whom=for_whom)["number"]
+
+
+def approve(office, number, action="accept_and_approve", granted=None, **edits):
+    """Approve the draft, and return the warnings that had to be confirmed."""
+    details = {"result": {"digest": office.draft(number)["digest"], **edits}, "granted": granted}
+    try:
+        office.act(number, action, confirmed=[], **details)
+    except InvalidInput as error:
+        warnings = [fault["value"] for fault in error.faults if fault["rule"] == "confirm"]
+        office.act(number, action, confirmed=warnings, **details)
+        return warnings
+    return []
+
+
+def verify(office, number):
+    return office.call("get_verification", office.printed(number)["code"])
+
+
+@pytest.mark.parametrize("relation", ["child", "deceased"])
+def test_a_relative_gets_a_decision_and_keeps_their_own_certificate(office, relation):
+    own = file(office, "permit", SELF)
+    approve(office, own)
+    other = file(office, "permit", {"relation": relation, "person": {"name": "陈宝"}})
+    assert "no-holder" in str(office.draft(other)["notes"])
+    assert office.press(other).status_code == 303
+    assert verify(office, own)["status"] == "valid"
+    assert (verify(office, other)["form"], verify(office, other)["holder"]) == ("decision", None)
+
+
+def test_a_decision_for_a_child_is_not_the_parents_licence(office):
+    childs = file(office, "issues", {"relation": "child", "person": {"name": "陈宝"}})
+    approve(office, childs, granted={"licence_number": "护1"})
+    assert office.call("get_licence_choices", "ends")["items"] == []
+    assert approve(office, file(office, "issues", SELF), granted={"licence_number": "护2"}) == []
+
+
+@pytest.mark.parametrize(("name", "order"), [("王一", 1), ("王二", -1)])
+def test_a_child_without_a_number_matches_their_own_claim_by_name(office, name, order):
+    parents = file(office, "benefit", {"relation": "child", "person": {"name": name}})
+    office.become(name)
+    own = file(office, "benefit", SELF)
+    first, second = [own, parents][::order]
+    approve(office, first, payment=PAYMENT, concerns_nobody=first == own)
+    assert f"granted-before:{first}" in approve(office, second, payment=PAYMENT, concerns_nobody=second == own)
+
+
+def test_namesakes_with_different_numbers_do_not_match(office):
+    for _ in range(2):
+        office.become("王三")
+        assert approve(office, file(office, "benefit", SELF), payment=PAYMENT, concerns_nobody=True) == []
+
+
+@pytest.mark.parametrize("for_whom", [None, {"relation": "adult"}])
+def test_an_amount_makes_the_id_number_count_in_a_service_of_unknown_effect(office, for_whom):
+    first, father = file(office, "unknown"), office.form
+    approve(office, first, payment=PAYMENT)
+    office.become("陈小山")
+    assert f"granted-before:{first}" in approve(office, file(office, "unknown", for_whom, **father), payment=PAYMENT)
+
+
+@pytest.mark.parametrize("item", ["benefit", "unknown"])
+@pytest.mark.parametrize("edits", [{}, {"concerned": {"name": ""}, "concerns_nobody": True}])
+def test_a_reopened_case_counts_for_the_person_whom_its_new_result_names(office, item, edits):
+    person = {"name": "李老", "id_number": new_id_number()}
+    first = file(office, item)
+    approve(office, first, payment=PAYMENT, concerned=person)
+    office.act(first, "reopen", note="写错")
+    approve(office, first, "approve", **edits)
+    office.become("李小")
+    second = file(office, item, {"relation": "deceased", "person": person})
+    assert approve(office, second, payment=PAYMENT) == ([] if edits else [f"granted-before:{first}"])
+
+
+def test_staff_read_that_the_account_is_implausible(office):
+    number = file(office, "benefit", {"account": {"number": "1" * 16, "holder": "陈大山"}})
+    doubts = office.call("get_case", number, actor=office.officer).get("doubts", ())
+    assert ("payeeAccount", "no-number") in [(doubt["field"], doubt["rule"]) for doubt in doubts]
+    assert translate("doubt.no-number") in office.open(number).text
+
+
+def test_a_client_that_sends_no_result_confirms_no_payment_for_another_person(office):
+    number = file(office, "benefit", {"relation": "adult"}, full_name="赵四", id_number=new_id_number())
+    program = replace(office.officer, client="registry-office")
+    assert office.approve(number, program, payment=PAYMENT) == {"/confirmed": "confirm"}
+    assert office.act(number, "accept_and_approve", program, confirmed=[])["decision"] == "approved"

@@ -1,0 +1,80 @@
+"""A service with a list, and the person and the account that are named beside its form."""
+
+import uuid
+from dataclasses import replace
+
+import pytest
+
+from chassis.formats.spreadsheets.table_reader import tables
+from tests.support.cases.offers import AT_COUNTER, CARD, EDITOR, ITEM, OFFICER, OfferDriver, Person, open_pages
+from tests.support.factories.id_numbers import new_credit_code, new_id_number
+
+CHILD = {"relation": "child", "person": {"name": "陈宝"}}
+
+
+@pytest.fixture(scope="module")
+def city(cases_database):
+    city = OfferDriver(cases_database)
+    city.publish_subsidy(ITEM, asks_for_card=False)
+    return city
+
+
+@pytest.fixture
+def ann(city):
+    person = Person(city)
+    del person.form["card"]
+    return person
+
+
+def file(person, for_whom):
+    return person.call("submit_case", ITEM, person.form, None, account=person.account, for_whom=for_whom)
+
+
+def correct(person, case, for_whom):
+    person.city.act(case["number"], "request_correction", missing=[{"field": "full_name"}])
+    person.call("act_on_case", case["number"], "correct", None, person.form, {"for_whom": for_whom}, "*")
+
+
+def test_an_account_that_a_clerk_has_typed_is_shown_with_a_warning(city, ann):
+    typed = {"forWhom": "self", "payeeAccount": CARD, "payeeHolder": "王外人"}
+    clerk = replace(ann.actor, **AT_COUNTER)
+    draft = city.call("begin_draft", str(uuid.uuid4()), ITEM, ann.account, typed, actor=clerk)["id"]
+    city.offer(ann)
+    assert ann.call("get_draft", draft)["foreign_accounts"] == ["payeeAccount"]
+    assert ann.call("get_offer_page", ann.account)["form"] is None
+
+
+def test_an_implausible_account_goes_to_an_officer(city, ann):
+    city.offer(ann)
+    case = file(ann, {"account": {"number": "1" * 16, "holder": "陈大山"}})
+    assert city.case_file(case).get("referral_reasons") == ["doubt"]
+
+
+def test_the_sheet_to_pay_has_the_account(city, ann):
+    offer_list = city.offer(ann)
+    file(ann, {"relation": "self", "account": {"number": CARD, "holder": "陈小山"}})
+    granted, *_ = tables(open_pages(city, EDITOR).get(f"/department/offers/{offer_list}/export.xlsx").content)
+    row = dict(zip(*(cells for _, cells in granted.rows), strict=False))
+    assert (row.get("银行账号"), row.get("户名")) == (CARD, "陈小山")
+
+
+def test_a_case_for_somebody_else_holds_their_row_and_not_the_applicants(city, ann):
+    father = Person(city)
+    offer_list = city.offer(ann, father)
+    file(ann, CHILD)
+    case = file(ann, {"relation": "deceased", "person": {"name": "陈大山", "id_number": father.row["number"]}})
+    assert [row["case"] for row in city.read(offer_list)["rows"]] == [None, case["number"]]
+    correct(ann, case, CHILD)
+    assert [row["case"] for row in city.read(offer_list)["rows"]] == [None, None]
+
+
+def test_members_get_an_employees_number_masked_and_can_send_it_back(city, ann):
+    number = new_id_number()
+    employee = {"relation": "employee", "person": {"name": "李四", "id_number": number}}
+    ann.act_for(new_credit_code()).account["company"]["representative"] = "陈大山"
+    case = file(ann, employee)
+    shown = ann.call("get_case", case["number"])["for_whom"]
+    assert shown["person"]["id_number"] == "*" * 14 + number[-4:]
+    assert number not in str(ann.call("get_case_file", case["number"]))
+    correct(ann, case, shown)
+    assert city.call("get_case", case["number"], actor=OFFICER)["for_whom"] == employee
