@@ -244,7 +244,7 @@ def test_a_double_submitted_staff_note_is_stored_once(browser, base, people):  #
         page.locator("#text").fill("Called them.")
         press_twice(page, "work.note-add")
         page.locator("#text").fill("Called them.")
-        page.locator("#actions summary").first.click()
+        page.locator(".oh-desk__others > summary").click()
         press_twice(page, "action.claim")
         page.goto(f"/cases/{number}")
         expect(page.locator("#notes .govuk-inset-text")).to_have_count(2)
@@ -275,7 +275,7 @@ def test_a_case_is_accepted_when_the_originals_were_seen(browser, base, people):
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, f"/cases/{number}", "officer")
         page.locator("#note").fill("Seen at the desk")
-        page.locator("#actions summary").first.click()
+        page.locator(".oh-desk__others > summary").click()
         press(page, "action.accept")
         press(page, "originals.seen")
         expect_history(page, "case.accepted", "case.submitted", words="office.event")

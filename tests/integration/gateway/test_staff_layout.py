@@ -88,7 +88,8 @@ def test_no_field_and_no_error_of_a_decision_is_covered(browser, width, height, 
 
 
 def test_a_press_approves_no_draft_that_was_never_in_view(browser):  # noqa: F811
-    rpc, gateway = staff(file=TO_DECIDE)
+    error = InvalidInput([Fault(pointer="/granted/amount", rule="required", value=True)])
+    rpc, gateway = staff(file=TO_DECIDE, act_on_case=error)
     with showing(browser, gateway, PAGE, 390, 600) as page:
         approve = page.locator(".oh-decisions button").first
         expect(page.locator("#result-draft")).not_to_be_in_viewport()
@@ -96,8 +97,7 @@ def test_a_press_approves_no_draft_that_was_never_in_view(browser):  # noqa: F81
         expect(page.locator("#result-draft-unseen")).not_to_be_empty()
         expect(page.locator("#result-draft-title")).to_be_in_viewport()
         assert not rpc.of("cases.act_on_case")
-        with page.expect_response(lambda response: response.request.method == "POST"):
-            approve.click()
+        follow(approve)
         assert len(rpc.of("cases.act_on_case")) == 1
 
 
