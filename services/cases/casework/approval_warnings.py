@@ -83,7 +83,8 @@ def require_confirmed(
     warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(item, draft.basis.found.form)]
     warnings += list_licence_warnings(tx, draft)
     warnings += renewal_warnings.list_warnings(tx, approval, change.case)
-    if approval.holder_warning:
+    # a concerned person must bring released API clients no new refusal
+    if approval.holder_warning and not (draft.basis.for_whom.person and sent.result is None):
         warnings.append(approval.holder_warning)
     if not_passed:
         warnings.insert(0, NOT_PASSED)

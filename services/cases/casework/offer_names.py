@@ -8,6 +8,7 @@ from chassis.domain.name_comparison import is_same_name
 from onehall.contracts.identity_verification import Comparison
 from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MARK, NAME, find_answer
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.offers.domain import Entitlement
 from services.cases.core.offers.names import compare_company
 from services.cases.core.store import LoadedCase
@@ -25,10 +26,13 @@ def compare_name(tx: Transaction, found: LoadedCase, item: ServiceItem, listed: 
     """A name that was only typed can differ, but is never the same."""
     if listed.is_company and found.company and found.company.credit_code == listed.number:
         return ComparedName(compare_company(listed, found.company), found.company.name)
-    verified = None if listed.is_company else _find_verified_name(tx, found, item)
+    concerned = None if listed.is_company else find_subject(tx, found).for_whom.person
+    verified = None if listed.is_company or concerned else _find_verified_name(tx, found, item)
     if verified:
         return ComparedName("same" if is_same_name(listed.name, verified) else "differs", verified)
     typed = find_answer(item.description["form"], found.form, COMPANY_NAME if listed.is_company else NAME)
+    if concerned:
+        typed = concerned.name
     if typed and not is_same_name(listed.name, typed):
         return ComparedName("differs", typed)
     return ComparedName("not-compared")

@@ -67,9 +67,11 @@ class Subject:
         """Return everybody for whom it is said to be. An officer's correction hides nobody from a check."""
         people = [self.for_whom.person, self.for_whom.officers_person]
         schema = self.item.description.get("form", {})
-        is_in_form = self.has_other_in_form or (self.relation is Relation.SELF and not is_company(applicant))
-        if is_in_form and (name := facts.find_answer(schema, self.answers, facts.NAME)):
-            people.append(ConcernedPerson(name, facts.find_answer(schema, self.answers, facts.ID_NUMBER)))
+        number = facts.find_answer(schema, self.answers, facts.ID_NUMBER) if self.relation else None
+        # without a number, all namesakes who apply for themselves would match each other
+        is_own = self.relation is Relation.SELF and number and not is_company(applicant)
+        if (self.has_other_in_form or is_own) and (name := facts.find_answer(schema, self.answers, facts.NAME)):
+            people.append(ConcernedPerson(name, number))
         return list(filter(None, people))
 
     def shares(self, document: Document, other: Subject) -> bool:

@@ -15,6 +15,7 @@ from onehall.contracts.approval_warnings import MEMBER_AS_HOLDER, NO_HOLDER
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
+from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.subject import find_subject
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
@@ -38,7 +39,12 @@ def fit_to_holder(tx: Transaction, approval: Approval, found: LoadedCase) -> App
 def _fit_to_concerned(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
     """A certificate for somebody who is named beside the form would name the applicant, and replace their own."""
     item = approval.item
-    if approval.licence or not holder.gives_certificate(item) or find_subject(tx, found).for_whom.person is None:
+    if approval.licence or not holder.gives_certificate(item):
+        return approval
+    said = find_subject(tx, found).for_whom
+    # an heir or a survivor is the right holder
+    is_heir = said.relation is Relation.DECEASED and not item.description["result"].get("replaces_by")
+    if said.person is None or is_heir:
         return approval
     names_applicant = any(holder.states(item, found.form, fact) for fact in (facts.NAME, facts.ID_NUMBER))
     if not names_applicant or holder.states_own_question(item, found.form, holder.NAME_OF_PERSON):

@@ -26,7 +26,8 @@ def switch_to_actor(tx: Transaction, draft: Draft) -> Draft:
     if draft.members is None or member is None or member == draft.members.current:
         return draft
     # the choice says whom the personal answers are about
-    personal = {for_whom_fields.CHOICE, *_list_personal_fields(tx, draft.item, draft.item_version)}
+    for_whom = (for_whom_fields.CHOICE, for_whom_fields.NAME, for_whom_fields.ID_NUMBER)
+    personal = {*for_whom, *_list_personal_fields(tx, draft.item, draft.item_version)}
     set_aside = dict(draft.members.set_aside)
     set_aside[draft.members.current] = {key: entry for key, entry in draft.entries.items() if key in personal}
     entries = {key: entry for key, entry in draft.entries.items() if key not in personal}

@@ -48,7 +48,7 @@ log = logging.getLogger(__name__)
 PAGE_SIZE: Final = 50
 _UNUSED: Final = ("open", "cancelled")
 _ACCOUNT_COLUMNS: Final = {
-    ACCOUNT: {"x-title": {"zh-Hans": "银行账号", "zh-Hant": "銀行賬號", "en": "Account number"}},
+    ACCOUNT: {"x-title": {"zh-Hans": "银行账号", "zh-Hant": "銀行帳號", "en": "Account number"}},
     HOLDER: {"x-title": {"zh-Hans": "户名", "zh-Hant": "戶名", "en": "Account holder"}},
     BANK: {"x-title": {"zh-Hans": "开户银行", "zh-Hant": "開戶銀行", "en": "Bank"}},
 }

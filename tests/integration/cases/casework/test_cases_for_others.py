@@ -120,3 +120,15 @@ def test_a_client_that_sends_no_result_confirms_no_payment_for_another_person(of
     program = replace(office.officer, client="registry-office")
     assert office.approve(number, program, payment=PAYMENT) == {"/confirmed": "confirm"}
     assert office.act(number, "accept_and_approve", program, confirmed=[])["decision"] == "approved"
+
+
+def test_such_a_client_confirms_no_decision_for_a_newborn(office):
+    number = file(office, "permit", {"relation": "child", "person": {"name": "陈宝"}})
+    program = replace(office.officer, client="registry-office")
+    assert office.act(number, "accept_and_approve", program, confirmed=[])["decision"] == "approved"
+
+
+def test_a_survivor_holds_a_certificate_that_replaces_none_of_theirs(office):
+    number = file(office, "issues", {"relation": "deceased", "person": {"name": "陈老"}})
+    approve(office, number, granted={"licence_number": number})
+    assert (verify(office, number)["form"], office.rows(number)["逝者"]) == ("certificate", "陈老")

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from chassis.formats.spreadsheets.table_reader import tables
+from onehall.contracts.errors import InvalidInput
 from tests.support.cases.offers import AT_COUNTER, CARD, EDITOR, ITEM, OFFICER, OfferDriver, Person, open_pages
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
 
@@ -78,3 +79,12 @@ def test_members_get_an_employees_number_masked_and_can_send_it_back(city, ann):
     assert number not in str(ann.call("get_case_file", case["number"]))
     correct(ann, case, shown)
     assert city.call("get_case", case["number"], actor=OFFICER)["for_whom"] == employee
+
+
+def test_a_row_is_compared_with_the_name_of_the_person_whom_the_case_is_for(city, ann):
+    father = Person(city)
+    city.offer(father)
+    case = file(ann, {"relation": "deceased", "person": {"name": "王外人", "id_number": father.row["number"]}})
+    with pytest.raises(InvalidInput) as error:
+        city.act(case["number"], "accept_and_approve", confirmed=[])
+    assert "listed-name" in [fault["value"] for fault in error.value.faults]

@@ -51,9 +51,8 @@ def _keep_restrictions(tx: Transaction, basis: Basis) -> Edits | None:
     last = shown.entries.edits or Edits()
     # a department's system can send a last day, so it also decides that there is none
     keeps_day = tx.actor.program is None and proposal.list_asked(tx, shown)["valid_until"] != "no"
-    return Edits(
-        granted_line=last.granted_line, concerned=last.concerned, valid_until=last.valid_until if keeps_day else None
-    )
+    # the amount may be the very error, and such a client could not correct it
+    return replace(last, payment=None, valid_until=last.valid_until if keeps_day else None)
 
 
 def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits:
