@@ -138,4 +138,4 @@ def test_an_officer_sees_the_granted_amount_while_typing() -> None:
         staff(file={"item": ITEM, "case": case, "actions": ["approve", "request_correction"]})[1], PAGE
     ) as page:
         page.fill('[name="granted.months"]', "2")
-        expect(page.locator("#granted output")).to_have_text("3012.50")
+        expect(page.locator("#result-draft output")).to_have_text("3012.50")

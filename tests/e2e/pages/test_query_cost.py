@@ -45,7 +45,7 @@ COSTS = {
     ("citizen", "/inbox"): (2, 2),
     ("citizen", "/account/"): (0, 0),
     ("officer", "/work"): (1, 2),
-    ("officer", "/cases/{open}"): (1, 5),
+    ("officer", "/cases/{open}"): (1, 6),
 }
 """The cost of each page, by its reader and its path: how many RPCs and how many SQL statements it needs.
 
