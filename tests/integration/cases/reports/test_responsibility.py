@@ -379,6 +379,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
             text("ALTER TABLE case_history ADD responsible text; CREATE TABLE counting_position (position int)")
         )
         city = City(session)
+        city.run("ALTER TABLE cases ADD for_whom bytea")
         reopened, inherited = (city.file(february) for _ in range(2))
         city.act(reopened, "accept", february)
         city.act(reopened, "refuse", february, "no")
@@ -413,6 +414,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
                 outbox.add(session, event, sequence=event.part, actor=SYSTEM)
             city.run("UPDATE outbox SET created_at = :at WHERE subject = :subject", at=at, subject=f"city-{edition}")
         city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
+        city.run("ALTER TABLE cases DROP for_whom")
     migrate("cases")
     with old_database.transaction() as session:
         city.session = session
