@@ -511,6 +511,7 @@ OF_AREAS = {
     ),
     *("list_staff_for_sheet", "list_invited_staff"),
     *("list_clients", "list_event_clients"),
+    *("list_granted_services", "list_granted_cases", "list_granted_rows", "list_guardianships"),
 }
 """The lists that are tested together with the rest of their area."""
 IN_MEMORY = {"list_items", "list_halls_for"}

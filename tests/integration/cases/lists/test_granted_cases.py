@@ -270,3 +270,12 @@ def test_the_page_offers_the_offices_services_and_refuses_a_table_that_would_be_
     assert response.status_code == 422
     assert "请缩短日期范围" in response.text
     assert f'value="{office.date(1)}"' in response.text
+
+
+def test_the_list_of_services_costs_one_statement(office):
+    office = office.given(item="residence-permit")
+    office.file()
+    office.file("elderly-card")
+    with counting(office.database) as statements:
+        assert len(office.call("list_granted_services", actor=office.officer)["services"]) > 1
+    assert len(statements) == 1

@@ -25,6 +25,7 @@ from services.identity.delegation.mandates.queries import list_mandates
 from services.identity.oauth.web_sessions.counter_visits import get_visit, open_visit, open_ward_visit
 from services.identity.people.persons.counter_registration import register_at_counter
 from services.identity.people.persons.prefill_facts import get_known_facts
+from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import claims_of
 from tests.support.identity.token_exchange import citizen, clerk  # noqa: F401 (fixtures)
@@ -234,3 +235,13 @@ def test_only_the_released_request_works_until_the_upgrade_is_finished(counter, 
         counter.record()
     with pytest.raises(NotPermitted):
         counter.do(open_ward_visit, counter.mother, confirmed["id"])
+
+
+def test_a_further_ward_costs_no_statement(counter, driver):
+    counts = set()
+    for wards in (1, 2, 3):
+        counter.record(ward_id_number=counter.number(6))
+        with counting(driver.database) as statements:
+            assert len(counter.wards()) == wards
+        counts.add(len(statements))
+    assert len(counts) == 1
