@@ -29,7 +29,7 @@ def is_finished(session: Session, version: str) -> bool:
 
 
 def is_among(finished: Iterable[str], version: str) -> bool:
-    return any(release_of(each) >= release_of(version) for each in finished)
+    return any(release_of(release) >= release_of(version) for release in finished)
 
 
 def add(session: Session, version: str) -> None:

@@ -77,7 +77,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
         # a second payment is warned of only if it is entered as an amount
         in_use.add("payment")
     folded = [name for name, asking in asked.items() if asking == "folded" and name not in in_use]
-    kinds = approval_fields.list_marks({"properties": {each["name"]: each["question"] for each in draft["editable"]}})
+    kinds = approval_fields.list_marks({"properties": {row["name"]: row["question"] for row in draft["editable"]}})
     return ShownDraft(
         sent=draft,
         rows=_list_rows(draft, before, _build_value_fields(draft, inputs, errors, translate), translate),
@@ -108,7 +108,7 @@ def _list_prefilled(file: CaseFile) -> dict[str, Any]:
     prefilled = {
         PREFIX + name: value for name, value in entries.items() if draft["asks"].get(name.split(".")[0]) != "no"
     }
-    prefilled |= {VALUE_PREFIX + each["name"]: each["value"] for each in draft["editable"]}
+    prefilled |= {VALUE_PREFIX + row["name"]: row["value"] for row in draft["editable"]}
     return prefilled | approval_fields.list_prefilled(file)
 
 
@@ -137,12 +137,12 @@ def _build_value_fields(
     draft: ResultDraft, inputs: FormData, errors: Mapping[str, str], translate: Catalogue
 ) -> dict[str, Field]:
     fields = {}
-    for each in draft["editable"]:
-        name = VALUE_PREFIX + each["name"]
-        item = {"form": {"properties": {name: each["question"]}}}
-        value = value_of(each["question"], inputs.getlist(name))
-        field = build_field(item, name, value, translate, is_asked=True, is_required=each["is_required"])
-        fields[each["name"]] = replace(field, fault=errors.get(name, ""))
+    for row in draft["editable"]:
+        name = VALUE_PREFIX + row["name"]
+        item = {"form": {"properties": {name: row["question"]}}}
+        value = value_of(row["question"], inputs.getlist(name))
+        field = build_field(item, name, value, translate, is_asked=True, is_required=row["is_required"])
+        fields[row["name"]] = replace(field, fault=errors.get(name, ""))
     return fields
 
 
@@ -201,7 +201,7 @@ def _describe_validity(draft: ResultDraft, granted: FilledForm, translate: Catal
     """A last day that the officer must enter has its own row, and "no expiry" would be wrong beside it."""
     if draft["proposed"]["valid_until"] and draft["asks"]["valid_until"] != "no":
         default = describe_validity({**draft, "valid_until": draft["default_until"]}, translate)
-        label = translate("result-draft.last-day")
+        label = translate("result-entry.valid_until")
         return translate("result-draft.unless-entered", validity=default, field=label) if default else ""
     line = describe_validity(draft, translate) or ""
     name = f"{approval_fields.PREFIX}{draft['granted_until']}"

@@ -147,8 +147,8 @@ def _list_stated(tx: Transaction, applicant: str, own: Collection[Known]) -> lis
     for result, content in results.list_valid(tx.session, tx.ciphers.results, applicant, day, MAX_CERTIFICATES):
         known = _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
         if may_file(tx.actor, result.item) and applicant_facts.is_about(known, own):
-            said = content.particulars
-            for_whom = ForWhom(said.relation, said.concerned) if said else ForWhom()
+            particulars = content.particulars
+            for_whom = ForWhom(particulars.relation, particulars.concerned) if particulars else ForWhom()
             subject = Subject(tx.item(result.item, result.item_version), content.fields, for_whom)
             of_certificates.append(_keep_own(_without(known, rejected), subject))
     return [*of_certificates, *of_cases]

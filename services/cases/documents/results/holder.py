@@ -132,8 +132,12 @@ def is_for_concerned(tx: Transaction, result: Result, content: Content) -> bool:
     """Return whether a decision stands for the certificate of a concerned person. Its addressee holds nothing."""
     if result.paper != domain.DECISION or content.ended_licence:
         return False
-    said = content.particulars
-    is_named = said is not None and said.concerned is not None and said.relation not in (None, Relation.SELF)
+    particulars = content.particulars
+    is_named = (
+        particulars is not None
+        and particulars.concerned is not None
+        and particulars.relation not in (None, Relation.SELF)
+    )
     return is_named and gives_certificate(tx.item(result.item, result.item_version))
 
 

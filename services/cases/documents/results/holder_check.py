@@ -41,10 +41,10 @@ def _fit_to_concerned(tx: Transaction, approval: Approval, found: LoadedCase) ->
     item = approval.item
     if approval.licence or not holder.gives_certificate(item):
         return approval
-    said = find_subject(tx, found).for_whom
+    for_whom = find_subject(tx, found).for_whom
     # an heir or a survivor is the right holder
-    is_heir = said.relation is Relation.DECEASED and not item.description["result"].get("replaces_by")
-    if said.person is None or is_heir:
+    is_heir = for_whom.relation is Relation.DECEASED and not item.description["result"].get("replaces_by")
+    if for_whom.person is None or is_heir:
         return approval
     names_applicant = any(holder.states(item, found.form, fact) for fact in (facts.NAME, facts.ID_NUMBER))
     if not names_applicant or holder.states_own_question(item, found.form, holder.NAME_OF_PERSON):
