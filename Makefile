@@ -46,7 +46,7 @@ up: setup ## start the platform in the background; returns when it is healthy
 down: ## stop the platform; no process is left behind
 	@test ! -d .venv || { $(REQUIRE_SETUP) && $(LOCAL) down; }
 
-status: ## show every process, its port and its health, what has ended by itself and what waits
+status: ## show every process, its port and its health, what has ended by itself and what waits; in a terminal also URLs, folders and settings
 	@$(REQUIRE_SETUP) && $(LOCAL) status
 
 demo: setup ## play a story over the four channels, a joint case, a cross-region one, a bad rating and sign-ins with external logins, and print them

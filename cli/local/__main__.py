@@ -32,7 +32,7 @@ from cli.local.crash_watch import watch
 from cli.local.font_download import fetch_fonts_afterwards
 from cli.local.platform import Platform
 from cli.local.state import ROOT, State, replicas_in
-from cli.local.status import for_case_systems, for_departments, notes, print_processes, startup_summary
+from cli.local.status import describe_details, notes, print_processes, run_summary, startup_summary
 from onehall.contracts.topology import process_of
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -156,9 +156,9 @@ def status(platform: Platform, as_json: bool) -> None:
     for note in notes(platform):
         # print the notes to standard error, because scripts read the table from standard output
         click.echo(note, err=True)
-    if wants_table(as_json) and platform.is_demo:
+    if wants_table(as_json):
         # print this only for people at a terminal, because scripts read the table
-        print_line(f"\n{for_departments(platform)}{for_case_systems()}")
+        print_line(f"\n{describe_details(platform)}")
     sys.exit(0 if healthy else 1)
 
 
@@ -220,7 +220,7 @@ def run(platform: Platform) -> None:
         with ExitStack() as background:
             with fetch_fonts_afterwards(platform.state):
                 platform.up()
-                print_line(f"{startup_summary(platform)}\n{translate('Ctrl-C stops it.')}")
+                print_line(run_summary(platform))
                 from cli.local.demo_activity import DemoActivity  # the first page does not wait for its libraries
 
                 background.enter_context(DemoActivity(platform))

@@ -26,16 +26,39 @@ Demo accounts (local runs only), password onehall-demo:
   officer2             department market-regulation
   officer3, officer4   departments medical-insurance, human-resources
   clerk2, officer5     like clerk and officer, but at a hall in Chengdu
-  supervisor           for the officers of civil-affairs; is told about overdue cases
+  supervisor           for the officers of civil-affairs; gets overdue notices
+  supervisor2          for the officers of human-resources
   editor               changes the services of civil-affairs
   operator, auditor    run and check the platform
   leader, leader2      read the report on the city, and on one district
 """
 
 
+def run_summary(platform: Platform) -> str:
+    """Return what `run` prints. With the progress lines above it, it fits a terminal of 30 lines."""
+    lines = ["", translate("OneHall is running. Open {link}").format(link=_first_link(platform)), ""]
+    if platform.is_demo:
+        lines.append(_describe_accounts())
+    if alerts := _find_alerts_url(platform):
+        lines.append(translate("Alerts: {url}").format(url=alerts))
+    lines.append(translate("`make status` or `onehall status` shows more URLs, the logs and the settings."))
+    lines.append(translate("Ctrl-C stops the platform."))
+    lines += ["", _describe_first_step(platform)]
+    return "\n".join(lines)
+
+
 def startup_summary(platform: Platform) -> str:
-    """Return the text that says where to find the platform's pages, API and logs, and with which demo accounts to sign
-    in."""
+    """Return what `up` prints. It leaves nothing to `status`, because scripts read its `export` lines."""
+    parts = ["", translate("OneHall is running."), "", describe_details(platform)]
+    if platform.is_demo:
+        parts.append(_describe_accounts())
+    # it comes last, because the first lines have scrolled out of a small terminal
+    parts += [_describe_first_step(platform), ""]
+    return "\n".join(parts)
+
+
+def describe_details(platform: Platform) -> str:
+    """Return the platform's URLs and folders, and for the demo the lines with which to try a department's client."""
     base = platform.environment["ONEHALL_BASE_URL"]
     lines = {
         "Pages": f"{base}/",
@@ -52,32 +75,45 @@ def startup_summary(platform: Platform) -> str:
         lines["Second site"] = translate("{url}/  (the city library, with single sign-on)").format(url=library)
     if messages := platform.environment.get("ONEHALL_DEMO_MESSAGES_URL"):
         lines["Sent messages"] = f"{messages}/"
-    if any(program.name == "prometheus" for program in platform.programs):
-        lines["Alerts"] = monitoring.alerts_url(platform.ports["prometheus"])
+    if alerts := _find_alerts_url(platform):
+        lines["Alerts"] = alerts
     names = {name: translate(name) for name in lines}
     listing = "".join(
         f"  {names[name]}{' ' * (15 - display_width(names[name]))}{value}\n" for name, value in lines.items()
     )
-    running = translate("OneHall is running.")
-    return f"\n{running}\n\n{listing}\n{_of_demo(platform) if platform.is_demo else _for_operators(platform)}"
+    if not platform.is_demo:
+        return listing
+    return f"{listing}\n{for_departments(platform)}{for_case_systems()}"
 
 
-def _of_demo(platform: Platform) -> str:
-    demo = translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
-    # it comes last, because the first lines have scrolled out of a small terminal
-    tour = translate("New here? Take the tour: {base}/tour").format(base=platform.environment["ONEHALL_BASE_URL"])
-    return f"{demo}\n{for_departments(platform)}{for_case_systems()}\n{tour}\n"
+def _find_alerts_url(platform: Platform) -> str | None:
+    if any(program.name == "prometheus" for program in platform.programs):
+        return monitoring.alerts_url(platform.ports["prometheus"])
+    return None
 
 
-def _for_operators(platform: Platform) -> str:
+def _describe_accounts() -> str:
+    return translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
+
+
+def _first_link(platform: Platform) -> str:
+    base = platform.environment["ONEHALL_BASE_URL"]
+    if platform.is_demo:
+        return f"{base}/tour"
+    return platform.first_operator_link or f"{base}/login/start"
+
+
+def _describe_first_step(platform: Platform) -> str:
+    link = _first_link(platform)
+    if platform.is_demo:
+        return translate("New here? Take the tour: {link}").format(link=link)
     if platform.first_operator_link is None:
-        where = translate("This platform has no demo data. Its operators sign in at {base}/login/start")
-        return where.format(base=platform.environment["ONEHALL_BASE_URL"]) + "\n"
+        return translate("This platform has no demo data. Its operators sign in at {link}").format(link=link)
     use = translate(
         "This platform has no demo data, and no operator yet. Open this link to create one. It works once, for 24 "
         "hours:"
     )
-    return f"{use}\n  {platform.first_operator_link}\n"
+    return f"{use}\n  {link}"
 
 
 def for_departments(platform: Platform) -> str:

@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, expect
 from cli.demo import mailbox
 from cli.local.demo_activity import DemoActivity
 from cli.local.platform import Platform
-from cli.local.status import startup_summary
+from cli.local.status import run_summary
 from tests.conftest import PORT, STATE
 from tests.support.browsers.page_client import send_password
 from tests.support.checks.accessibility import require_no_violations
@@ -118,7 +118,8 @@ def verify_certificate(newcomer: Newcomer) -> None:
 @pytest.mark.timeout(600)
 def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platform: Platform) -> None:
     """The broker keeps running here: `tests/chaos/test_platform_page.py` plays the outage."""
-    assert startup_summary(platform).rstrip().endswith(f"{base}/tour")
+    assert run_summary(platform).endswith(f"{base}/tour")
+    assert len(platform.stopwatch.seconds) + len(run_summary(platform).splitlines()) < 30
     with DemoActivity(platform) as activity, taking_tour(browser, base) as newcomer:
         require_no_violations(newcomer.tab, "en")
         activity.wait()
