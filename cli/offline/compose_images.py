@@ -16,6 +16,8 @@ from onehall.contracts.release import UNKNOWN, commit
 
 FILES = (
     *("docker-compose.yml", ".env.example", "deploy/compose", "deploy/prometheus", "deploy/grafana"),
+    # the scripts for backup and restore read these
+    *("cli/local/named_files.sql", "cli/local/needed_keys.sql"),
     # Kubernetes runs the same image. Other folders there are operators' overlays
     *("deploy/k8s/base", "deploy/k8s/overlay", "deploy/k8s/examples"),
     *("deploy/k8s/secrets.yaml", "deploy/k8s/upgrade.sh"),

@@ -3,7 +3,9 @@
 #   sh deploy/compose/named-files.sh
 set -eu
 cd "$(dirname "$0")/../.."
+# read it outside the pipeline, which would hide a failure: a restore deletes every file that is not printed here
+query=$(cat cli/local/named_files.sql)
 for service in cases notify rating; do
-	{ cat cli/local/named_files.sql && echo '\gexec'; } |
+	printf '%s\n' "$query" '\gexec' |
 		docker compose exec -T postgres psql -U postgres -d "$service" -v ON_ERROR_STOP=1 -qtAX
 done

@@ -52,6 +52,19 @@ docker compose run --rm --no-deps -T --entrypoint sh postgres -c '
 	}
 done
 docker compose up --wait postgres
+# the restored roles have the passwords of the backup's time, but the processes connect with those in .env
+docker compose exec -T postgres psql -U postgres -d postgres -v ON_ERROR_STOP=1 -qX <<'SQL'
+\getenv password ONEHALL_IDENTITY_DATABASE_PASSWORD
+ALTER ROLE identity PASSWORD :'password';
+\getenv password ONEHALL_CASES_DATABASE_PASSWORD
+ALTER ROLE cases PASSWORD :'password';
+\getenv password ONEHALL_NOTIFY_DATABASE_PASSWORD
+ALTER ROLE notify PASSWORD :'password';
+\getenv password ONEHALL_RATING_DATABASE_PASSWORD
+ALTER ROLE rating PASSWORD :'password';
+\getenv password POSTGRES_PASSWORD
+ALTER ROLE postgres PASSWORD :'password';
+SQL
 # skip some numbers: with the number or progress code of a lost case, nobody must find another person's case
 docker compose exec -T postgres psql -U postgres -d cases -qc \
 	"SELECT setval('case_serial', last_value + 100000) FROM case_serial"

@@ -24,6 +24,8 @@ from chassis.crypto.key_ids import key_id
 from cli.common.backup_lock import open_lock
 from cli.local import database
 from cli.local.platform import Platform
+from cli.offline import compose_images
+from onehall.contracts.topology import SERVICES
 from tests.support.repository import ROOT
 from tests.support.servers.processes import wait_until
 
@@ -31,6 +33,15 @@ pytestmark = pytest.mark.slow
 
 SCRIPTS = ROOT / "deploy" / "compose"
 STAND_IN = ROOT / "tests/support/fakes/docker_cli.py"
+
+
+@pytest.fixture(autouse=True)
+def installation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The scripts run among the files of an offline installation, which has less than a checkout."""
+    folder = tmp_path / "installation"
+    compose_images._copy_files(ROOT, folder, "")
+    monkeypatch.setitem(globals(), "SCRIPTS", folder / "deploy/compose")
+    return folder
 
 
 @pytest.fixture
@@ -56,6 +67,8 @@ def composed(servers: Platform, tmp_path: Path) -> Iterator[dict[str, str]]:
         "PGHOST": "127.0.0.1",
         "PGPORT": str(servers.ports["database"]),
         "PGPASSWORD": servers.secret["database"],
+        "POSTGRES_PASSWORD": servers.secret["database"],
+        **{f"ONEHALL_{service.upper()}_DATABASE_PASSWORD": f"{service}'s new one" for service in SERVICES},
         "ONEHALL_FILES_URL": "file:///files",
         "PORT_AFTERWARDS": str(port),
         "AS": shlex.join(owner),
@@ -106,12 +119,11 @@ def connected(servers: Platform, name: str) -> psycopg2.extensions.connection:
 
 
 @pytest.fixture
-def own_file() -> Iterator[Path]:
+def own_file() -> Path:
     """A file of the city's own, which a setting names."""
     path = SCRIPTS / "own" / f"{uuid4()}.yaml"
     path.write_text("own: true")
-    yield path
-    path.unlink(missing_ok=True)
+    return path
 
 
 def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, papers, own_file, tmp_path) -> None:
@@ -133,6 +145,9 @@ def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, pa
     assert own_file.read_text() == "own: true"
     password = servers.secret["database"]
     assert serial(int(composed["PORT_AFTERWARDS"]), password) == serial(servers.ports["database"], password) + 100_000
+    for service in SERVICES:
+        login = {"dbname": service, "user": service, "password": f"{service}'s new one"}
+        psycopg2.connect(host="127.0.0.1", port=composed["PORT_AFTERWARDS"], **login).close()
     docker_calls = (tmp_path / "asked").read_text().splitlines()
     assert docker_calls == ["compose down", "compose up --wait"]
     assert not list((tmp_path / "broker").iterdir())
@@ -175,6 +190,11 @@ def test_restoring_a_truncated_backup_changes_nothing(composed, tmp_path) -> Non
     assert [path.name for path in data.iterdir()] == ["PG_VERSION"]
 
 
+def test_a_missing_query_is_not_taken_for_an_empty_list_of_files(composed, installation, tmp_path) -> None:
+    (installation / "cli/local/named_files.sql").unlink(missing_ok=True)
+    assert script("named-files.sh", tmp_path, composed).returncode != 0
+
+
 def test_a_failed_backup_leaves_nothing_that_could_be_restored(composed, tmp_path) -> None:
     failed = script("backup.sh", tmp_path / "copy-1", composed | {"PGPASSWORD": "another"})
     assert failed.returncode == 1
@@ -186,13 +206,10 @@ def test_a_failed_backup_leaves_nothing_that_could_be_restored(composed, tmp_pat
 
 
 @pytest.mark.usefixtures("stub_database_copy")
-def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, composed, tmp_path, monkeypatch) -> None:
-    checkout, folder, keys = tmp_path / "checkout", tmp_path / "backup", tmp_path / "keys"
-    for name in ("deploy/compose", "cli/local"):
-        shutil.copytree(ROOT / name, checkout / name)
-    monkeypatch.setitem(globals(), "SCRIPTS", checkout / "deploy/compose")
+def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, composed, installation, tmp_path) -> None:
+    folder, keys = tmp_path / "backup", tmp_path / "keys"
     of_forms, of_files = "sm4:+/-_" + "A" * 39 + "=", "E" * 43
-    (checkout / ".env").write_text(f"ONEHALL_CASES_KEY={of_forms}\nONEHALL_FILES_KEY={of_files}\n")
+    (installation / ".env").write_text(f"ONEHALL_CASES_KEY={of_forms}\nONEHALL_FILES_KEY={of_files}\n")
     given = composed | {"ONEHALL_CASES_KEY": of_forms, "ONEHALL_FILES_KEY": of_files}
     assert "inside the backup" in script("backup.sh", folder, given, "--keys", str(folder / "keys")).stderr
 
@@ -208,7 +225,7 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
         cursor.execute("DELETE FROM encryption_keys")
     assert copying.result().returncode == 0, copying.result().stderr
     (saved,) = keys.iterdir()
-    assert (saved.read_text(), saved.stat().st_mode & 0o77) == ((checkout / ".env").read_text(), 0)
+    assert (saved.read_text(), saved.stat().st_mode & 0o77) == ((installation / ".env").read_text(), 0)
     assert not (folder / "secrets").exists()
     assert (folder / "key-ids").read_text().split() == [f"cases|{key_id(of_forms)}", f"files|{key_id(of_files)}"]
 
