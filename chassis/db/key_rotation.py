@@ -50,8 +50,8 @@ def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher
     after: Any = None
     while True:
         with database.transaction() as session:
-            rows = _lock(session, encrypted, after)
-            for key, value in rows:
+            keys = _list_keys(session, encrypted, after)
+            for key, value in _lock(session, encrypted, keys):
                 try:
                     reencrypted = cipher.reencrypt(bytes(value), encrypted.associated_data(key))
                 except DecryptionError:
@@ -60,15 +60,24 @@ def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher
                 if reencrypted is not None:
                     _save(session, encrypted, key, reencrypted)
                     done += 1
-        if len(rows) < BATCH_SIZE:
+        if len(keys) < BATCH_SIZE:
             return done, undecryptable
-        after = rows[-1][0]
+        after = keys[-1]
 
 
-def _lock(session: Session, encrypted: EncryptedColumn, after: Any) -> list[tuple[Any, bytes]]:
+def _list_keys(session: Session, encrypted: EncryptedColumn, after: Any) -> list[Any]:
+    """Rows without a value count too. Otherwise one statement would scan a whole table in which few rows have one."""
+    key = _column(encrypted, encrypted.key)
+    found = select(key).order_by(key).limit(BATCH_SIZE)
+    return list(session.execute(found if after is None else found.where(key > after)).scalars())
+
+
+def _lock(session: Session, encrypted: EncryptedColumn, keys: list[Any]) -> list[tuple[Any, bytes]]:
+    if not keys:
+        return []
     key, column = _column(encrypted, encrypted.key), _column(encrypted, encrypted.column)
-    found = select(key, column).where(column.is_not(None)).order_by(key).limit(BATCH_SIZE).with_for_update()
-    return [tuple(row) for row in session.execute(found if after is None else found.where(key > after))]
+    found = select(key, column).where(key.between(keys[0], keys[-1]), column.is_not(None))
+    return [tuple(row) for row in session.execute(found.order_by(key).with_for_update())]
 
 
 def _save(session: Session, encrypted: EncryptedColumn, key: Any, value: bytes) -> None:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
 import click
 
-from chassis.crypto.key_ids import describe, find_configured, key_id
+from chassis.crypto.key_ids import KeyKind, describe, find_configured, key_id
 from chassis.db import feature_gates
 from chassis.util.state_folder import state_folder
 from cli.common.identity_context import note_change
@@ -17,6 +18,7 @@ from cli.common.settings_and_databases import cases_database
 from services.cases.core.keys import store
 
 MAX_BYTES: Final = 1024 * 1024
+_DATA: Final[dict[KeyKind, str]] = {"cases": "forms", "files": "files"}
 _KEY: Final = re.compile(rb"(?:sm4:)?[\w+/-]{43,}")
 
 
@@ -33,7 +35,8 @@ def verify(copy: Path) -> None:
     database = cases_database()
     copied = _read_ids(copy)
     with database.transaction() as session:
-        wanted = store.select_to_keep(store.list_keys(session)) | find_configured(os.environ)
+        known = store.list_keys(session)
+        wanted = store.select_to_keep(known) | find_configured(os.environ)
         if not wanted:
             raise click.ClickException("no key is known: run this with the platform's settings")
         if missing := [key for key in wanted if key.id not in copied]:
@@ -42,9 +45,20 @@ def verify(copy: Path) -> None:
         note_change(session, "key", "copy", "verified")
         is_finished = feature_gates.is_finished(session, "0.8.0")
     click.echo(f"This copy has all keys: {describe(wanted)}.")
-    what = "Forms and new files" if any(key.kind == "files" for key in wanted) else "Forms"
-    when = "from now on" if is_finished else "after `onehall upgrade finish`"
-    click.echo(f"{what} are encrypted {when}. `onehall doctor` says what is left to do.")
+    if waiting := _list_waiting(known):
+        when = "from now on" if is_finished else "after `onehall upgrade finish`"
+        click.echo(f"New {' and '.join(waiting)} are encrypted {when}.")
+    click.echo("`onehall doctor` says whether anything is left to do.")
+
+
+def _list_waiting(known: Sequence[store.KnownKey]) -> list[str]:
+    """Return the kinds of data whose processes have a key, but do not encrypt with it yet."""
+    waiting = []
+    for kind, data in _DATA.items():
+        key = store.find_current(known, kind)
+        if key and key.used_for is None:
+            waiting.append(data)
+    return waiting
 
 
 def _read_ids(copy: Path) -> set[str]:

@@ -12,10 +12,11 @@ from onehall.contracts.errors import NotPermitted
 from services.cases.core.keys import store as keys
 from services.cases.core.transaction import Transaction
 
-_COUNT: Final = text("""
-    SELECT (SELECT count(*) FROM attachments WHERE status IN ('received', 'clean'))
-        + (SELECT count(*) FROM result_seals WHERE sha256 IS NOT NULL)
-""")
+_FILES: Final = """
+    SELECT 1 FROM attachments WHERE status IN ('received', 'clean')
+    UNION ALL SELECT 1 FROM result_seals WHERE sha256 IS NOT NULL
+"""
+_MAX_COUNTED: Final = 10_000
 
 
 def claim_files_key(tx: Transaction, held: list[str], is_starting: bool) -> FilesKeyClaim:
@@ -33,5 +34,16 @@ def claim(session: Session, key_id: str) -> bool:
     if not keys.claim(session, "files", key_id):
         return False
     if any(key.ref == ("files", key_id) and key.files_left is None for key in keys.list_keys(session)):
-        keys.save_files_left(session, key_id, session.execute(_COUNT).scalar_one())
+        keys.save_files_left(session, key_id, _estimate_files(session))
     return True
+
+
+def _estimate_files(session: Session) -> int:
+    """Counting millions of rows would time out, and the gateway stores no file until its claim succeeds. So a large
+    number is the planner's estimate, until `onehall key reseal` has counted the store."""
+    capped = text(f"SELECT count(*) FROM ({_FILES} LIMIT {_MAX_COUNTED}) AS files")  # noqa: S608 - constants
+    count: int = session.execute(capped).scalar_one()
+    if count < _MAX_COUNTED:
+        return count
+    (explained,) = session.execute(text(f"EXPLAIN (FORMAT JSON) {_FILES}")).scalar_one()
+    return max(count, int(explained["Plan"]["Plan Rows"]))

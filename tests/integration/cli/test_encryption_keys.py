@@ -28,6 +28,7 @@ from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.keys.form_key import FormKey
 from services.cases.diagnostics import encryption
+from services.cases.documents import files_key
 from tests.support.cases.attachments import Hall
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.sample_files import PDF
@@ -106,7 +107,8 @@ def test_a_new_platform_encrypts_at_once_and_asks_for_a_copy_of_each_key(city, m
     assert city.findings() == []
     monkeypatch.setenv("ONEHALL_DEMO", "off")
     assert city.findings() == ["keys-unverified"]
-    assert city.key("verify", str(city.copy))[0] == 0
+    code, output = city.key("verify", str(city.copy))
+    assert (code, "encrypted" in output) == (0, False), "encryption has not waited for this"
     assert city.findings() == []
     assert city.start_gateway(NEW, OLD)["encrypts_files"]
     assert city.findings() == ["keys-unverified"]
@@ -128,6 +130,23 @@ def test_an_upgraded_platform_waits_for_the_finish_and_for_the_copy(city, order)
     assert (city.start_cases(KEY), city.start_gateway(OLD)["encrypts_files"]) == (True, True)
     assert city.key("reseal")[0] == 0
     assert (city.store().read(file, PART), city.store(OLD).read(file, PART)) == (None, PDF)
+
+
+def test_verifying_says_what_begins_to_be_encrypted(city):
+    city.sql("DELETE FROM first_release")
+    city.start_cases(KEY)
+    assert "New forms are encrypted from now on" in city.key("verify", str(city.copy))[1], "no gateway has the key"
+    city.start_cases(KEY)
+    city.start_gateway(NEW)
+    city.copy.write_text(f"{city.copy.read_text()} {NEW}")
+    assert "New files are encrypted from now on" in city.key("verify", str(city.copy))[1]
+
+
+@pytest.mark.parametrize("count", [0, 7, 2 * 10**9])
+def test_the_first_claim_does_not_count_all_files_of_a_large_city(city, monkeypatch, count):
+    monkeypatch.setattr(files_key, "_FILES", f"SELECT generate_series(1, {count})")
+    city.start_gateway(OLD)
+    assert city.sql("SELECT FROM encryption_keys WHERE files_left = :count", count=count) == 1
 
 
 def test_an_incomplete_copy_or_the_original_verifies_nothing(city, servers):

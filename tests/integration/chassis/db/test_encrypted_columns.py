@@ -6,12 +6,13 @@ import base64
 import os
 import uuid
 from datetime import UTC, datetime
+from unittest.mock import Mock
 
 import pytest
-from sqlalchemy import select, text, update
+from sqlalchemy import select, sql, text, update
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
-from chassis.db.key_rotation import EncryptedColumn, reencrypt
+from chassis.db.key_rotation import BATCH_SIZE, EncryptedColumn, reencrypt
 from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encrypted_columns as cases_columns
 from services.cases.casework.step_records import store as step_records
@@ -165,6 +166,24 @@ def assert_key_rotation(database, columns, cipher_for):
         assert reencrypt(database, column, cipher_for(column.purpose, COOKIE_KEY, NEW_KEY))[0] == encrypted, (
             "the change of the key can be undone"
         )
+
+
+def test_a_mostly_empty_column_is_read_in_batches(cases_database):
+    """A statement that searched millions of rows for the next value would time out."""
+    sparse = EncryptedColumn(sql.table("sparse", sql.column("id"), sql.column("value")), "value", "id", "test")
+    create = """
+        CREATE TABLE sparse AS SELECT id, CASE WHEN id IN (1, :size, :size + 1, 5 * :size) THEN :value END AS value
+        FROM generate_series(1, 5 * :size) AS id
+    """
+    with cases_database.transaction() as session:
+        session.execute(text(create), {"size": BATCH_SIZE, "value": cipher_for("test", COOKIE_KEY).encrypt(b"a")})
+    try:
+        counted = Mock(wraps=cases_database)
+        assert reencrypt(counted, sparse, cipher_for("test", NEW_KEY, COOKIE_KEY)) == (4, 0)
+        assert counted.transaction.call_count >= 5
+    finally:
+        with cases_database.transaction() as session:
+            session.execute(text("DROP TABLE sparse"))
 
 
 def test_after_key_rotation_all_of_identity_decrypts_with_the_new_key_alone(driver):
