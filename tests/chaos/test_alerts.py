@@ -272,10 +272,12 @@ def test_read_only_databases_are_reported_once_each(platform, people, alerting):
 
 
 def test_a_mail_server_that_is_down_is_reported(platform, people, alerting):
+    # the same process is the virus scanner
+    expected = {"MailPending", "FilesUnavailable gateway"}
     with stopped(platform, "stand-ins"):
         people.file_until_answered()
-        alerting.require_open({"MailPending"})
-    alerting.require_solved({"MailPending"})
+        alerting.require_open(expected)
+    alerting.require_solved(expected)
 
 
 def test_a_subscriber_that_stops_reading_is_reported(platform, people, alerting, tmp_path):
