@@ -1,4 +1,4 @@
-"""The benchmarks that `make bench` runs. Many results are ratios of two values from the same run."""
+"""The benchmarks that `make bench` runs. Every aim is a ratio of two values from the same run."""
 
 import warnings
 

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import gc
 import random
 import statistics
 import time
@@ -33,26 +34,33 @@ SEARCHES = 1_000
 PROOFS = 10_000
 
 
-def measure_search() -> tuple[float, int]:
-    """Return how long `cases` works on one search (95th percentile in milliseconds), and how many items there are."""
-    catalogue = Catalogue([*yaml_loader.shipped().all(), *(ServiceItem(each | {"version": 1}) for each in _imported())])
+def measure_search() -> tuple[float, float]:
+    """Return how long `cases` works on one search (95th percentile in milliseconds), among a tenth of a district's
+    items and among all."""
+    items = [*yaml_loader.shipped().all(), *(ServiceItem(each | {"version": 1}) for each in _imported())]
+    typed = list(_queries())
+    return _search(Catalogue(items[::10]), typed), _search(Catalogue(items), typed)
+
+
+def _search(catalogue: Catalogue, typed: list[str]) -> float:
     _ = catalogue.index
     spent = []
-    for q in _queries():
+    for q in typed:
         begin = time.perf_counter()
         listing.list_items(catalogue, q, Filter(), None, None, with_facets=True)
         spent.append(time.perf_counter() - begin)
-    return _p95_ms(spent), len(catalogue.all())
+    return _p95_ms(spent)
 
 
 def measure_import(platform: Platform) -> float:
-    """Return how many seconds it takes to import the list of a whole district, from the file to the commit."""
+    """Return the milliseconds for each item that the import of a district's list takes, from the file to the commit."""
     database = Database(platform.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
     begin = time.perf_counter()
-    plan = plan_import(database, _sources())
+    sources = _sources()
+    plan = plan_import(database, sources)
     with database.transaction() as session:
         apply(session, plan, datetime.now(UTC))
-    return time.perf_counter() - begin
+    return (time.perf_counter() - begin) * 1_000 / len(sources)
 
 
 def measure_requests(platform: Platform) -> float:
@@ -70,20 +78,25 @@ def measure_requests(platform: Platform) -> float:
     return _p95_ms(spent)
 
 
-def measure_proofs() -> tuple[float, float]:
-    """Return how many seconds the check of all proofs takes for two catalogues.
+def measure_proofs() -> dict[str, tuple[float, float]]:
+    """Return the milliseconds of CPU time that the check of proofs takes for few and for many items, in two catalogues.
 
     In the first one each item needs three others, and in the second one all items form one cycle.
     """
-    return _check(crossed(PROOFS), cycles=0), _check(ring(PROOFS), cycles=1)
+    return {
+        "proofs checked": (_check(crossed(PROOFS // 10), cycles=0), _check(crossed(PROOFS), cycles=0)),
+        "proofs in one circle": (_check(ring(PROOFS // 10), cycles=1), _check(ring(PROOFS), cycles=1)),
+    }
 
 
 def _check(items: list[dict[str, Any]], cycles: int) -> float:
-    begin = time.perf_counter()
+    # otherwise a full collection, which takes longer than the small check, falls into one measurement by chance
+    gc.collect()
+    begin = time.process_time()
     found = len(
         list(circular_and_strange_proofs.errors_of(ProofGraph.of(items, document_kinds.document_kinds_of(items))))
     )
-    spent = time.perf_counter() - begin
+    spent = (time.process_time() - begin) * 1_000
     if found != cycles:
         raise RuntimeError(f"{found} circles were found where {cycles} are")
     return spent

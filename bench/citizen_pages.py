@@ -13,7 +13,7 @@ import psycopg2
 
 from bench.support import seed_cases
 from bench.support.backfills import run_backfills
-from bench.support.filings import measure_echo, prepare
+from bench.support.filings import measure_empty_call
 from bench.support.http_load import RESPONSE_TIMEOUT, Connection, Request
 from cli.demo.stories import ITEM, PASSWORD
 from cli.local.platform import Platform
@@ -31,8 +31,7 @@ def measure(platform: Platform) -> tuple[float, dict[str, float]]:
     milliseconds."""
     _fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], account_of(platform, USERNAME))
     run_backfills(platform)
-    token, _ = prepare(platform)
-    empty = 1000 / measure_echo(platform, token, connections=1)
+    empty = measure_empty_call(platform)
     cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], USERNAME)
     port = int(platform.environment["ONEHALL_PORT"])
     return empty, {name: asyncio.run(read(port, path, cookies)) for name, path in PAGES.items()}

@@ -14,8 +14,10 @@ ROUNDS = 7
 
 
 def measure() -> Iterator[Result]:
-    yield Result.at_most("one print of a form with 30 rows, CPU", _measure_print(30), 0.3, "{:.2f} s")
-    yield Result("the same with 200 rows", f"{_measure_print(200):.2f} s")
+    few = _measure_print(30)
+    many = _measure_print(200)
+    # the time may grow with the rows, but no faster
+    yield Result.at_most(f"print of a form, CPU, 200 rows over 30 ({many:.2f}/{few:.2f} s)", many / few, 200 / 30)
 
 
 def _measure_print(rows: int) -> float:

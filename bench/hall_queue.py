@@ -53,6 +53,7 @@ def measure(platform: Platform) -> Iterator[Result]:
         ThreadPoolExecutor(THREADS) as pool,
     ):
         clerk.post("/hall/queue", data={"action": "counter", "counter": "40", "lines": list("ABC")}).raise_for_status()
+        interval = float(re.findall('data-seconds="([^"]+)', officer.get(BOARD).text)[0])
         waiting, begun = _seed(platform), time.monotonic()
         phones = [pool.submit(_follow, base, waiting, thread, done) for thread in range(THREADS)]
         try:
@@ -61,16 +62,21 @@ def measure(platform: Platform) -> Iterator[Result]:
             done.set()
         rate = sum(each.result() for each in phones) / (time.monotonic() - begun)
     press, view = statistics.median(presses) * 1000, statistics.median(views) * 1000
-    yield Result.at_least("ticket pages that phones got in a second", rate, PHONES / PHONE_SECONDS, "{:.0f}")
+    offered = PHONES / PHONE_SECONDS
+    name = f"ticket pages served over the offered load ({rate:.0f}/{offered:.0f} a second)"
+    yield Result.at_least(name, rate / offered, 1.00)
     yield Result.at_most(f"'next' with its page, over a case's page ({press:.0f}/{view:.0f} ms)", press / view, 2.00)
-    yield Result.at_most("from a call to the board, at worst", max(delays), 3, "{:.1f} s")
+    # the worst case: the board's cache was just filled, and one poll just misses the call; the next must show it
+    worst = max(delays) + interval
+    name = f"call to board at worst, over its poll interval ({worst:.1f}/{interval:.1f} s)"
+    yield Result.at_most(name, worst / interval, 2.00)
 
 
 def _rounds(clerk: httpx2.Client, officer: httpx2.Client, case: str) -> Iterator[tuple[float, float, float]]:
-    """The board's delay is the worst case: its cache was just filled, and its poll just misses the change."""
+    """Yield the seconds of a press, of a case's page, and until the board shows the call. Its cache is filled first."""
     ticket = ""
     for _ in range(ROUNDS):
-        interval = float(re.findall('data-seconds="([^"]+)', officer.get(BOARD).text)[0])
+        officer.get(BOARD).raise_for_status()
         view = officer.get(case).raise_for_status().elapsed.total_seconds()
         begun = time.monotonic()
         page = clerk.post("/hall/queue", data={"action": "next", "ticket": ticket}).raise_for_status().text
@@ -79,7 +85,7 @@ def _rounds(clerk: httpx2.Client, officer: httpx2.Client, case: str) -> Iterator
         number = re.findall(r'id="called"[^>]*>\s*(\w+)', page)[0]
         while f'data-call="{number} 40 ' not in officer.get(BOARD).raise_for_status().text:
             time.sleep(0.1)
-        yield press, view, time.monotonic() - begun + interval
+        yield press, view, time.monotonic() - begun
 
 
 def _follow(base: str, waiting: list[str], thread: int, done: Event) -> int:

@@ -26,7 +26,7 @@ import httpx2
 import psutil  # type: ignore[import-untyped]
 from sqlalchemy import text
 
-from bench import catalogue_search, citizen_pages, item_saves
+from bench import capacity, catalogue_search, citizen_pages, item_saves
 from bench.filing_cost import cpu_by_process
 from bench.support import guide_list
 from bench.support.filings import filing, own_filing, prepare, token_at_counter
@@ -98,7 +98,8 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
 
     yield from _requests(demo, city, list(catalogue_search.queries([row.name for row in rows])))
     yield _linked_filing(city, database, since)
-    yield Result.at_most("memory of cases, more than the demo's", _memory(city) - _memory(demo), 80, "{:.0f} MB")
+    # six districts may cost as much as a second process. The first gets half, because the others share its texts
+    yield _memory_ratio("one district", _memory(city), _memory(demo), 1.50)
     yield from item_saves.measure(city)
     yield _ratio("start up to the first search", _start(city), _start(demo), "s", 1.30)
     baseline = _memory(demo)
@@ -110,7 +111,7 @@ def measure(demo: Platform, city: Platform, guides: Path | None) -> Iterator[Res
         session.execute(_COPY, since)
         store.increment_revision(session)
     _wait_for_catalogue(city, database)
-    yield Result.at_most("memory of cases with six districts, more", _memory(city) - baseline, 150, "{:.0f} MB")
+    yield _memory_ratio("six districts", _memory(city), baseline, 2.00)
 
 
 def measure_import(platform: Platform) -> Iterator[Result]:
@@ -123,7 +124,9 @@ def measure_import(platform: Platform) -> Iterator[Result]:
     _import(platform, guides)
     _wait_for_catalogue(platform, database)
     seconds = time.monotonic() - begun
-    yield Result.at_most(f"import of {_total(platform) - before:,} guides", seconds, 60, "{:.0f} s")
+    count = _total(platform) - before
+    yield Result(f"import of {count:,} guides", f"{seconds:.0f} s")
+    yield _over_filing(seconds / count, 1 / capacity.capacity(platform))
 
 
 def _import(platform: Platform, guides: Path) -> None:
@@ -150,7 +153,7 @@ def _beside_filings(
         _wait_for_catalogue(city, database)
 
     filings = {platform: partial(filing, *prepare(platform)) for platform in (demo, city)}
-    slowest = dict.fromkeys(filings, 0.0)
+    spent: dict[Platform, list[float]] = {platform: [] for platform in filings}
     for platform, make in filings.items():
         _send(platform, make, 1)
     begun, used = time.monotonic(), _own_cpu()
@@ -158,11 +161,13 @@ def _beside_filings(
         done = pool.submit(work)
         while not done.done():
             for platform, make in filings.items():
-                slowest[platform] = max(slowest[platform], _send(platform, make, 1))
+                spent[platform].append(_send(platform, make, 1))
             time.sleep(0.5)
         done.result()
-    yield Result.at_most(f"{name} ({_own_cpu() - used:.0f} s of CPU)", time.monotonic() - begun, 60, "{:.0f} s")
-    yield Result(f"  the slowest filing meanwhile (the demo's: {slowest[demo]:.2f} s)", f"{slowest[city]:.2f} s")
+    seconds = time.monotonic() - begun
+    yield Result(f"{name} ({_own_cpu() - used:.0f} s of CPU)", f"{seconds:.0f} s")
+    yield _over_filing(seconds / (_total(city) - _total(demo)), statistics.median(spent[demo]))
+    yield Result(f"  the slowest filing meanwhile (the demo's: {max(spent[demo]):.2f} s)", f"{max(spent[city]):.2f} s")
 
 
 def _requests(demo: Platform, city: Platform, queries: Sequence[str]) -> Iterator[Result]:
@@ -256,6 +261,16 @@ def _own_cpu() -> float:
 
 def _memory(platform: Platform) -> float:
     return float(psutil.Process(platform.pids("cases")[0]).memory_info().rss / 1e6)
+
+
+def _over_filing(guide_seconds: float, filing_seconds: float) -> Result:
+    """A change validates and stores each guide once, as a filing does with its form, so it may take as long."""
+    name = f"  each guide of the list over a filing ({guide_seconds * 1000:.1f}/{filing_seconds * 1000:.1f} ms)"
+    return Result.at_most(name, guide_seconds / filing_seconds, 1.00)
+
+
+def _memory_ratio(name: str, city: float, demo: float, aim: float) -> Result:
+    return Result.at_most(f"memory of cases, {name} over the demo ({city:.0f}/{demo:.0f} MB)", city / demo, aim)
 
 
 def _ratio(name: str, city: float, demo: float, unit: str, aim: float) -> Result:

@@ -19,7 +19,7 @@ from typing import Any
 import psycopg2
 from psycopg2.extras import execute_values
 
-from bench.support.filings import measure_echo, prepare
+from bench.support.filings import measure_empty_call
 from chassis.db.database import Database
 from cli.local.platform import Platform
 from onehall.contracts.actors import Actor
@@ -90,8 +90,7 @@ def measure_single(platform: Platform) -> tuple[float, float, float]:
     They are the times of an empty call through the gateway, from an event to its email at the mail server, and from a
     sign-in code to the provider of text messages.
     """
-    token, _ = prepare(platform)
-    echo = 1000 / measure_echo(platform, token, connections=1)
+    echo = measure_empty_call(platform)
     people = People(platform)
     for _ in range(SINGLE):
         people.file().raise_for_status()

@@ -25,6 +25,7 @@ from bench import (
     throughput,
     webhook_latency,
 )
+from bench.support.filings import measure_empty_call
 from bench.support.platforms import PORT, start_all, start_servers
 from bench.support.results_table import Result, Table
 from cli.local.platform import Platform
@@ -33,6 +34,13 @@ from tests.support.servers.platforms import fresh
 STEADY = 1 / 3
 """The load while we measure how fast departments get events: cases are filed at this share of the machine's capacity.
 It represents a busy day."""
+
+READ_AIM = 5
+"""How many empty calls a read may take: a citizen's list, or a search."""
+SEND_AIM = 20
+"""How many empty calls an event may take to a mail server or a webhook. Both get it from a sender that records it."""
+QUEUE_AIM = 3
+"""How many empty calls an event may take to a subscriber: one each for the commit, the relay and the broker."""
 
 
 def report_platform(table: Table, state: Path) -> None:
@@ -97,12 +105,12 @@ def consumer_results(platform: Platform) -> Iterator[Result]:
 
 
 def item_results(platform: Platform) -> Iterator[Result]:
-    yield Result.at_most(
-        "a district's list of service items imported", catalogue_search.measure_import(platform), 5, "{:.1f} s"
-    )
-    yield Result.at_most(
-        "search over the API, 95th percentile", catalogue_search.measure_requests(platform), 20, "{:.1f} ms"
-    )
+    # first, because `cases` builds its index after the import
+    empty = measure_empty_call(platform)
+    per_item = catalogue_search.measure_import(platform)
+    # a bulk import must be faster than a request for each item could be
+    yield _over_empty_call("import of a list, each item,", per_item, empty, 1)
+    yield _over_empty_call("API search, 95th percentile,", catalogue_search.measure_requests(platform), empty, READ_AIM)
 
 
 def capacity_results(platform: Platform) -> Iterator[Result]:
@@ -123,10 +131,8 @@ def throughput_results(platform: Platform) -> Iterator[Result]:
 
 def notification_results(platform: Platform) -> Iterator[Result]:
     empty, mail, code = notifications.measure_single(platform)
-    yield Result.at_most(
-        f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", mail / empty, 20, "{:.0f}"
-    )
-    yield Result.at_most(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", code / empty, 40, "{:.0f}")
+    yield _over_empty_call("event to mail server", mail, empty, SEND_AIM)
+    yield _over_empty_call("code to provider", code, empty, 40)
     sent, bare = notifications.measure_mails(platform)
     name = f"mails over a smtplib loop with as many connections ({sent:,.0f}/{bare:,.0f} a second)"
     # the aim is the measured ratio: unlike the loop, the sender also renders each email, and records its outcome
@@ -136,19 +142,17 @@ def notification_results(platform: Platform) -> Iterator[Result]:
 def page_results(platform: Platform) -> Iterator[Result]:
     empty, pages = citizen_pages.measure(platform)
     for name, spent in pages.items():
-        yield Result.at_most(
-            f"{name} of a citizen with 1,000 over an empty call ({spent:.0f}/{empty:.1f} ms)",
-            spent / empty,
-            5,
-            "{:.1f}",
-        )
+        yield _over_empty_call(f"{name} of a citizen with 1,000", spent, empty, READ_AIM)
 
 
 def latency_results(platform: Platform) -> Iterator[Result]:
     load = capacity.share(platform, STEADY, seconds=20)
     median, p99 = event_latency.measure(platform, load)
-    yield Result.at_most(f"commit to department, median at {load.rate:.0f} filings a second", median, 10, "{:.1f} ms")
-    yield Result.at_most("commit to department, 99th percentile", p99, 50, "{:.1f} ms")
+    empty = measure_empty_call(platform)
+    yield Result(f"commit to department, median at {load.rate:.0f} filings a second", f"{median:.1f} ms")
+    yield _over_empty_call("  the median", median, empty, QUEUE_AIM)
+    # in a queue with random arrivals (M/M/1), the 99th percentile is 6.6 times the median; an even load must do better
+    yield _over_empty_call("  the 99th percentile", p99, empty, 6 * QUEUE_AIM)
 
 
 def subscriber_results(platform: Platform) -> Iterator[Result]:
@@ -169,8 +173,9 @@ def backlog_results(platform: Platform) -> Iterator[Result]:
 
 def webhook_results(platform: Platform, ca: trustme.CA) -> Iterator[Result]:
     rare, steady = (capacity.share(platform, part, seconds=20) for part in (1 / 40, 1 / 15))
+    empty = measure_empty_call(platform)
     median, ratio = webhook_latency.measure(platform, ca, rare, steady)
-    yield Result.at_most("commit to webhook, median when idle", median, 50, "{:.1f} ms")
+    yield _over_empty_call("commit to webhook, idle median,", median, empty, SEND_AIM)
     yield Result.at_most("95th percentile of nine webhooks, the tenth dead over alive", ratio, 1.10)
 
 
@@ -182,3 +187,7 @@ def cost_results(platform: Platform) -> Iterator[Result]:
     yield Result("a filing with its mail, statements of all services", f"{sum(measured.statements.values()):.1f}")
     for name, count in sorted(measured.statements.items(), key=lambda item: -item[1]):
         yield Result(f"  {name}", f"{count:.1f}")
+
+
+def _over_empty_call(name: str, spent: float, empty: float, aim: float) -> Result:
+    return Result.at_most(f"{name} over an empty call ({spent:.1f}/{empty:.1f} ms)", spent / empty, aim, "{:.1f}")

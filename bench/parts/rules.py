@@ -26,8 +26,10 @@ def token_results() -> Iterator[Result]:
 
 
 def catalogue_results() -> Iterator[Result]:
-    p95, count = catalogue_search.measure_search()
-    yield Result.at_most(f"search among {count:,} service items, 95th percentile", p95, 20, "{:.1f} ms")
-    right, circle = catalogue_search.measure_proofs()
-    yield Result.at_most("proofs of 10,000 service items checked", right, 2, "{:.2f} s")
-    yield Result.at_most("the same where they are one circle", circle, 2, "{:.2f} s")
+    few, many = catalogue_search.measure_search()
+    # a scan would take ten times as long, and the index must save half of that
+    name = f"search, 95th percentile, a district over a tenth ({many:.1f}/{few:.1f} ms)"
+    yield Result.at_most(name, many / few, 5, "{:.1f}")
+    for name, (few, many) in catalogue_search.measure_proofs().items():
+        # linear growth gives 10 and quadratic growth 100; the margin is for cache misses and garbage collection
+        yield Result.at_most(f"{name}, 10,000 items over 1,000 ({many:.0f}/{few:.0f} ms)", many / few, 20, "{:.1f}")

@@ -11,6 +11,7 @@ import secrets
 import time
 import uuid
 from contextlib import closing
+from functools import cache
 
 import psycopg2
 
@@ -104,6 +105,13 @@ def measure_echo(platform: Platform, token: str, connections: int = CONNECTIONS)
     finally:
         platform.start("rating")
     return ECHOES / seconds
+
+
+@cache
+def measure_empty_call(platform: Platform) -> float:
+    """Return the milliseconds of one echo call on an idle platform. It is the baseline of latencies."""
+    token, _ = prepare(platform)
+    return 1000 / measure_echo(platform, token, connections=1)
 
 
 def _responds(echo_port: int, request: Request) -> bool:
