@@ -22,6 +22,7 @@ from chassis.db.database import Database
 from chassis.util import clock
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.source import publishing
+from services.cases.documents.results import value_blind_index
 from tests.support.cases.city import Replica
 from tests.support.cases.transactions import ID_NUMBER
 from tests.support.factories.encryption_keys import CIPHERS
@@ -87,6 +88,10 @@ class Company:
         self.file()
         self.approve()
         self._copy(count - open_count, days=_YEARS * 360, is_same_holder=True)
+        # the copies have no hashes, and each decision adds a batch of them
+        for _ in range(count // value_blind_index.BATCH_SIZE):
+            self.file()
+            self.approve()
         self.file()
         self._copy(open_count, days=5, is_same_holder=True)
 

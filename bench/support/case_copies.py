@@ -67,6 +67,7 @@ def _copy_result(session: Session, ciphers: Ciphers, number: str, answers: dict[
         contents[result_id] = ciphers.results.encrypt(plain.encode(), result_id.encode())
     columns = {"id": "new.id", "content": "new.content", "code_hash": "sha256(new.content)", "number_hashes": "'{}'"}
     columns |= {"issued_at": "issued_at - ago", "issued_on": "issued_on - age", "valid_until": "valid_until - age"}
+    columns |= {"shape": "''", "value_hashes": "NULL"}
     rows = {"numbers": list(answers), "ids": list(contents), "contents": list(contents.values())}
     _copy(session, "results", number, columns, _CONTENTS, **rows)
 

@@ -1315,6 +1315,8 @@ CREATE TABLE results (
     file_sha256 text,
     company jsonb,
     valid_from date,
+    shape text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    value_hashes text[],
     CONSTRAINT results_check1 CHECK (((status = 'valid'::text) = (ended_at IS NULL))),
     CONSTRAINT results_check2 CHECK (((form = 'decision'::text) OR (decision = 'approved'::text))),
     CONSTRAINT results_decision_check CHECK ((decision = ANY (ARRAY['approved'::text, 'refused'::text]))),
@@ -1571,7 +1573,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0145');
+INSERT INTO alembic_version VALUES ('0146');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2211,9 +2213,13 @@ CREATE INDEX results_numbers ON results USING gin (number_hashes) WITH (fastupda
 
 CREATE INDEX results_revoked ON results USING btree (item, number) WHERE (status = 'revoked'::text);
 
+CREATE INDEX results_shapes ON results USING btree (holder, shape, id);
+
 CREATE INDEX results_unread ON results USING btree (id) WHERE ((number_hashes IS NULL) AND (decision = 'approved'::text));
 
 CREATE UNIQUE INDEX results_valid ON results USING btree (number) WHERE (status = 'valid'::text);
+
+CREATE INDEX results_values ON results USING gin (value_hashes) WITH (fastupdate=off) WHERE (value_hashes IS NOT NULL);
 
 CREATE INDEX results_without_issuer ON results USING btree (id) WHERE (issuer_name IS NULL);
 

@@ -114,6 +114,11 @@ def is_same(entered: str, found: str, method: Method, simplify: Simplify) -> boo
     return one == other
 
 
+def fold_text(value: str, simplify: Simplify) -> str:
+    """Return a key for an index. Texts that are the same by `Method.TEXT` have equal keys."""
+    return simplify(_without_dots(without_accents(_normal(value, Method.TEXT))))
+
+
 def _compared(
     field: str, evidence_field: str, entered: str | None, found: str | None, method: Method, simplify: Simplify
 ) -> FieldComparison:

@@ -111,9 +111,10 @@ def load_holdings(
     ]
 
 
-def list_case_numbers(tx: Transaction, holder: Holder) -> set[str]:
+def list_case_numbers(tx: Transaction, holder: Holder, *, without_accounts: bool = False) -> set[str]:
     """Return all cases that truncated `Holdings` may lack, and also those of other services."""
-    return store.list_numbers(tx.session, _bind_keys([holder], _Keys(tx, holder).of_holder))
+    keys = _bind_keys([holder], _Keys(tx, holder).of_holder)
+    return store.list_numbers(tx.session, keys, without_accounts=without_accounts)
 
 
 def _bind_keys(holders: Sequence[Holder], hashes: Sequence[str]) -> store.Keys:

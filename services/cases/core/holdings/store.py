@@ -98,6 +98,13 @@ _FIND: Final = Prepared(
     """,
 )
 _NUMBERS: Final = text(f"SELECT numbers FROM ({_NUMBERS_BY_KEY}) AS keyed")
+_OF_OTHER_ACCOUNTS: Final = Prepared(
+    "holdings_of_other_accounts",
+    f"""
+    SELECT unnest(numbers) FROM ({_NUMBERS_BY_KEY}) AS keyed
+    EXCEPT SELECT number FROM cases WHERE applicant = ANY (CAST(:accounts AS text[]))
+    """,
+)
 _OF_COMPANY: Final = text(
     "SELECT (SELECT credit_code FROM companies WHERE account = :account) AS credit_code,"
     f" ({_DIFFERING.format(number=':number', item=':item')}) AS differing"
@@ -164,7 +171,10 @@ def find(
     return Found([row for row in rows if row.number], rows[0].is_behind, rows[0].has_unread_grant)
 
 
-def list_numbers(session: Session, keys: Keys) -> set[str]:
+def list_numbers(session: Session, keys: Keys, *, without_accounts: bool) -> set[str]:
+    """`without_accounts` leaves out the cases whose applicant is one of `keys.accounts`."""
+    if without_accounts:
+        return set(_OF_OTHER_ACCOUNTS.execute(session, keys._asdict()).scalars())
     return set[str]().union(*session.execute(_NUMBERS, keys._asdict()).scalars())
 
 

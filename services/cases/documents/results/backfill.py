@@ -16,7 +16,7 @@ from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.result_fields import UNIQUE, granted_in
 from services.cases.core.encryption import Ciphers
 from services.cases.core.transaction import Transaction, TransactionFactory
-from services.cases.documents.results import domain, number_blind_index, store, uniqueness
+from services.cases.documents.results import domain, number_blind_index, store, uniqueness, value_blind_index
 from services.cases.documents.results.domain import Content, Result
 
 DOUBLED: Final = "doubled-number"
@@ -33,7 +33,7 @@ _UNREAD: Final = text(
     " ORDER BY results.id LIMIT :most FOR NO KEY UPDATE SKIP LOCKED"
 )
 _HASHED: Final = text(
-    "SELECT CAST(id AS text), number_hashes <> '{}' FROM results WHERE id > CAST(:after AS uuid)"
+    "SELECT CAST(id AS text), number_hashes <> '{}', shape <> '' FROM results WHERE id > CAST(:after AS uuid)"
     " ORDER BY results.id LIMIT :most"
 )
 # all entries of one transaction have the same time, so a step that was finished at the time of the approval was not
@@ -173,7 +173,7 @@ def rehash(database: Database, catalogue: Catalogue, ciphers: Ciphers) -> int:
             rows = session.execute(_HASHED, {"after": after, "most": BATCH_SIZE}).all()
             if not rows:
                 return count
-            found = store.load_by_id(session, ciphers.results, [result for result, has_any in rows if has_any])
+            found = store.load_by_id(session, ciphers.results, [result for result, has_any, _ in rows if has_any])
         # a transaction for each, because one that holds several results could deadlock with a decision
         for result, content in found.values():
             with database.transaction() as session:
@@ -181,4 +181,9 @@ def rehash(database: Database, catalogue: Catalogue, ciphers: Ciphers) -> int:
                 if not content.is_lost:
                     hashes = number_blind_index.hashes_of(item, content.fields, ciphers.answers)
                     number_blind_index.save(session, {result.id: hashes})
+        for result_id, _, has_value_hashes in rows:
+            if has_value_hashes:
+                # the holder's next decisions rebuild them
+                with database.transaction() as session:
+                    value_blind_index.clear(session, result_id)
         after, count = rows[-1][0], count + len(found)

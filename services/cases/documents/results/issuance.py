@@ -25,6 +25,7 @@ from services.cases.documents.results import (
     official_seals,
     store,
     succession,
+    value_blind_index,
 )
 from services.cases.documents.results.composition import Draft, compose, find_grounds
 from services.cases.documents.results.domain import Result
@@ -67,7 +68,7 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Non
         raise InvalidInput(
             [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
-    serial, has_file = store.load_next(tx.session, case.number)
+    serial, has_file, has_many = store.load_next(tx.session, case.number, case.applicant, value_blind_index.MIN_RESULTS)
     file_sha256 = result_file.issue(tx, case.number, is_approved=is_granted) if has_file else None
     if is_granted:
         draft = _add_numbers(tx, draft)
@@ -97,6 +98,8 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Non
     # the reminder of a predecessor has waited for this case, and ends with it
     plan_reminder(tx, result, is_restored=approval.effect == "replaces")
     official_seals.plan(tx, result)
+    if has_many:
+        value_blind_index.update(tx, result.holder)
 
 
 def _add_numbers(tx: Transaction, draft: Draft) -> Draft:

@@ -175,7 +175,8 @@ _TYPES_WITH_SEVERAL = text(
 _FILED_AT = text("SELECT submitted_at FROM joint_cases WHERE number = :joint")
 _NEXT = text(
     "SELECT coalesce(max(serial), 0) + 1 AS serial,"
-    " EXISTS (SELECT FROM attachments WHERE number = :number AND document = :document) AS has_file"
+    " EXISTS (SELECT FROM attachments WHERE number = :number AND document = :document) AS has_file,"
+    " EXISTS (SELECT FROM results WHERE holder = :holder ORDER BY shape, id OFFSET :many) AS has_many"
     " FROM results WHERE number = :number"
 )
 _OF_CASE = text(
@@ -389,10 +390,11 @@ def restore(session: Session, restored: Result, *, instead_of: str) -> None:
     session.execute(_PASS_ON, {"id": restored.id, "undone": instead_of, "holder": restored.holder})
 
 
-def load_next(session: Session, number: str) -> tuple[int, bool]:
-    """Return the serial number for the next result of a locked case, and whether a file was uploaded for it."""
-    row = session.execute(_NEXT, {"number": number, "document": RESULT_DOCUMENT}).one()
-    return row.serial, row.has_file
+def load_next(session: Session, number: str, holder: str, many: int) -> tuple[int, bool, bool]:
+    """Return the serial number for the next result of a locked case, whether a file was uploaded for it, and whether
+    its holder has more than `many` results."""
+    row = session.execute(_NEXT, {"number": number, "document": RESULT_DOCUMENT, "holder": holder, "many": many}).one()
+    return row.serial, row.has_file, row.has_many
 
 
 def load_newest(session: Session, cipher: DataCipher, number: str) -> tuple[Result, Content] | None:

@@ -19,7 +19,7 @@ from services.cases.core.renewal_period import find_max_days, is_renewable
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import certificate_replacement_rules as rules
-from services.cases.documents.results import domain, holder, outlines, store
+from services.cases.documents.results import domain, holder, outlines, store, value_blind_index
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Content, HoldingCompany, Result
 from services.cases.documents.results.value_grounds import Issued
@@ -71,30 +71,31 @@ def list_held(
 
 
 def _search_replaced(tx: Transaction, case: Case, paper: str, stated: Mapping[str, Any]) -> list[str]:
-    ids = []
-    predecessors: dict[str | None, list[str]] = {}
-    for older in outlines.iterate_certificates(tx, case.applicant, paper):
-        if older.number == case.number or stated.items() <= older.fields.items():
-            ids.append(older.id)
-        else:
-            predecessors.setdefault(older.replaced_by, []).append(older.id)
-    pending = list(ids)
-    while pending:
-        replaced = predecessors.pop(pending.pop(), [])
-        ids += replaced
-        pending += replaced
-    return ids
+    numbers = {case.number, *_find_candidates(tx, case, paper, stated)}
+    ids = [
+        older.id
+        for older in outlines.iterate_certificates(tx, numbers, case.applicant, paper)
+        if older.number == case.number or stated.items() <= older.fields.items()
+    ]
+    return outlines.add_predecessors(tx, ids, case.applicant, paper) if ids else []
 
 
 def _search_renewed(tx: Transaction, case: Case, paper: str, stated: Mapping[str, Any]) -> list[str]:
     today = filing_day(tx.now)
     last = today + timedelta(days=find_max_days(tx.catalogue, paper))
+    expiring = outlines.load_expiring(tx, case.applicant, paper, today, last)
+    if not expiring:
+        return []
     key = cases.load_idempotency_key(tx.session, case.number)
-    return [
-        older.id
-        for older in outlines.iterate_expiring(tx, case.applicant, paper, today, last)
-        if stated.items() <= older.fields.items() or renewal.is_draft_of(key, older.id)
-    ]
+    ids = [result_id for result_id in expiring if renewal.is_draft_of(key, result_id)]
+    numbers = _find_candidates(tx, case, paper, stated).intersection(expiring.values())
+    candidates = outlines.iterate_certificates(tx, numbers, case.applicant, paper)
+    return ids + [older.id for older in candidates if stated.items() <= older.fields.items()]
+
+
+def _find_candidates(tx: Transaction, case: Case, paper: str, stated: Mapping[str, Any]) -> set[str]:
+    texts = [value for value in stated.values() if isinstance(value, str)]
+    return value_blind_index.find_cases(tx, [case.applicant], lambda sample: sample.paper == paper, lambda _: texts)
 
 
 def find_position(

@@ -20,7 +20,7 @@ from services.cases.core.holdings.questions import names_employee
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, outlines, store
+from services.cases.documents.results import domain, outlines, store, value_blind_index
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import choices
 from services.cases.documents.results.licences.pending_renewals import has_legal_deadline, is_in_force
@@ -30,7 +30,7 @@ from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.case import Case
 
 MAX_SEARCHED: Final = 50_000
-"""A search decrypts every valid licence. Beyond this many cases it would time out, so its outcome is unknown."""
+"""A search that had to decrypt the results of more cases than this would time out, so its outcome is unknown."""
 MAX_MATCHES: Final = 200
 """If the outlines of more licences than this match a search, its outcome is unknown."""
 MAX_NEWEST: Final = 6
@@ -68,6 +68,9 @@ class Search:
     of_named: Callable[[Outline], bool] = lambda _: False
     of_anybody: Callable[[Outline], bool] = lambda _: False
     is_limited: bool = True
+    list_texts: Callable[[Outline], list[str]] | None = None
+    """Returns the texts that every match of a sample's shape has (`value_blind_index`). Such a search is much faster,
+    but does not also return the newest licences."""
 
 
 def load_held(
@@ -93,14 +96,24 @@ def load_held(
     grants = {grant.number for grant in holdings.grants}
     if not (grants and holdings.is_truncated):
         return _load(tx, item, case, holder, holdings, grants, grants)
-    own = grants | (list_case_numbers(tx, searched) - {case.number})
     items = find_scope(tx.catalogue, case.item).codes
+    # a successor counts even if its service has left the family since
+    paper = item.result.code if item.result and item.result.code != domain.DECISION else None
+    if search.list_texts:
+        own = {grant.number for grant in holdings.grants if grant.applicant not in holder.accounts}
+        own |= list_case_numbers(tx, searched, without_accounts=True)
+        own |= value_blind_index.find_cases(
+            tx, holder.accounts, lambda sample: sample.item in items or sample.paper == paper, search.list_texts
+        )
+    else:
+        own = grants | list_case_numbers(tx, searched)
+    own.discard(case.number)
     numbers = sorted(own)[-MAX_SEARCHED:] if search.is_limited else own
-    found = outlines.iterate_granted(tx, numbers, items, _find_first_day(tx, case, holdings), case.submitted_at)
+    found = outlines.iterate_granted(tx, numbers, items, paper, _find_first_day(tx, case, holdings), case.submitted_at)
     matches, newest = _search(tx, found, search, () if _is_for_company(item, case, holder) else holder.id_numbers)
     named = [grant.number for grant in holdings.grants if grant.is_by_id_number]
     compared = matches[:MAX_MATCHES] if search.is_limited else matches
-    held = _load(tx, item, case, holder, holdings, {*compared, *newest, *named}, own)
+    held = _load(tx, item, case, holder, holdings, {*compared, *newest, *named}, own | grants)
     is_cut_short = len(own) > len(numbers) or len(matches) > len(compared)
     return replace(held, is_complete=False, is_cut_short=True) if is_cut_short else held
 

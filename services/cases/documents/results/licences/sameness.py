@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from typing import Any, Final, NamedTuple
@@ -14,10 +14,9 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import UNIQUE, Fields, granted_in, list_office_numbers
 from services.cases.core import store as cases
-from services.cases.core.forms import loader as form_loader
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, holder, store, validity
+from services.cases.documents.results import domain, holder, money_format, outlines, store, validity
 from services.cases.documents.results.domain import Content, Licence, Result
 from services.cases.documents.results.licences import approval, changes, choices, family, values
 from services.cases.documents.results.licences.held import Held, Search, load_held
@@ -90,24 +89,27 @@ def _make_search(
     of_results: dict[object, _Comparison] = {}
     of_forms: dict[object, _Comparison] = {}
 
-    def may_be_same(outline: Outline) -> bool:
+    def compare(outline: Outline) -> Iterator[tuple[_Comparison, Mapping[str, Any]]]:
         version = (outline.item, outline.item_version)
         shape = (version, repr(outline.schemas), *outline.fields)
         if shape not in of_results:
             issuer = tx.item(*version)
             stated = Stated.of(Content("", outline.fields, schemas=outline.schemas), issuer)
             of_results[shape] = _Comparison(stated.without(values.find_day_fields(issuer).values()).schemas, item, own)
-        if of_results[shape].differs(outline.fields):
-            return False
-        form = form_loader.read_or_none(tx.ciphers.forms, outline.application) if outline.application else None
-        if form is None:
-            return True
-        asked = (version, *form)
-        if asked not in of_forms:
-            of_forms[asked] = _Comparison(_list_answered(tx.item(*version), form), item, answers)
-        return not of_forms[asked].differs(form)
+        yield of_results[shape], outline.fields
+        if form := outlines.read_form(tx, outline):
+            asked = (version, *form)
+            if asked not in of_forms:
+                of_forms[asked] = _Comparison(_list_answered(tx.item(*version), form), item, answers)
+            yield of_forms[asked], form
 
-    return Search(of_named=may_be_same)
+    def may_be_same(outline: Outline) -> bool:
+        return not any(comparison.differs(before) for comparison, before in compare(outline))
+
+    def list_texts(sample: Outline) -> list[str]:
+        return [text for comparison, before in compare(sample) for text in comparison.list_texts(before)]
+
+    return Search(of_named=may_be_same, list_texts=list_texts)
 
 
 def _is_same_again(
@@ -177,6 +179,16 @@ class _Comparison:
             if old != new and not is_same(new, old, Method.TEXT, to_simplified):
                 return True
         return False
+
+    def list_texts(self, sample: Mapping[str, Any]) -> list[str]:
+        """Return the given values that are compared with an earlier text as it is stored."""
+        return [new for name, new in self._new.items() if _is_plain_text(self._schemas, sample, name)]
+
+
+def _is_plain_text(schemas: Fields, stated: Mapping[str, Any], name: str) -> bool:
+    field = describe_value(schemas, stated, name)
+    is_formatted = field["labels"] or "unit" in field or money_format.is_amount(schemas[name])
+    return isinstance(stated[name], str) and not is_formatted
 
 
 def _read(schemas: Fields, stated: Mapping[str, Any], name: str) -> str:

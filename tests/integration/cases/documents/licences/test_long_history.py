@@ -10,7 +10,7 @@ from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.source.compiler import compile_item
-from services.cases.documents.results import store
+from services.cases.documents.results import outlines, store
 from services.cases.documents.results.licences import held
 from tests.support.cases.driver import SUPERVISOR, Driver
 from tests.support.factories.encryption_keys import CIPHERS
@@ -33,6 +33,7 @@ class Holder(Driver):
             service("stall", CERTIFICATE | {"code": "stall", "effect": "issues"}),
             service("cancel", CERTIFICATE | {"code": "stall", "effect": "ends"}),
             service("decided", {}),
+            service("other", {}),
             service("replaced", CERTIFICATE | {"replaces_by": ["place"]}),
             service("yearly", CERTIFICATE | {"valid_months": 12}),
             service("aid", {"name": "核定书", "form": "payment"}),
@@ -41,6 +42,7 @@ class Holder(Driver):
     officer = SUPERVISOR
     versions = "*"
     now = None
+    is_indexed = True
 
     def __init__(self, database):
         super().__init__(database)
@@ -60,6 +62,8 @@ class Holder(Driver):
     def multiply(self, number, varied="place"):
         with self.database.transaction() as session:
             copy_case(session, CIPHERS, number, MANY, days=30, varied=varied, is_same_holder=True)
+        if self.is_indexed:
+            self.get("other")
 
     def approve(self, number, **details):
         """Return the values of the faults that stop it."""
@@ -74,9 +78,9 @@ class Holder(Driver):
             return store.load_newest(session, CIPHERS.results, number)[0]
 
 
-@pytest.fixture
-def holder(cases_database):
-    return Holder(cases_database)
+@pytest.fixture(params=[True, False], ids=["indexed", "not indexed"])
+def holder(request, cases_database):
+    return Holder(cases_database).given(is_indexed=request.param)
 
 
 def test_the_oldest_case_is_the_only_payment(holder):
@@ -147,3 +151,32 @@ def test_a_page_loads_only_a_few_licences(holder, monkeypatch):
     monkeypatch.setattr(store, "_from_row", read)
     assert holder.read_case(number)["held_licences"]["is_truncated"]
     assert 0 < read.call_count < MANY / 4
+
+
+@pytest.mark.parametrize("item", ["stall", "decided", "replaced", "yearly"])
+def test_an_approval_decrypts_only_a_few_licences(cases_database, monkeypatch, item):
+    holder = Holder(cases_database)
+    holder.multiply(holder.get(item, place="南街"))
+    decrypt = Mock(wraps=outlines.decrypt)
+    monkeypatch.setattr(outlines, "decrypt", decrypt)
+    assert holder.approve(holder.apply(item)) == []
+    assert 0 < sum(len(call.args[1]) for call in decrypt.call_args_list) < 10
+
+
+def test_hashes_of_a_merged_account_hide_nothing(cases_database):
+    former, holder = Holder(cases_database), Holder(cases_database)
+    holder.form = former.form
+    oldest = former.get_oldest("stall")
+    former.multiply(former.get("stall", place="南街"))
+    accounts = {"former": former.citizen.subject, "account": holder.citizen.subject}
+    holder.sql("UPDATE cases SET applicant = :account WHERE applicant = :former", **accounts)
+    holder.sql("UPDATE results SET holder = :account WHERE holder = :former", **accounts)
+    assert holder.approve(holder.apply("stall")) == [f"same-licence:{oldest}-1"]
+
+
+def test_the_same_licence_is_found_in_another_account(holder, cases_database):
+    former = Holder(cases_database)
+    former.form = holder.form
+    oldest = former.get_oldest("stall")
+    holder.multiply(holder.get("stall", place="南街"))
+    assert holder.approve(holder.apply("stall")) == [f"same-licence:{oldest}-1"]
