@@ -31,7 +31,8 @@ def file_cases(camera: Camera, people: People) -> dict[str, str]:
     numbers = {}
     for serial, (kind, name) in enumerate(holders.items()):
         holder = {"full_name": name, "id_number": with_check_digit(f"1101011890123190{serial}")}
-        numbers[kind] = people.file(form=people.example(ITEM) | home | holder).raise_for_status().json()["number"]
+        filed = people.file(form=people.example(ITEM) | home | holder, for_whom={"relation": "adult"})
+        numbers[kind] = filed.raise_for_status().json()["number"]
     _hand_in(people, numbers["open"])
     note = camera.pick("The contract is missing its last page.", "劳动合同缺少最后一页。")
     missing = [{"document": "ground-proof"}]
