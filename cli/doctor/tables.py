@@ -13,13 +13,13 @@ from chassis.db.database import Session
 from chassis.diagnostics import parallel_checks, table_checks
 from chassis.diagnostics.findings import Finding, without_repeats
 from chassis.diagnostics.table_checks import Check
-from chassis.domain.places import Places
-from cli.common import city_context
 from cli.common.identity_context import identity_call, keys_of
 from cli.common.settings_and_databases import database_of
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.catalogue import cache, handovers, store
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.city import current_directory
+from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import Ciphers, ciphers_of
 from services.cases.diagnostics import checks as cases_checks
 from services.identity.authentication.upstreams import verifying_logins
@@ -93,7 +93,7 @@ def load_catalogue(session: Session) -> Catalogue:
 
 
 def _load_places(catalogue: Catalogue) -> Places:
-    directory, _ = city_context.read_directory(None)
+    directory = _read("cases", current_directory.read_entered)
     return Places.of(directory, catalogue.handovers.successors)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from chassis.config import settings
-from chassis.db.database import Database
+from chassis.db.database import Database, Session
 from chassis.domain.deadline_settings import CalendarFile
 from chassis.domain.place_settings import PlacesFile
 from onehall.contracts.city import Directory
@@ -22,6 +22,11 @@ class CitySettings(BaseSettings):
     places_file: PlacesFile | None = None
     message_department: str = ""
     calendar_file: CalendarFile | None = None
+
+
+def read_entered(session: Session) -> Directory:
+    """Return the directory from which the service makes its `Places`: with all languages, but no implied entries."""
+    return directory.for_readers(directory.entered(store.load_newest(session), settings.load(CitySettings).places_file))
 
 
 def read_directory(database: Database, catalogue: Catalogue | None = None) -> tuple[Directory, bool]:

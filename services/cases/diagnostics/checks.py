@@ -10,14 +10,15 @@ from chassis.db.database import Session
 from chassis.diagnostics import table_checks
 from chassis.diagnostics.findings import Finding, State
 from chassis.diagnostics.table_checks import Check
-from chassis.domain.places import Places
 from onehall.contracts.city import PostCount
 from services.cases.catalogue.in_memory import Catalogue
+from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import Ciphers
 from services.cases.diagnostics import (
     agreement_expiries,
     blocked_automatic_services,
     city_settings,
+    derived_issuers,
     doubtful_formulas,
     encryption,
     initial_setup,
@@ -76,4 +77,5 @@ def _find_doubtful_items(sources: Sources, session: Session) -> list[Finding]:
         *unprovided_documents.find(session, catalogue),
         *unchosen_audiences.find(session, catalogue),
         *blocked_automatic_services.find(catalogue),
+        *derived_issuers.find(catalogue, sources.places(catalogue)),
     ]

@@ -8,12 +8,13 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
-from chassis.domain import directory_errors
+from chassis.domain import directory_errors, issuer_names
 from gateway.i18n import Catalogue
 from gateway.pages.city.workbook import layout
 from gateway.pages.city.workbook.impact_report import describe_impact
 from gateway.pages.city.workbook.import_plan import Difference, Message, Plan
 from gateway.pages.city.workbook.importer import DIRECTORY_RULE, Review
+from onehall.contracts.city import Directory
 from onehall.contracts.responses.staff_import import MAX_ROWS, StaffDifference
 
 MAX_LISTED: Final = 100
@@ -80,7 +81,27 @@ def report_of(review: Review, translate: Catalogue, most: int | None = MAX_LISTE
     if review.preview:
         impact = describe_impact(review.preview, translate, review.directory, plan["put"])
         notices = [*(Finding(name, text) for name, text in impact), *notices]
+    issuers = _derive_issuers(review.directory, plan["put"]) - _derive_issuers(review.directory)
+    if issuers and not errors:
+        text = translate("workbook.issuers-derived", names="、".join(sorted(issuers)))
+        notices.append(Finding(translate("workbook.issuers"), text))
     return Report(errors, notices, groups, invitations)
+
+
+def _derive_issuers(*directories: Directory) -> set[str]:
+    """Return the names that are made up for open offices without a full name. The entries of a later directory win."""
+    regions = {entry["code"]: entry["name"] for each in directories for entry in each["regions"]}
+    departments = {entry["code"]: entry["name"] for each in directories for entry in each["departments"]}
+    offices = {entry["code"]: entry for each in directories for entry in each["offices"]}
+    names = set()
+    for office in offices.values():
+        department = departments.get(office["department"])
+        region = regions.get(office["region"])
+        if department and region and not office.get("name") and not office.get("closed"):
+            derived = issuer_names.with_region(department, region)
+            if derived != department:
+                names.add(derived["zh-Hans"])
+    return names
 
 
 def _listed(difference: Difference, translate: Catalogue) -> tuple[str, list[tuple[str, str, str]]]:

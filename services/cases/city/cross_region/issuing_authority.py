@@ -2,16 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass
-from typing import Final
 
-from chassis.domain import department_codes
+from chassis.domain import department_codes, issuer_names
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cross_region.city_directory import Places
-
-_NAMES_ITS_PLACE: Final = re.compile("(?:[\u4e00-\u9fff]{2,5}?)?[省市区县州旗盟](?![场政容域])")
-"""How a name such as 临江市公安局 or 市公安局 begins. In 市场, 市政, 市容 and 区域 the character is no place."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,23 +51,20 @@ def name_on_results(
     """Return the name that a new result bears: the full name of the office, or else that of its department in the
     directory with the region, because every district has a 民政局. It is empty if only a code is known."""
     issuer = issuer_of(places, catalogue, item, region, department)
-    office = places.issuers.get((issuer.authority, region[:6]))
-    if issuer.name is None or (office and office.name) or issuer.authority not in places.departments:
-        return issuer.name or {}
+    return derive_name(places, issuer.authority, region) or issuer.name or {}
+
+
+def derive_name(places: Places, authority: str, region: str) -> dict[str, str] | None:
+    """Return the name that is made up for an office without a full name. Return None if its results bear a name that
+    somebody has entered."""
     # a township has no offices of its own
-    return _with_region(issuer.name, places.name_of(region[:6]))
-
-
-def _with_region(name: dict[str, str], region: dict[str, str]) -> dict[str, str]:
-    own, place = name["zh-Hans"], region["zh-Hans"]
-    found = _NAMES_ITS_PLACE.match(own)
-    # 区民政局 in 江东区 is 江东区民政局
-    overlap = 1 if found and found[0] == place[-1] else 0
-    if place.isdigit() or own.startswith(place) or (found and not overlap):
-        return name
-    full = {each: region.get(each, place) + name.get(each, own)[overlap:] for each in ("zh-Hans", "zh-Hant")}
-    english = name.get("en", own)
-    return full | {"en": full["zh-Hans"] if english == own else f"{english}, {region.get('en', place)}"}
+    county = region[:6]
+    office = places.issuers.get((authority, county))
+    name = places.departments.get(authority)
+    if name is None or (office and office.name):
+        return None
+    derived = issuer_names.with_region(name, places.name_of(county))
+    return None if derived == name else derived
 
 
 def shown_name(places: Places, catalogue: Catalogue, item: ServiceItem, region: str) -> dict[str, dict[str, str]]:

@@ -2,12 +2,14 @@
 
 import pytest
 
+from chassis.domain.places import Office
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.listing import Filter, list_items
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.city.code_labels import get_names
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.issuing_authority import name_on_results
+from services.cases.diagnostics import derived_issuers
 from tests.support.cases.places import read_places
 
 
@@ -66,3 +68,20 @@ def test_an_office_without_a_full_name_issues_in_its_departments_name_with_its_r
     places, catalogue = Places(names={"330102": region}, departments={"civil-affairs": name}), catalogue_with(name)
     found = name_on_results(places, catalogue, catalogue.get("elderly-card"), "330102", "civil-affairs")
     assert (found["zh-Hans"], found["en"]) == issuer
+
+
+def test_doctor_lists_a_derived_issuer_until_its_office_has_a_full_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    name = dict.fromkeys(("zh-Hans", "zh-Hant", "en"), "广州海关")
+    item = ServiceItem(shipped().get("elderly-card").description | {"region": "440000"})
+    catalogue = Catalogue([item])
+    places = Places(departments={item.authority: name})
+    monkeypatch.setenv("ONEHALL_DEMO", "on")
+    assert derived_issuers.find(catalogue, places) == []
+
+    monkeypatch.setenv("ONEHALL_DEMO", "off")
+    (finding,) = derived_issuers.find(catalogue, places)
+    printed = name_on_results(places, catalogue, item, item.region, item.department)
+    assert all(finding.to_line(language).says.endswith(printed["zh-Hans"]) for language in name)
+
+    places.issuers[item.authority, item.region] = Office(item.authority, item.region, name=name)
+    assert derived_issuers.find(catalogue, places) == []

@@ -48,6 +48,21 @@ def city(first):
     return deepcopy(first["put"])
 
 
+def test_the_preview_shows_the_issuer_names_that_an_import_makes_up():
+    def preview(directory, region="广东省", full_name=""):
+        offices = [["部门名称", "所在区划", "机构全称"], ["海事局", "440000", full_name]]
+        plan = plan_of(workbook(区划=[["区划名称", "区划代码"], [region, "440000"]], 部门=offices), directory)
+        report = report_of(Review(plan, 1, NOBODY, False, [], directory=directory), CATALOGUES["zh-Hans"])
+        assert report.errors == []
+        return plan["put"], [notice.text.rpartition("：")[2] for notice in report.notices]
+
+    imported, names = preview(empty_directory())
+    assert names == ["广东省海事局"]
+    assert preview(imported)[1] == []
+    assert preview(imported, region="广东")[1] == ["广东海事局"]
+    assert preview(empty_directory(), full_name="中华人民共和国广东海事局")[1] == []
+
+
 def test_names_are_enough_and_codes_are_derived(first):
     assert (first["errors"], first["notices"]) == ([], [])
     civil, data = first["put"]["departments"]
