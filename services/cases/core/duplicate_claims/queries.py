@@ -21,7 +21,7 @@ from services.cases.core.duplicate_claims.domain import Counted
 from services.cases.core.duplicate_claims.store import Duplicate
 from services.cases.core.holdings.scope import is_payment
 from services.cases.core.renewal_period import is_renewable
-from services.cases.core.store import load_readable_forms
+from services.cases.core.store import load_cases, load_readable_forms
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
@@ -91,16 +91,18 @@ def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict
     counted = [case for case in cases if case.number in forms]
     known = {case.number: set(_by_hash(tx, _counted_in(tx, case.item, forms[case.number]))) for case in counted}
     hashes = frozenset[str]().union(*known.values())
-    found = store.find(tx.session, hashes, today=filing_day(tx.now), known=counted) if hashes else []
-    repeated = {}
+    found = store.find(tx.session, hashes, today=filing_day(tx.now)) if hashes else []
+    shown: dict[str, list[Duplicate]] = {}
     for case in counted:
-        others = [each for each in found if _is_other(each.case, case) and each.hashes & known[case.number]]
-        if views := [_view(tx, each, []) for each in others if _counts(tx, each)]:
-            repeated[case.number] = views[:MAX_SHOWN]
-    return repeated
+        others = [each for each in found if _is_other(each, case) and each.hashes & known[case.number]]
+        if selected := _select_shown(tx, others, known[case.number]):
+            shown[case.number] = selected
+    loaded = {case.number: case for case in counted}
+    loaded |= load_cases(tx.session, {other.number for others in shown.values() for other in others} - loaded.keys())
+    return {number: [_view(tx, loaded[other.number], other, []) for other in shown[number]] for number in shown}
 
 
-def _is_other(one: Case, case: Case) -> bool:
+def _is_other(one: Duplicate, case: Case) -> bool:
     return one.number != case.number and (case.joint is None or one.joint != case.joint)
 
 
@@ -114,20 +116,34 @@ def _find(
     fields_by_hash = _by_hash(tx, counted)
     if not fields_by_hash:
         return []
+    found = store.find(tx.session, fields_by_hash, today=filing_day(tx.now), but=but, joint=joint)
+    shown = _select_shown(tx, found, fields_by_hash)
+    loaded = load_cases(tx.session, {other.number for other in shown})
     views = []
-    for found in store.find(tx.session, fields_by_hash, today=filing_day(tx.now), but=but, joint=joint):
-        if _counts(tx, found):
-            same = [name for each in sorted(found.hashes & fields_by_hash.keys()) for name in fields_by_hash[each]]
-            views.append(_view(tx, found, list(dict.fromkeys(same))))
-    return views[:MAX_SHOWN]
+    for other in shown:
+        same = [name for each in sorted(other.hashes & fields_by_hash.keys()) for name in fields_by_hash[each]]
+        views.append(_view(tx, loaded[other.number], other, list(dict.fromkeys(same))))
+    return views
 
 
-def _counts(tx: Transaction, found: Duplicate) -> bool:
-    """Return whether staff are warned of a case. A payment counts for good, also if its case was reopened since."""
-    item = tx.item(found.case.item, found.case.item_version)
-    if found.was_approved and is_payment(tx.catalogue, item):
-        return True
-    return found.is_current and not is_renewable(tx, found.term)
+def _select_shown(tx: Transaction, found: Iterable[Duplicate], hashes: Iterable[str]) -> list[Duplicate]:
+    """Return the cases that staff are warned of, the newest first. Payments are chosen before other approvals, and
+    these before open cases. Each repeated answer gets a case, also beyond `MAX_SHOWN`."""
+    ranked = sorted(found, key=lambda other: (not _was_paid(tx, other), not other.was_approved))
+    unreported = set(hashes)
+    shown: list[Duplicate] = []
+    for other in ranked:
+        if len(shown) >= MAX_SHOWN and unreported.isdisjoint(other.hashes):
+            continue
+        if _was_paid(tx, other) or (other.is_current and not is_renewable(tx, other.term)):
+            shown.append(other)
+            unreported -= other.hashes
+    return sorted(shown, key=lambda other: other.number, reverse=True)
+
+
+def _was_paid(tx: Transaction, found: Duplicate) -> bool:
+    """A payment counts for good, also if its case was reopened since."""
+    return found.was_approved and is_payment(tx.catalogue, tx.item(found.term.item, found.term.item_version))
 
 
 def describe_office(tx: Transaction, case: Case) -> OtherCase:
@@ -139,9 +155,8 @@ def describe_office(tx: Transaction, case: Case) -> OtherCase:
     }
 
 
-def _view(tx: Transaction, found: Duplicate, answers: list[str]) -> dict[str, Any]:
+def _view(tx: Transaction, case: Case, found: Duplicate, answers: list[str]) -> dict[str, Any]:
     """Return what the reader may know about another case."""
-    case = found.case
     office = describe_office(tx, case)
     may_open = office["may_open"]
     return {
@@ -152,5 +167,5 @@ def _view(tx: Transaction, found: Duplicate, answers: list[str]) -> dict[str, An
         "decision": case.decision if may_open else None,
         "was_approved": found.was_approved if may_open else None,
         "submitted_at": time_view(case.submitted_at) if may_open else None,
-        "valid_until": found.valid_until.isoformat() if may_open and found.valid_until else None,
+        "valid_until": found.term.valid_until.isoformat() if may_open and found.term.valid_until else None,
     }

@@ -447,3 +447,24 @@ def test_a_payment_still_counts_after_its_case_was_reopened(city, invoice, endin
     city.act(paid, ending, citizen if ending == "withdraw" else OFFICER, note="It ends here.")
     (other,) = city.do(case_file.get_case, city.file(REFUND, invoice_number=invoice), actor=OFFICER)["repeats"]
     assert (other["number"], other["was_approved"]) == (paid, True)
+
+
+@pytest.mark.parametrize("paid", [0, -1])
+def test_many_other_claims_do_not_hide_the_paid_one(city, invoice, paid):
+    claims = [city.file(REFUND, invoice_number=invoice) for _ in range(55)]
+    city.decide(claims[paid], "approve", OFFICER)
+    own = city.file(REFUND, invoice_number=invoice)
+    city.act(own, "accept", OFFICER)
+    assert f"repeat:{claims[paid]}" in list_warnings(city, own, [])
+    listed = city.do(lambda tx: duplicate_queries.find_repeated(tx, [cases.load_case(tx.session, own)]), actor=OFFICER)
+    assert [other["number"] for other in listed[own]] == city.duplicates(own)
+    assert len(listed[own]) == duplicate_queries.MAX_SHOWN
+
+
+def test_many_claims_with_one_answer_do_not_hide_the_claim_with_another(city, invoice):
+    rules = [{"answers": ["invoice_number"]}, {"answers": ["insured_name"]}]
+    city.catalogue = Catalogue([ServiceItem(SHIPPED.get(REFUND).description | {"counts_once": rules})])
+    first = city.file(REFUND, invoice_number=invoice, insured_name="李四")
+    for count in range(duplicate_queries.MAX_SHOWN):
+        city.file(REFUND, invoice_number=f"{invoice}{count}", insured_name="王五")
+    assert first in city.duplicates(city.file(REFUND, invoice_number=invoice, insured_name="王五"))
