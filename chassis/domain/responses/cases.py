@@ -202,6 +202,7 @@ class CasesByState(TypedDict):
     waiting: list[dict[str, Any]]
     under_way: FirstCases
     done: FirstCases
+    has_more_ready: NotRequired[bool]
     companies: NotRequired[CompanyTasks]
 
 

@@ -50,6 +50,7 @@ _NUMBERED: Final = re.compile(r"[0-9]{4}|^[0-9a-z]{5}-?[0-9a-z]{5}$|[0-9a-z]{4}-
 """Matches what may be a number or a code, and not only the name of a service."""
 
 Cursor = Annotated[str | None, Query(max_length=200)]
+ReadyPage = Annotated[int, Query(ge=0, le=10_000)]
 
 
 async def _single_values(filters: CaseFilterParams) -> CaseFilters:
@@ -62,11 +63,13 @@ PageFilters = Annotated[CaseFilters, Depends(_single_values)]
 
 
 @router.get("")
-async def list_cases(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
+async def list_cases(page: ThisPage, filters: PageFilters, cursor: Cursor = None, ready: ReadyPage = 0) -> Response:
     """Show a list of cases. Citizens get their cases sorted by what they have to do. Staff, and people who search or
     filter, get a single list."""
-    if page.channel is KIOSK_CHANNEL or (not filters and cursor is None and not is_staff(page)):
-        return await _show_by_state(page)
+    if page.channel is KIOSK_CHANNEL:
+        return await _show_by_state(page, ready_page=1)
+    if not filters and cursor is None and not is_staff(page):
+        return await _show_by_state(page, ready)
     # this list makes an officer a possible assignee, so colleagues need the name
     named = {"name": page.signed_in.name} if is_staff(page) else {}
     try:
@@ -94,9 +97,11 @@ async def search(page: ThisPage) -> Response:
     return RedirectResponse(chosen, 303)
 
 
-async def _show_by_state(page: Page) -> Response:
+async def _show_by_state(page: Page, ready_page: int) -> Response:
     memberships = company_todos.list_other_memberships(page)
-    by_state = company_todos.call_with(memberships, lambda **more: page.call(cases.list_by_state, **more))
+    by_state = company_todos.call_with(
+        memberships, lambda **more: page.call(cases.list_by_state, ready_page=ready_page, **more)
+    )
     own, _ = await asyncio.gather(by_state, page.count_unread())
     waiting, under_way, done = own["waiting"], own["under_way"], own["done"]
     if page.channel is not KIOSK_CHANNEL:
@@ -108,6 +113,7 @@ async def _show_by_state(page: Page) -> Response:
         of_companies=company_todos.describe(memberships, own.get("companies"), page.channel.base),
         under_way=under_way | {"groups": groups_of(under_way["items"])},
         done=done,
+        next_ready_page=ready_page + 1 if own.get("has_more_ready") else None,
         asked={},
         faults={},
         **_choices(page),

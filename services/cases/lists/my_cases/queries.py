@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
@@ -36,6 +37,8 @@ MAX_WAITING: Final = 50
 """The limit for each kind of thing that waits for the person."""
 MAX_OF_COMPANIES: Final = 5
 """How many cases of the person's companies the home page shows."""
+MAX_AT_FIRST: Final = 10
+"""How many ready results and cases under way "my cases" opens with. It links to the others."""
 FEW_UNDER_WAY: Final = 3
 MAX_UNDER_WAY: Final = 20
 MAX_DONE: Final = 10
@@ -82,13 +85,22 @@ def get_overview(
     return overview
 
 
-def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = ()) -> CasesByState:
+def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = (), ready_page: int = 1) -> CasesByState:
     """Return `{"waiting", "under_way", "done"}` for "my cases", and what waits for the person's `companies`.
 
-    A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result.
+    A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result. Results that are
+    ready come in pages from 1 on. `ready_page` 0 is the short view (`MAX_AT_FIRST`).
     """
     whose = whose_of(tx.actor)
-    found = store.read_by_state(tx, whose, limits_of(tx, MAX_UNDER_WAY), MAX_DONE + 1)
+    max_ready = MAX_WAITING if ready_page else MAX_AT_FIRST
+    max_under_way = MAX_UNDER_WAY if ready_page else MAX_AT_FIRST
+    limits = replace(
+        limits_of(tx, max_under_way),
+        max_ready=max_ready + 1,
+        ready_offset=max(ready_page - 1, 0) * MAX_WAITING,
+        skipped_collections=list(NOTHING_TO_COLLECT),
+    )
+    found = store.read_by_state(tx, whose, limits, MAX_DONE + 1)
     results = {
         row["number"]: {"form": row["result_form"], "valid_until": row["valid_until"]} if row["result_form"] else None
         for row in found["done"]
@@ -96,10 +108,12 @@ def list_by_state(tx: Transaction, companies: Sequence[MemberScope] = ()) -> Cas
     done = _page(tx, found["done"], MAX_DONE)
     done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
     by_state: CasesByState = {
-        "waiting": _waiting(tx, whose, found),
-        "under_way": _page(tx, found["under_way"], MAX_UNDER_WAY),
+        "waiting": _waiting(tx, whose, {**found, "ready": found["ready"][:max_ready]}),
+        "under_way": _page(tx, found["under_way"], max_under_way),
         "done": done,
     }
+    if len(found["ready"]) > max_ready:
+        by_state["has_more_ready"] = True
     if companies:
         by_state["companies"] = todos.load_company_tasks(tx, companies, MAX_WAITING)
     return by_state
@@ -119,6 +133,9 @@ def limits_of(tx: Transaction, under_way: int) -> Limits:
         max_waiting=MAX_WAITING,
         max_drafts=MAX_DRAFTS * quota_factor_of(tx.actor.subject),
         max_under_way=under_way + 1,
+        max_ready=MAX_WAITING,
+        ready_offset=0,
+        skipped_collections=[],
     )
 
 

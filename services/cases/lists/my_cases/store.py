@@ -68,20 +68,20 @@ _APPROVED: Final = "r.holder = :applicant AND r.status = 'valid' AND r.decision 
 _UNDELIVERED: Final = f"""
     SELECT number, item, item_version, applicant, form, collection FROM cases
     WHERE status = 'closed' AND delivered_by IS NULL AND {_MINE}
+        AND (collection IS NULL OR collection <> ALL (CAST(:skipped_collections AS text[])))
 """  # noqa: S608
-# older results that became ready only lately are searched for only if the newer ones leave room
+# older results that became ready only lately are searched for only if the newer ones leave room; without its own limit,
+# the first part would sort all of the holder's results
 _READY: Final = f"""
     SELECT c.number, c.item, c.item_version, {name_source("c")} AS named, c.issued_on, c.collection FROM ((
-        SELECT c.*, r.issued_on FROM (
-            SELECT id, number, issued_at, issued_on FROM results r WHERE {_APPROVED} AND r.issued_at > :since
-            ORDER BY r.issued_at DESC, r.id
-        ) AS r, LATERAL ({_UNDELIVERED} AND number = r.number OFFSET 0) AS c
-        ORDER BY r.issued_at DESC, r.id
+        SELECT c.*, r.issued_on FROM results r, LATERAL ({_UNDELIVERED} AND number = r.number OFFSET 0) AS c
+        WHERE {_APPROVED} AND r.issued_at > :since
+        ORDER BY r.issued_at DESC, r.id LIMIT CAST(:ready_offset AS integer) + :max_ready
     ) UNION ALL (
         SELECT c.*, r.issued_on FROM ({_UNDELIVERED} AND collection = 'ready' AND updated_at > :since) AS c
         JOIN results r ON r.number = c.number WHERE {_APPROVED} AND r.issued_at <= :since
         ORDER BY r.issued_at DESC, r.id
-    ) LIMIT :max_waiting) AS c
+    ) LIMIT :max_ready OFFSET :ready_offset) AS c
 """  # noqa: S608
 # a certificate whose holder has applied again needs no reminder
 _ENDING: Final = f"""
@@ -110,11 +110,12 @@ _BEGUN: Final = f"""
     ORDER BY updated_at DESC, id LIMIT :max_drafts
 """  # noqa: S608
 _TAKEN: Final = f"""
-    SELECT c.item, max(c.submitted_at) AS filed_at, max(r.issued_on) AS granted_on
-    FROM cases c LEFT JOIN results r ON r.number = c.number AND r.status = 'valid' AND r.decision = 'approved'
-    WHERE c.applicant = :applicant AND c.item = ANY (CAST(:offered AS text[]))
-        AND (c.{_IS_OPEN} OR c.decision = 'approved')
-    GROUP BY c.item
+    SELECT item, max(submitted_at) AS filed_at, (
+        SELECT issued_on FROM results r WHERE {_APPROVED} AND r.item = c.item ORDER BY issued_at DESC, id LIMIT 1
+    ) AS granted_on
+    FROM cases c
+    WHERE applicant = :applicant AND item = ANY (CAST(:offered AS text[])) AND ({_IS_OPEN} OR decision = 'approved')
+    GROUP BY item
 """  # noqa: S608
 _BOOKED: Final = "SELECT id FROM tickets WHERE account = ANY (CAST(:holders AS text[])) AND day = :today"
 _SWITCHED_OFF: Final = "SELECT item FROM declined_offers WHERE subject = :applicant"
@@ -188,6 +189,10 @@ class Limits:
     max_waiting: int
     max_drafts: int
     max_under_way: int
+    max_ready: int
+    ready_offset: int
+    skipped_collections: list[str]
+    """Results in these states are not read, so that they leave the room to those that can be collected."""
 
 
 def read_overview(

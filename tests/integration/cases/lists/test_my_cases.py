@@ -142,6 +142,17 @@ def test_my_cases_are_in_three_parts_and_a_done_one_has_its_certificate(person):
     }
 
 
+def test_ready_results_come_in_pages_and_payments_take_no_room(person, monkeypatch):
+    monkeypatch.setattr(queries, "MAX_AT_FIRST", 1)
+    monkeypatch.setattr(queries, "MAX_WAITING", 2)
+    *ready, paid = (person.grant("medical-reimbursement", NOW + timedelta(minutes=count)) for count in range(4))
+    person.run("UPDATE cases SET collection = 'ready' WHERE applicant = :applicant")
+    person.run("UPDATE cases SET collection = 'payment' WHERE number = :number", number=paid)
+    pages = [person.call("list_by_state", ready_page=page) for page in range(3)]
+    assert [sorted(todo["number"] for todo in page["waiting"]) for page in pages] == [ready[2:], ready[1:], ready[:1]]
+    assert ["has_more_ready" in page for page in pages] == [True, True, False]
+
+
 def test_a_thousand_cases_cost_as_many_queries_as_one(person, cases_database):
     person.file()
     with counting(cases_database) as few:

@@ -309,7 +309,16 @@ def test_home_page_shows_the_newest_results_and_links_to_the_others() -> None:
     ready = [WAITING[3] | {"number": f"OH-{n}", "on": f"2026-12-0{n}"} for n in (1, 2, 3)]
     page = signed_in({"cases.get_overview": overview(waiting=ready)})[1].get("/").text
     assert re.findall(r'href="/cases/OH-(\d)/result"', page) == ["3", "2"]
-    assert 'href="/cases#ready"' in page
+    assert 'href="/cases?ready=1#ready"' in page
+
+
+def test_my_cases_link_to_further_results() -> None:
+    none = {"items": [], "has_more": False}
+    states = {"waiting": [WAITING[3]], "under_way": none, "done": none}
+    assert "?ready=" not in signed_in({"cases.list_by_state": states})[1].get("/cases").text
+    _, gateway = signed_in({"cases.list_by_state": states | {"has_more_ready": True}})
+    assert 'href="/cases?ready=1#ready"' in gateway.get("/cases").text
+    assert 'href="/cases?ready=2#ready"' in gateway.get("/cases?ready=1").text
 
 
 def test_the_whole_list_begins_with_the_themes_and_a_search_does_not() -> None:
