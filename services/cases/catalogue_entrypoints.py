@@ -152,7 +152,7 @@ class CatalogueEntrypoints(CasesBase):
         with self.transaction() as tx:
             start: dict[str, Any] = {"item": described} | start_page.get_start(tx, item, account, answers or {})
             if may_file(tx.actor, item):
-                start["item"] = add_offer(tx, licence_choices.offer(tx, described, tx.actor.subject), account)
+                start["item"] = add_offer(tx, licence_choices.offer(tx, described, tx.actor.subject, {}), account)
             if "list_offer" not in start["item"]:
                 start["for_whom"] = find_for_page(tx, self.catalogue.get(item), {})
             start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))

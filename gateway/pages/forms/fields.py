@@ -157,6 +157,17 @@ class Field:
         return similar
 
     @property
+    def has_unlisted(self) -> bool:
+        return held_licence.HAS_UNLISTED in self.schema
+
+    @property
+    def unlisted_value(self) -> str:
+        """The answer, unless it is one of the choices."""
+        if any(choice.value == self.value for choice in self.choices):
+            return ""
+        return str(self.value)
+
+    @property
     def has_answer(self) -> bool:
         return self.value not in ("", [])
 
@@ -286,6 +297,8 @@ def _choices(schema: Mapping[str, Any], translate: Catalogue, chosen: object = N
 def _control(kind: Kind, schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:
     if "x-computed" in schema:
         return "computed"
+    if held_licence.HAS_UNLISTED in schema:
+        return "select"
     if choices:
         # a list is enough if there is a default, since people seldom change it
         return "select" if len(choices) >= LIST_FROM or "default" in schema else "radios"

@@ -275,7 +275,11 @@ class FilledForm:
         if found is None:
             return self
         return self._with_each(
-            lambda field: replace(field, choices=found.choices, control=found.control) if field.name == name else field
+            lambda field: (
+                replace(field, choices=found.choices, control=found.control, schema=found.schema)
+                if field.name == name
+                else field
+            )
         )
 
     def with_fault_at(self, names: Collection[str], message: str) -> FilledForm:

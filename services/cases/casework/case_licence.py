@@ -54,9 +54,11 @@ def add_licence(
     file["item"] = file["item"] | {"result": planned.item.description["result"]}
     if held_licence.is_in(item.description):
         offered = [licence] if licence else []
+        has_unlisted = False
         if case.status in states.AWAITING and tx.actor.subject == case.applicant and may_file(tx.actor, item.code):
-            offered += [other for other in choices.list_held(tx, item, case.applicant) if other != licence]
-        file["item"] = held_licence.with_choices(file["item"], choices.describe(tx, offered))
+            newest, has_unlisted = choices.list_held(tx, item, case.applicant)
+            offered += [other for other in newest if other != licence]
+        file["item"] = held_licence.with_choices(file["item"], choices.describe(tx, offered), has_unlisted=has_unlisted)
     if planned.effect not in ACTS_ON_HELD:
         return planned
     is_open = case.status in states.OPEN

@@ -16,13 +16,15 @@ from playwright.sync_api import Page, Route, expect
 from gateway.pages.forms.fields import posted_values
 from gateway.pages.forms.formulas import formulas_of
 from gateway.web.templates import STATIC
-from onehall.contracts.questions import Form
+from onehall.contracts.questions import Form, held_licence
 from onehall.contracts.typed_forms import as_meant
+from services.cases.catalogue.source.compiler import compile_item
 from tests.support.cases.company_item import company_answers, company_item, field, text
 from tests.support.cases.subsidy_item import subsidy_item
 from tests.support.e2e.pages import SHARED
-from tests.support.gateway.applicant_client import KEY, FakeDraft
+from tests.support.gateway.applicant_client import KEY, FakeDraft, Filled
 from tests.support.gateway.fakes import CASE, FakeRpc, GatewayClient, make_gateway_client, web_session
+from tests.support.gateway.kiosk import signed_in as at_kiosk
 from tests.support.gateway.staff_case import PAGE, staff
 from tests.support.repository import ROOT
 
@@ -139,3 +141,39 @@ def test_an_officer_sees_the_granted_amount_while_typing() -> None:
     ) as page:
         page.fill('[name="granted.months"]', "2")
         expect(page.locator("#result-draft output")).to_have_text("3012.50")
+
+
+def many_licences() -> FakeDraft:
+    result = {"code": "stall", "name": "摊点证", "form": "certificate", "effect": "ends"}
+    source = {"code": "stall", "name": "注销", "department": "civil-affairs", "region": "511602", "result": result}
+    item = compile_item(source | {"promised_days": 5, "statutory_days": 10}, "stall", online=True)
+    item = held_licence.with_choices(item, {"OH-2-1": {"zh-Hans": "南街"}}, has_unlisted=True)
+    return FakeDraft(item, {"held_licence": "OH-2-1"})
+
+
+SENT_LICENCE = "control => new FormData(control.form).getAll('held_licence')"
+
+
+def test_an_older_licence_is_typed_and_a_later_choice_replaces_it() -> None:
+    draft = many_licences()
+    gateway = make_gateway_client(FakeRpc({"identity.get_web_session": web_session(), **draft.answers}))
+    gateway.cookies.set("onehall_web", "w-1")
+    path = f"/drafts/{KEY}/questions/1"
+    with opened(gateway, path) as page:
+        number = page.locator("#unlisted-number")
+        number.fill("OH-1-1")
+        assert number.evaluate(SENT_LICENCE) == ["OH-1-1", ""]
+        page.select_option("#held_licence", "paper")
+        assert number.evaluate(SENT_LICENCE) == ["", "paper"]
+    # without scripts, the list keeps its choice
+    gateway.post(path, data=Filled(gateway.get(path).text).fields | {"held_licence": ["OH-1-1", "OH-2-1"]})
+    assert draft.form["held_licence"] == "OH-1-1"
+
+
+def test_a_kiosk_sends_either_the_typed_licence_or_the_touched_one() -> None:
+    _, gateway = at_kiosk(**many_licences().answers)
+    with opened(gateway, f"/kiosk/drafts/{KEY}/questions/held-licence") as page:
+        number = page.locator("#unlisted-number")
+        number.fill("OH-1-1")
+        assert number.evaluate(SENT_LICENCE) == ["OH-1-1"]
+        assert page.locator("button[value=paper]").evaluate(SENT_LICENCE) == []

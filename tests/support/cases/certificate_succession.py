@@ -40,5 +40,5 @@ class Holder(Driver):
     def valid(self, day):
         """Return the case and the last day of each valid certificate."""
         with opened(self.database) as tx:
-            held = queries.certificates_of(tx, self.citizen.subject, "residence-permit-card", at(day, 5))
+            held = list(queries.certificates_of(tx, self.citizen.subject, "residence-permit-card", at(day, 5)))
         return [(result.number, result.valid_until) for result, _ in held]

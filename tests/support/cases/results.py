@@ -29,7 +29,7 @@ class ResultDriver(Driver):
 
     def held(self, certificate_kind="residence-permit-card", at=NOW):
         with self.database.transaction() as session:
-            return queries.certificates_of(transaction(session), self.citizen.subject, certificate_kind, at)
+            return list(queries.certificates_of(transaction(session), self.citizen.subject, certificate_kind, at))
 
     def newest(self, number):
         with self.database.transaction() as session:

@@ -3,8 +3,9 @@ register, a request to a department that has opted in."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import Any
 
 from chassis.domain.responses.documents import ChoiceView, Way
@@ -20,6 +21,7 @@ from services.cases.documents.evidence_sources import agreement_commands, type_s
 from services.cases.documents.evidence_sources.type_sources import Provider
 from services.cases.documents.results import holder
 from services.cases.documents.results import queries as results
+from services.cases.documents.results.domain import Content as ResultContent
 from services.cases.documents.results.domain import Result
 
 
@@ -42,19 +44,33 @@ class Choice:
 
 
 class ChoiceFinder:
-    """Finds the choices for some documents with one query, and one more if any of their types is issued here."""
+    """Finds the choices for some documents with one query, and one more if any of their types is issued here. A
+    holder of many certificates is offered the newest of each type that fit, which takes further queries."""
 
     def __init__(self, tx: Transaction, applicant: str, sources: Iterable[Source]) -> None:
         self._tx = tx
         self._key = find_holder_key(applicant)
         types = {code for source in sources for code in source.types}
         self._providers = load_providers(tx, types, [self._key])
-        self._held = _load_certificates(tx, applicant, types)
+        self._applicant = applicant
+        self._issued = [code for code in types if tx.catalogue.issuer_of(code)]
+        self._held = results.list_few_certificates(tx, applicant, self._issued) if self._issued else []
 
     def find(self, source: Source, item: str, form: Mapping[str, Any]) -> list[Choice]:
-        # people also hold the certificates for which they have applied in the name of a parent or a child
-        held = [choice for choice in self._held if choice.paper in source.types and fits(source, form, choice.content)]
-        return held + list_provided(self._tx, self._providers, source, item)
+        return self._find_held(source, form) + list_provided(self._tx, self._providers, source, item)
+
+    def _find_held(self, source: Source, form: Mapping[str, Any]) -> list[Choice]:
+        if not fits(source, form, Content()):
+            # the situation rules out every certificate
+            return []
+        if self._held is not None:
+            return list(_iterate_fitting(self._tx, self._held, source, form))
+        choices: list[Choice] = []
+        for code in source.types:
+            if code in self._issued:
+                held = results.certificates_of(self._tx, self._applicant, code, self._tx.now)
+                choices += islice(_iterate_fitting(self._tx, held, source, form), results.MAX_HELD)
+        return choices
 
 
 def find_holder_key(applicant: str) -> str:
@@ -110,20 +126,19 @@ def describe_choices(tx: Transaction, choices: Sequence[Choice]) -> list[ChoiceV
     ]
 
 
-def _load_certificates(tx: Transaction, applicant: str, types: Collection[str]) -> list[Choice]:
-    issued = [code for code in types if tx.catalogue.issuer_of(code)]
-    if not issued:
-        return []
-    choices = []
-    for result, stated in results.list_certificates_by_type(tx, applicant, issued):
-        if stated.is_lost or holder.has_beneficiary(result.company):
+def _iterate_fitting(
+    tx: Transaction, held: Iterable[tuple[Result, ResultContent]], source: Source, form: Mapping[str, Any]
+) -> Iterator[Choice]:
+    for result, stated in held:
+        if result.paper not in source.types or stated.is_lost or holder.has_beneficiary(result.company):
             continue
         keys = {}
-        if not is_company(applicant):
+        if not is_company(result.holder):
             fields = find_holder_fields(tx.item(result.item, result.item_version).description)
             keys = {key: str(stated.fields[name]) for key, name in fields.items() if name in stated.fields}
         content = Content(
             keys, {domain.RESULT_NUMBER: result.document_number, **results.select_proved(tx, result, stated)}
         )
-        choices.append(Choice("certificate", result.paper, domain.DEPARTMENT, result.department, result, content))
-    return choices
+        # people also hold the certificates for which they have applied in the name of a parent or a child
+        if fits(source, form, content):
+            yield Choice("certificate", result.paper, domain.DEPARTMENT, result.department, result, content)

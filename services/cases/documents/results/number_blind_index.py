@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from sqlalchemy import text
@@ -24,8 +24,6 @@ from services.cases.documents.results import money_format, store
 from services.cases.documents.results.domain import Content, Result
 
 MAX_FOUND: Final = 200
-MAX_COMPARED: Final = 20
-"""How many results with the same number are compared with a new one. Valid ones come first."""
 
 _MIN_DIGITS: Final = 4
 _LABEL: Final = re.compile(
@@ -54,12 +52,14 @@ _FIND: Final = text(
 # results of releases up to 0.4 have no hashes for a while, but the numbers of their series are in `case_references`
 _SAME: Final = text(
     """
-    SELECT CAST(same.id AS text) FROM unnest(CAST(:hashes AS text[])) AS asked (hash), LATERAL (
-        SELECT id FROM results WHERE number_hashes @> ARRAY[asked.hash] AND number_hashes <> '{}'
-        ORDER BY status <> 'valid', issued_at, id LIMIT :most
-    ) AS same
-    UNION SELECT CAST(results.id AS text) FROM case_references JOIN results USING (number)
-    WHERE found_by = ANY (CAST(:keys AS text[])) AND owner = :owner
+    SELECT paper, item, item_version, string_agg(CAST(id AS text), ' ') AS ids FROM (
+        SELECT same.* FROM unnest(CAST(:hashes AS text[])) AS asked (hash), LATERAL (
+            SELECT id, paper, item, item_version FROM results
+            WHERE number_hashes @> ARRAY[asked.hash] AND number_hashes <> '{}' OFFSET 0
+        ) AS same
+        UNION SELECT r.id, r.paper, r.item, r.item_version FROM case_references JOIN results r USING (number)
+        WHERE found_by = ANY (CAST(:keys AS text[])) AND owner = :owner
+    ) AS found GROUP BY paper, item, item_version
     """
 )
 
@@ -137,11 +137,20 @@ def find_cases(tx: Transaction, search: str) -> list[str]:
     return list(tx.session.execute(_FIND, values).scalars())
 
 
-def list_same(tx: Transaction, numbers: Collection[object]) -> list[tuple[Result, Content]]:
-    """List the results that may print one of these numbers, in any field. The oldest comes first."""
+def list_same(
+    tx: Transaction, numbers: Collection[object], is_compared: Callable[[str, ServiceItem], bool] | None = None
+) -> list[tuple[Result, Content]]:
+    """List the results that may print one of these numbers, in any field. The oldest comes first.
+
+    Thousands of results may print a short number as a quantity. `is_compared` rules them out by their type and item,
+    before they are loaded.
+    """
     keys = sorted({key_of(each) for each in numbers})
     hashes = [each for key in keys for each in tx.ciphers.answers.hashes(_hashed(key))]
-    values = {"hashes": hashes, "keys": keys, "owner": CERTIFICATE, "most": MAX_COMPARED}
-    ids = list(tx.session.execute(_SAME, values).scalars()) if keys else []
+    values = {"hashes": hashes, "keys": keys, "owner": CERTIFICATE}
+    ids: list[str] = []
+    for group in tx.session.execute(_SAME, values).all() if keys else ():
+        if is_compared is None or is_compared(group.paper, tx.item(group.item, group.item_version)):
+            ids += group.ids.split()
     found = store.load_by_id(tx.session, tx.ciphers.results, ids).values() if ids else ()
     return sorted(found, key=lambda each: (each[0].issued_at, each[0].id))

@@ -95,7 +95,7 @@ def _find_duplicates(
 ) -> dict[str, Result]:
     """Return, by the name of the field, the other result that has its number."""
     unique = uniqueness.unique_in(tx, item, stated)
-    others = uniqueness.lock_and_list(tx, unique.values()) if unique else []
+    others = uniqueness.lock_and_list(tx, result, unique.values()) if unique else []
     others = [(other, content) for other, content in others if (content.line or other.id) != line]
     return {
         name: other

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 from typing import Any, Final
 
@@ -43,15 +43,30 @@ from services.cases.rules.workflow.case import Case
 
 MAX_HELD: Final = 20
 MAX_SHOWN: Final = 50
+_BATCH_SIZE: Final = 500
 
 
-def certificates_of(tx: Transaction, holder: str, certificate_type: str, at: datetime) -> list[tuple[Result, Content]]:
-    """Return the certificates of one kind that a person holds and that are valid at that time, the newest first.
+def certificates_of(
+    tx: Transaction, holder: str, certificate_type: str, at: datetime
+) -> Iterator[tuple[Result, Content]]:
+    """Yield all certificates of one kind that a person holds and that are valid at that time, the newest first.
 
     `certificate_type` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller
     that shows the content to anybody but the holder has to do that (`services.cases.core.access_log`).
     """
-    return store.list_held(tx.session, tx.ciphers.results, holder, [certificate_type], at, filing_day(at), MAX_HELD)
+    day = filing_day(at)
+    after: str | None = None
+    # most callers stop at one of the first
+    size = MAX_HELD
+    while True:
+        batch = store.list_held(tx.session, tx.ciphers.results, holder, [certificate_type], at, day, size, after)
+        yield from batch
+        if len(batch) < size:
+            return
+        last, _ = batch[-1]
+        at = last.issued_at
+        after = last.id
+        size = _BATCH_SIZE
 
 
 def select_proved(tx: Transaction, result: Result, content: Content) -> dict[str, Any]:
@@ -69,10 +84,10 @@ def list_proved_fields(tx: Transaction, ids: Sequence[str]) -> dict[str, set[str
     }
 
 
-def list_certificates_by_type(tx: Transaction, holder: str, types: list[str]) -> list[tuple[Result, Content]]:
-    """Return what `certificates_of` returns now, for several types with one query."""
-    limit = MAX_HELD * len(types)
-    return store.list_held(tx.session, tx.ciphers.results, holder, types, tx.now, filing_day(tx.now), limit)
+def list_few_certificates(tx: Transaction, holder: str, types: list[str]) -> list[tuple[Result, Content]] | None:
+    """Return what `certificates_of` yields now for several types, with one query, or None if there are many."""
+    held = store.list_held(tx.session, tx.ciphers.results, holder, types, tx.now, filing_day(tx.now), MAX_HELD + 1)
+    return held if len(held) <= MAX_HELD else None
 
 
 def list_ended(session: Session, ids: Sequence[str]) -> set[str]:

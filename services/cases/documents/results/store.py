@@ -193,6 +193,7 @@ _HELD = text(
     WHERE holder = :holder AND paper = ANY(:papers) AND form = 'certificate' AND status = 'valid'
         AND issued_at <= :at AND (valid_until IS NULL OR valid_until >= :day)
         AND (valid_from IS NULL OR valid_from <= :day)
+        AND (CAST(:after AS uuid) IS NULL OR issued_at < :at OR id > CAST(:after AS uuid))
     ORDER BY issued_at DESC, id LIMIT :most
     """  # noqa: S608
 )
@@ -311,8 +312,9 @@ def list_succession(
 def list_licences(
     session: Session, ciphers: Ciphers, holder: str, paper: str, items: list[str], number: str | None
 ) -> list[Licence]:
-    """List a holder's approvals of this type or these items: all of one case, or else those that nothing has ended."""
-    values = {"holder": holder, "paper": paper, "items": items, "number": number, "most": MAX_PER_TYPE}
+    """List a holder's approvals of this type or these items: all of one case, or else those that nothing has ended.
+    One more than `MAX_PER_TYPE` shows that there are older ones."""
+    values = {"holder": holder, "paper": paper, "items": items, "number": number, "most": MAX_PER_TYPE + 1}
     return [
         Licence(*_from_row(row, ciphers.results), form_loader.read(ciphers.forms, form).get(SITUATION), followed_by)
         for *row, form, followed_by in session.execute(_LICENCES, values)
@@ -422,9 +424,17 @@ def load_by_id(session: Session, cipher: DataCipher, ids: Sequence[str]) -> dict
 
 
 def list_held(
-    session: Session, cipher: DataCipher, holder: str, types: list[str], at: datetime, day: Any, limit: int
+    session: Session,
+    cipher: DataCipher,
+    holder: str,
+    types: list[str],
+    at: datetime,
+    day: date,
+    limit: int,
+    after: str | None = None,
 ) -> list[tuple[Result, Content]]:
-    values = {"holder": holder, "papers": types, "at": at, "day": day, "most": limit}
+    """List the certificates that were issued until `at`. A further page begins `after` the id of one of that time."""
+    values = {"holder": holder, "papers": types, "at": at, "after": after, "day": day, "most": limit}
     return [_from_row(row, cipher) for row in session.execute(_HELD, values)]
 
 

@@ -35,11 +35,16 @@ def unique_in(tx: Transaction, item: ServiceItem, stated: Mapping[str, Any]) -> 
     return {name: stated[name] for name in names if key_of(stated.get(name, ""))}
 
 
-def lock_and_list(tx: Transaction, numbers: Collection[object]) -> list[tuple[Result, Content]]:
-    """Lock these numbers until the end of the transaction, and list the results that may have one of them."""
+def lock_and_list(tx: Transaction, result: Result, numbers: Collection[object]) -> list[tuple[Result, Content]]:
+    """Lock these numbers of a result until the end of the transaction, and list the results that may have one."""
+
+    def is_compared(paper: str, item: ServiceItem) -> bool:
+        has_series = any(NUMBER in field for field in granted_in(item.description).values())
+        return has_series or paper == result.paper or item.code == result.item
+
     # always in the same order, so that two decisions cannot deadlock
     tx.session.execute(_LOCK, {"keys": sorted(map(key_of, numbers))})
-    return number_blind_index.list_same(tx, numbers)
+    return number_blind_index.list_same(tx, numbers, is_compared)
 
 
 def find_duplicate(

@@ -28,7 +28,7 @@ from services.cases.documents.results.payee import is_half_replaced
 from services.cases.documents.results.queries import list_proved_fields
 from services.cases.filing.automatic.requirements import Proofs, list_proofs
 from services.cases.filing.eligibility.domain import LACKS, certificate_types_of
-from services.cases.filing.eligibility.own_certificates import list_own_certificates
+from services.cases.filing.eligibility.own_certificates import iterate_own_certificates
 from services.cases.rules.answer_validation import DOCUMENT
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import DocumentComparison, Outcome
@@ -123,12 +123,13 @@ def _load_certificates(tx: Transaction, case: Case, item: ServiceItem) -> dict[s
     declared = item.description.get("result", {})
     held = {}
     for code in certificate_types_of(conditions):
-        own = list_own_certificates(tx, code, tx.account or {})
+        own = iterate_own_certificates(tx, code, tx.account or {})
         must_lack = any(condition.get(LACKS) == code for condition in conditions)
         if must_lack and code == declared.get("code"):
-            own = [result for result in own if not is_renewable(tx, result.term)]
-        if own or not must_lack or _has_none_elsewhere(tx, case, code):
-            held[code] = bool(own)
+            own = (result for result in own if not is_renewable(tx, result.term))
+        is_held = any(own)
+        if is_held or not must_lack or _has_none_elsewhere(tx, case, code):
+            held[code] = is_held
     return held
 
 

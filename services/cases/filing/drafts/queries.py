@@ -71,7 +71,7 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     answers = validation.only_asked(draft.form, item.validator)
     description = with_blank_forms(joint_documents.described(tx.catalogue, item, answers), tx.catalogue.blank_forms)
     description = conditional_documents.resolve(description, answers)
-    description = licence_choices.offer(tx, description, draft.applicant)
+    description = licence_choices.offer(tx, description, draft.applicant, answers)
     description = description | renewal_views.describe_draft(tx, item, draft.applicant, answers)
     offered = fetchable_documents.described(tx, description, answers)
     registry_documents = evidence.list_of_draft(tx, draft, item, offered)

@@ -15,7 +15,7 @@ from services.cases.documents.prefilling.queries import known_answers
 from services.cases.filing.drafts.existing_applications import list_existing
 from services.cases.filing.drafts.queries import list_drafts
 from services.cases.filing.eligibility import domain
-from services.cases.filing.eligibility.own_certificates import list_own_certificates
+from services.cases.filing.eligibility.own_certificates import iterate_own_certificates
 from services.cases.filing.eligibility.views import unmet_condition_view
 from services.cases.filing.route_check import require_route
 from services.cases.rules import answer_validation, validation
@@ -47,13 +47,13 @@ def get_start(
         if name in known and validation.is_day(known[name][0])
     }
     held = {
-        certificate_type: list_own_certificates(tx, certificate_type, account or {})
+        certificate_type: next(iterate_own_certificates(tx, certificate_type, account or {}), None)
         for certificate_type in domain.certificate_types_of(conditions)
     }
     is_held = {certificate_type: bool(each) for certificate_type, each in held.items()}
     found = list(domain.unmet_conditions(conditions, days, is_held, filing_day(tx.now)))
     unmet_fields = {each.field for each in found}
-    unmet_views = [unmet_condition_view(tx, each, held.get(each.certificate_type or "", [])) for each in found]
+    unmet_views = [unmet_condition_view(tx, each, held.get(each.certificate_type or "")) for each in found]
     already_shown = {each["certificate"]["case"] for each in unmet_views if each["certificate"]}
     return {
         "drafts": drafts,

@@ -26,15 +26,15 @@ def unmet_conditions_in(tx: Transaction, item: ServiceItem, answers: Mapping[str
         if validation.is_day(answers.get(name))
     }
     return [
-        unmet_condition_view(tx, each, ()) for each in domain.unmet_conditions(conditions, days, {}, filing_day(tx.now))
+        unmet_condition_view(tx, each, None)
+        for each in domain.unmet_conditions(conditions, days, {}, filing_day(tx.now))
     ]
 
 
-def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, held: Sequence[Result]) -> dict[str, Any]:
+def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, newest: Result | None) -> dict[str, Any]:
     """Return an unmet condition with a way to continue: the certificate that the person has, or the item that issues
     one."""
     issuer = tx.catalogue.issuer_of(unmet.certificate_type) if unmet.certificate_type else None
-    newest = held[0] if held else None
     return {
         "reason": unmet.reason,
         "otherwise": unmet.otherwise,

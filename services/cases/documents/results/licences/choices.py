@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from chassis.domain.question_kinds import get_field_kind
 from onehall.contracts import access
@@ -36,6 +36,11 @@ _PERSONAL_NUMBER: Final = re.compile("[0-9]{17}[0-9Xx]|(?<![0-9])1[3-9][0-9]{9}(
 """The number of a disability card, for one, contains its holder's ID number."""
 _ISSUED: Final = {"zh-Hans": "{}签发", "zh-Hant": "{}簽發", "en": "issued on {}"}
 _UNTIL: Final = {"zh-Hans": "有效期至{}", "zh-Hant": "有效期至{}", "en": "last day {}"}
+
+
+class Listed(NamedTuple):
+    licences: list[Licence]
+    has_unlisted: bool
 
 
 def find_effect(item: ServiceItem, answers: Mapping[str, Any]) -> Effect | None:
@@ -72,30 +77,34 @@ def load_chosen(tx: Transaction, item: ServiceItem, holder: str, answers: Mappin
     case, _, serial = (find_number(item, answers) or "").rpartition("-")
     if not is_case_number(case):
         return None
-    return next((found for found in _list(tx, item, holder, case) if str(found.result.serial) == serial), None)
+    of_case = _list(tx, item, holder, case).licences
+    return next((found for found in of_case if str(found.result.serial) == serial), None)
 
 
-def list_held(tx: Transaction, item: ServiceItem, holder: str) -> list[Licence]:
+def list_held(tx: Transaction, item: ServiceItem, holder: str) -> Listed:
     """Return the holder's licences on which this service can act, the newest first."""
     effects = item.result.effects if item.result else frozenset()
-    return [
+    listed = _list(tx, item, holder)
+    licences = [
         licence
-        for licence in _list(tx, item, holder)
+        for licence in listed.licences
         if any(_find_rule(tx, licence, effect, item) is None for effect in effects & ACTS_ON_HELD)
     ]
+    return Listed(licences, listed.has_unlisted)
 
 
-def _list(tx: Transaction, item: ServiceItem, holder: str, case: str | None = None) -> list[Licence]:
+def _list(tx: Transaction, item: ServiceItem, holder: str, case: str | None = None) -> Listed:
     if item.result is None:
-        return []
+        return Listed([], has_unlisted=False)
     code = item.result.code
     members = [member.code for member in tx.catalogue.family_of(code)]
     found = store.list_licences(tx.session, tx.ciphers, holder, code, members, case)
-    return [
+    licences = [
         licence
-        for licence in found
+        for licence in found[: store.MAX_PER_TYPE]
         if code in (licence.result.paper, family.type_of(tx.catalogue, licence.result)) and is_licence(tx, licence)
     ]
+    return Listed(licences, has_unlisted=len(found) > store.MAX_PER_TYPE)
 
 
 def is_licence(tx: Transaction, approved: Licence) -> bool:
@@ -163,7 +172,7 @@ def get_licence_choices(tx: Transaction, item: str) -> LicenceChoices:
     holder = roles.applicant_of(tx.actor).subject
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
-    held = list_held(tx, offered, holder) if held_licence.is_in(offered.description) else []
+    held = list_held(tx, offered, holder).licences if held_licence.is_in(offered.description) else []
     if held:
         access_log.log_personal_data_access(tx, holder, access.RESULT)
     labels = describe(tx, held)
@@ -180,14 +189,19 @@ def get_licence_choices(tx: Transaction, item: str) -> LicenceChoices:
     }
 
 
-def offer(tx: Transaction, described: dict[str, Any], holder: str) -> dict[str, Any]:
+def offer(tx: Transaction, described: dict[str, Any], holder: str, answers: Mapping[str, Any]) -> dict[str, Any]:
     """Return an item's description with the holder's licences as choices. Other items cost no query."""
     if not held_licence.is_in(described):
         return described
-    held = list_held(tx, tx.item(described["code"], described["version"]), holder)
+    item = tx.item(described["code"], described["version"])
+    held, has_unlisted = list_held(tx, item, holder)
+    if has_unlisted:
+        chosen = load_chosen(tx, item, holder, answers)
+        if chosen and chosen not in held and not find_obstacle(tx, item, answers, chosen):
+            held.insert(0, chosen)
     if held:
         access_log.log_personal_data_access(tx, holder, access.RESULT)
-    return held_licence.with_choices(described, describe(tx, held))
+    return held_licence.with_choices(described, describe(tx, held), has_unlisted=has_unlisted)
 
 
 def describe(tx: Transaction, licences: Sequence[Licence]) -> dict[str, dict[str, str]]:

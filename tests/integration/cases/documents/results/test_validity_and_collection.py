@@ -64,7 +64,8 @@ def test_a_permit_counts_only_on_the_days_that_were_applied_for(cases_database):
     days = []
     for _ in range(4):
         verified = permit.verified().json()
-        held = permit.do(queries.certificates_of, permit.citizen.subject, "dog-licence-result", permit.now)
+        with permit.transaction() as tx:
+            held = list(queries.certificates_of(tx, permit.citizen.subject, "dog-licence-result", permit.now))
         days.append((verified["status"], verified["is_not_yet_valid"], len(held)))
         permit.now += timedelta(days=1)
     assert days == [("valid", True, 0), ("valid", False, 1), ("valid", False, 1), ("expired", False, 0)]
