@@ -81,7 +81,8 @@ def require_confirmed(
     negative = [f"{NEGATIVE}:{doubt.field}" for doubt in find_negative(fields, granted)]
     warnings = [*identity, *company, *limits, *negative, *_repeat_warnings(tx, item, change.case)]
     warnings += [f"{UNKNOWN_VALUE}:{name}" for name in list_unknown_stated(item, draft.basis.found.form)]
-    warnings += list_licence_warnings(tx, draft)
+    earlier = earlier_cases.load_for_approval(tx, item, change.case, pays=pays)
+    warnings += list_licence_warnings(tx, draft, earlier)
     warnings += renewal_warnings.list_warnings(tx, approval, change.case)
     # a concerned person must bring released API clients no new refusal
     if approval.holder_warning and not (draft.basis.for_whom.person and sent.result is None):
@@ -92,7 +93,8 @@ def require_confirmed(
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
-    warnings = [*earlier_cases.list_warnings(tx, item, change.case, warnings, pays=pays), *warnings]
+    if earlier:
+        warnings = [*earlier_cases.list_warnings(tx, change.case, draft.basis.found.form, earlier, warnings), *warnings]
     confirmed = list(sent.confirmed or ())
     if sent.result is not None and draft.basis.found.is_upgraded:
         confirmed += filter(is_note, warnings)

@@ -75,25 +75,27 @@ def index_approval(tx: Transaction, found: store.LoadedCase, person: ConcernedPe
         index_holder(tx, case, found.form, after, is_forced=True)
 
 
-def list_warnings(
-    tx: Transaction, item: ServiceItem, case: Case, others: Collection[str], *, pays: bool = False
-) -> list[str]:
-    """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
-    granted meanwhile. `others` are the other warnings, which may name the same case. `pays` says that the officer has
-    entered an amount."""
+def load_for_approval(tx: Transaction, item: ServiceItem, case: Case, *, pays: bool) -> Holdings | None:
+    """Return None where nothing is checked. `pays` says that the officer has entered an amount."""
     is_undeclared_payment = pays and find_scope(tx.catalogue, case.item).is_unknown
     if not (is_undeclared_payment or _needs_check(tx, case)):
-        return []
+        return None
     subject = load_subject(tx, case.number)
-    answers = subject.answers
-    if item.result and item.result.effect_for(answers) == "ends":
-        return []
+    if item.result and item.result.effect_for(subject.answers) == "ends":
+        return None
     holder = find_holder(tx, case, subject, pays=pays)
     if is_undeclared_payment:
         # such a service has locked no offer and no certificate, so the order of locks holds
         lock_holder(tx, holder)
     # the latest payment may be that of the oldest case
-    earlier = load_for_case(tx, case, holder, may_truncate=not may_have_paid(tx, case))
+    return load_for_case(tx, case, holder, may_truncate=not may_have_paid(tx, case))
+
+
+def list_warnings(
+    tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings, others: Collection[str]
+) -> list[str]:
+    """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
+    granted meanwhile. `others` are the other warnings, which may name the same case."""
     findings = [
         found
         for found in _list_findings(tx, case, answers, earlier)

@@ -28,26 +28,28 @@ _GRANTED_AT: Final = """coalesce(
 _DIFFERING: Final = "SELECT fields FROM account_differences d WHERE d.number = {number} AND d.item = {item}"
 _IS_REVOKED: Final = "r.decision = 'approved' AND r.status = 'revoked' AND end_reason NOT IN ('at-request', 'reopened')"
 # `OFFSET 0` makes each key one lookup in an index, however many keys there are and however many cases an item has
+_BY_OTHER_KEYS: Final = {
+    "hashes": "SELECT number FROM case_holders WHERE hashes @> ARRAY[key] OFFSET 0",
+    "accounts": "SELECT number FROM cases WHERE stated_company = key OFFSET 0",
+    "codes": """
+        SELECT number FROM cases WHERE stated_code = key
+        UNION SELECT number FROM cases WHERE applicant = (
+            SELECT account FROM companies WHERE credit_code = key AND account <> ALL (CAST(:common AS text[]))
+        ) OFFSET 0
+    """,
+}
+"""The cases that a key finds whoever their applicant is, by the parameter that has such keys."""
+# case numbers are digits, which every collation sorts alike, and this one fastest
 _NUMBERS_BY_KEY: Final = """
-    SELECT key, ARRAY(
-        SELECT number FROM (SELECT number FROM case_holders WHERE hashes @> ARRAY[key] OFFSET 0) AS named
-        ORDER BY number DESC
-    ) AS numbers FROM unnest(CAST(:hashes AS text[])) AS key
-    UNION ALL SELECT key, ARRAY(
-        SELECT number FROM cases WHERE applicant = key ORDER BY number DESC
-    ) FROM unnest(CAST(:accounts AS text[])) AS key
-    UNION ALL SELECT key, ARRAY(
-        SELECT number FROM (SELECT number FROM cases WHERE stated_company = key OFFSET 0) AS stated ORDER BY number DESC
-    ) FROM unnest(CAST(:accounts AS text[])) AS key
-    UNION ALL SELECT key, ARRAY(
-        SELECT number FROM (
-            SELECT number FROM cases WHERE stated_code = key
-            UNION SELECT number FROM cases WHERE applicant = (
-                SELECT account FROM companies WHERE credit_code = key AND account <> ALL (CAST(:common AS text[]))
-            ) OFFSET 0
-        ) AS of_company ORDER BY number DESC
-    ) FROM unnest(CAST(:codes AS text[])) AS key
-"""
+    SELECT key, ARRAY(SELECT number FROM cases WHERE applicant = key ORDER BY number DESC) AS numbers
+    FROM unnest(CAST(:accounts AS text[])) AS key
+""" + "".join(
+    f"""
+    UNION ALL SELECT key, ARRAY(SELECT number FROM ({lookup}) AS found ORDER BY number COLLATE "C" DESC)
+    FROM unnest(CAST(:{keys} AS text[])) AS key
+    """
+    for keys, lookup in _BY_OTHER_KEYS.items()
+)
 # in the select list, `unnest` stops at the limit
 _LISTED: Final = "SELECT listed FROM (SELECT unnest(numbers) AS listed WHERE is_long) AS long"
 _NEWEST: Final = _LISTED + " WHERE {condition} LIMIT CAST(:most AS integer) + 1"
@@ -61,6 +63,7 @@ _IS_GRANT: Final = f"""
         SELECT item = ANY (CAST(:items AS text[])) AND {_GRANTED_AT} IS NOT NULL FROM cases WHERE number = listed
     ) END
 """
+_REVOKED: Final = f"SELECT number FROM results r WHERE item = ANY (CAST(:items AS text[])) AND {_IS_REVOKED}"
 _FIND: Final = Prepared(
     "holdings",
     f"""
@@ -71,9 +74,7 @@ _FIND: Final = Prepared(
             SELECT unnest(numbers) WHERE NOT is_long
             UNION ALL ({_NEWEST.format(condition=_IS_IN_SCOPE)})
             UNION ALL ({_NEWEST.format(condition=_IS_GRANT)})
-            UNION ALL {_LISTED} WHERE (
-                listed IN (SELECT number FROM results r WHERE item = ANY (CAST(:items AS text[])) AND {_IS_REVOKED})
-            ) IS TRUE
+            UNION ALL {_LISTED} WHERE EXISTS ({_REVOKED}) AND (listed IN ({_REVOKED})) IS TRUE
         ) AS chosen (number)
         GROUP BY number
     ), unread AS MATERIALIZED (
@@ -100,10 +101,11 @@ _FIND: Final = Prepared(
 _NUMBERS: Final = text(f"SELECT numbers FROM ({_NUMBERS_BY_KEY}) AS keyed")
 _OF_OTHER_ACCOUNTS: Final = Prepared(
     "holdings_of_other_accounts",
-    f"""
-    SELECT unnest(numbers) FROM ({_NUMBERS_BY_KEY}) AS keyed
-    EXCEPT SELECT number FROM cases WHERE applicant = ANY (CAST(:accounts AS text[]))
-    """,
+    " UNION ALL ".join(
+        f"SELECT number FROM unnest(CAST(:{keys} AS text[])) AS key, LATERAL ({lookup}) AS found"
+        for keys, lookup in _BY_OTHER_KEYS.items()
+    )
+    + " EXCEPT SELECT number FROM cases WHERE applicant = ANY (CAST(:accounts AS text[]))",
 )
 _OF_COMPANY: Final = text(
     "SELECT (SELECT credit_code FROM companies WHERE account = :account) AS credit_code,"

@@ -489,7 +489,8 @@ def warn_of_payment(city, number, person=None, **fields):
         case = cases.load_case(tx.session, number)
         earlier_cases.lock_for_approval(tx, case, person=person)
         earlier_cases.index_approval(tx, cases.load_to_show(tx, number), person, pays=True)
-        return earlier_cases.list_warnings(tx, tx.item(case.item, case.item_version), case, [], pays=True)
+        earlier = earlier_cases.load_for_approval(tx, tx.item(case.item, case.item_version), case, pays=True)
+        return earlier_cases.list_warnings(tx, case, cases.load_form(tx, number), earlier, [])
 
 
 @pytest.mark.parametrize("item", ["aid", "unsaid"])

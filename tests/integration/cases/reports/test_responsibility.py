@@ -381,6 +381,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         allow_encrypted_forms(session)
         city = City(session)
         city.run("ALTER TABLE cases ADD for_whom bytea")
+        city.run("ALTER TABLE results ADD shape text NOT NULL DEFAULT ''")
         reopened, inherited = (city.file(february) for _ in range(2))
         city.act(reopened, "accept", february)
         city.act(reopened, "refuse", february, "no")

@@ -33,6 +33,7 @@ from services.cases.catalogue.licence_change import is_reissue
 from services.cases.catalogue.result_fields import known_in
 from services.cases.catalogue.stakes import Stake, find_stake
 from services.cases.core import store as cases
+from services.cases.core.holdings.domain import Holdings
 from services.cases.core.holdings.index import read_numbers
 from services.cases.core.renewal_period import find_renewal_period
 from services.cases.core.transaction import Transaction
@@ -59,7 +60,7 @@ _MAX_NAMED: Final = 3
 _OF_HOLDER: Final = (facts.NAME, facts.DOCUMENT, facts.ID_NUMBER, facts.COMPANY_NAME, facts.CREDIT_CODE)
 
 
-def list_licence_warnings(tx: Transaction, draft: Draft) -> list[str]:
+def list_licence_warnings(tx: Transaction, draft: Draft, holdings: Holdings | None = None) -> list[str]:
     approval, case = draft.basis.approval, draft.basis.case
     if approval.paper:
         return list(_warn_of_paper(tx, approval.item, approval.paper, draft.basis.found.form))
@@ -68,7 +69,7 @@ def list_licence_warnings(tx: Transaction, draft: Draft) -> list[str]:
     if approval.licence:
         return list(_warn_of_successor(tx, draft, approval.licence))
     if approval.effect == "issues" or (approval.effect is None and find_stake(approval.item) is Stake.LICENSES):
-        return _warn_of_second(tx, approval.item, case, draft.granted)
+        return _warn_of_second(tx, approval.item, case, draft.granted, holdings)
     return []
 
 
@@ -100,9 +101,11 @@ def _warn_of_cancelled(tx: Transaction, cancellations: list[str], since: datetim
         yield f"{CANCELLED_BEFORE if roles.roles_of(tx.actor, latest) else EARLIER_CASE}:{latest.number}"
 
 
-def _warn_of_second(tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any]) -> list[str]:
+def _warn_of_second(
+    tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any], holdings: Holdings | None = None
+) -> list[str]:
     warning = HOLDS_LICENCE if item.result and item.result.is_one_per_holder else SAME_LICENCE
-    doubles = find_doubles(tx, item, case, granted)
+    doubles = find_doubles(tx, item, case, granted, holdings)
     return _name(warning, doubles.licences) if doubles.licences or doubles.is_complete else [HISTORY_UNKNOWN]
 
 

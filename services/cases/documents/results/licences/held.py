@@ -82,15 +82,18 @@ def load_held(
     *,
     on_paper: str | None = None,
     mentioned: Sequence[str] = (),
+    holdings: Holdings | None = None,
 ) -> HeldLicences:
     """Return the holder's licences of this service or its family, whichever office has issued them.
 
     An ID number that is `on_paper` names the holder better than the form. Those that are only `mentioned` may be a
-    dead holder's or a guardian's, so their licences are listed, but are not `is_of_named`.
+    dead holder's or a guardian's, so their licences are listed, but are not `is_of_named`. A caller that has read
+    the `holdings` of a long history passes them, which saves reading them again.
     """
     holder = find_holder(tx, case, Subject(tx.item(case.item, case.item_version), answers))
     searched = replace(holder, id_numbers=tuple(filter(None, (*holder.id_numbers, on_paper, *mentioned))))
-    holdings = load_for_case(tx, case, searched, may_truncate=True)
+    if not (holdings and holdings.is_truncated):
+        holdings = load_for_case(tx, case, searched, may_truncate=True)
     if on_paper:
         holder = replace(holder, id_numbers=(on_paper,))
     grants = {grant.number for grant in holdings.grants}
@@ -129,7 +132,7 @@ def load_newest_held(
         held = _load(tx, item, case, holder, holdings, {*grants[:MAX_NEWEST], *named}, grants)
         if held.valid:
             return held
-    return load_held(tx, item, case, answers, Search())
+    return load_held(tx, item, case, answers, Search(), holdings=holdings)
 
 
 def _search(

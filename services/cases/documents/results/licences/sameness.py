@@ -14,6 +14,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import UNIQUE, Fields, granted_in, list_office_numbers
 from services.cases.core import store as cases
+from services.cases.core.holdings.domain import Holdings
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, holder, money_format, outlines, store, validity
@@ -41,12 +42,15 @@ class Doubles(NamedTuple):
     """False if there are too many to compare."""
 
 
-def find_doubles(tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any]) -> Doubles:
+def find_doubles(
+    tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any], holdings: Holdings | None
+) -> Doubles:
     """Return the valid licences beside which that of this case would be a second one."""
     answers = cases.load_form(tx, case.number)
     chosen = choices.find_number(item, answers)
     is_only_one = item.result is not None and item.result.is_one_per_holder
-    found = load_held(tx, item, case, answers, _make_search(tx, item, answers, granted, is_only_one=is_only_one))
+    search = _make_search(tx, item, answers, granted, is_only_one=is_only_one)
+    found = load_held(tx, item, case, answers, search, holdings=holdings)
     valid = [held for held in found.valid if held.licence.result.document_number != chosen]
     if is_only_one:
         # a person may have a new document, but a company has applied for other employees
