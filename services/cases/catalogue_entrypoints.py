@@ -23,7 +23,7 @@ from services.cases.documents.confirmations.record import describe_for_clients
 from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.evidence.linked_documents import list_linked, list_spared
-from services.cases.documents.for_whom.question import find_for_page
+from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer
 from services.cases.documents.prefilling.queries import get_known_answers
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.documents.results.licences import choices as licence_choices
@@ -153,7 +153,7 @@ class CatalogueEntrypoints(CasesBase):
             start: dict[str, Any] = {"item": described} | start_page.get_start(tx, item, account, answers or {})
             if may_file(tx.actor, item):
                 start["item"] = add_offer(tx, licence_choices.offer(tx, described, tx.actor.subject, {}), account)
-            if "list_offer" not in start["item"]:
-                start["for_whom"] = find_for_page(tx, self.catalogue.get(item), {})
+            question = find_for_page(tx, self.catalogue.get(item), {})
+            start["for_whom"] = narrow_to_offer(question) if "list_offer" in start["item"] else question
             start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
             return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})

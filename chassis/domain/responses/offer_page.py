@@ -1,7 +1,8 @@
 """The page on which people confirm their offers."""
 
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
+from chassis.domain.responses.for_whom import ForWhomQuestion
 from onehall.contracts.responses.offers import OwnOffers
 
 
@@ -12,6 +13,7 @@ class OfferForm(TypedDict):
     fingerprint: str
     is_instant: bool
     draft: str | None
+    for_whom: NotRequired[ForWhomQuestion | None]
     answers: dict[str, Any]
     sources: dict[str, str]
     foreign_accounts: list[str]

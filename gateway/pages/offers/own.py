@@ -8,6 +8,7 @@ from typing import Any
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain import for_whom as for_whom_fields
 from chassis.domain.responses.offer_page import OfferForm, OfferPage
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
@@ -15,6 +16,7 @@ from gateway.pages.filing.decision import FINGERPRINT, TO_OFFICER, changed_offer
 from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.filing.questions import autocomplete_for
 from gateway.pages.filing.review import filed_url, where_to_go
+from gateway.pages.forms import for_whom
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc.methods import cases
@@ -71,6 +73,8 @@ async def confirm_offer(page: ThisPage) -> Response:
     item = await page.items.get(text_in(posted, "item")[:64], version)
     if not text_in(posted, FINGERPRINT):
         return RedirectResponse(changed_offer_url(page, item["code"]), 303)
+    if for_whom_fields.ACCOUNT in posted:
+        item = for_whom.add_to_item(page, item, {"choices": [], "has_account": True})
     form = FilledForm.posted(item, posted, page.translate)
     if more := form.newly_asked(posted):
         return await _show_again(page, posted, more)
@@ -80,9 +84,10 @@ async def confirm_offer(page: ThisPage) -> Response:
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     try:
         with deciding(page, posted) as options:
-            case = await page.call(
-                cases.submit_case, item["code"], form.content, key, version, account=account, **options
-            )
+            if beside_form := for_whom_fields.to_request(form.content):
+                options["for_whom"] = beside_form
+            answers = for_whom_fields.without_fields(form.content)
+            case = await page.call(cases.submit_case, item["code"], answers, key, version, account=account, **options)
     except InvalidInput as error:
         return await _show_again(page, posted, form.with_errors(error.faults))
     except NotFiledHere as error:
@@ -121,7 +126,7 @@ def _render(
     values: dict[str, Any] = {"found": found, "fault": fault, "form": None}
     if offered := found["form"]:
         form = _fill(page, offered, typed)
-        is_complete = all(
+        is_complete = not offered.get("for_whom") and all(
             field.has_answer
             for section in form.sections
             for field in section.fields
@@ -131,6 +136,7 @@ def _render(
         if page.channel is not KIOSK_CHANNEL or is_complete:
             values |= {"form": form, "key": offered["draft"] or str(uuid.uuid4()), "as_posted": as_posted}
             values["settled"] = _list_settled(form, offered)
+            values["beside_form"] = for_whom_fields.FIELDS
     return page.render("offers/own.html", status, **values)
 
 
@@ -144,7 +150,8 @@ def _list_settled(form: FilledForm, offered: OfferForm) -> list[str]:
 
 
 def _fill(page: Page, offered: OfferForm, typed: FilledForm | None) -> FilledForm:
-    form = typed or FilledForm.filled(offered["item"], offered["answers"], page.translate)
+    item = for_whom.add_to_item(page, offered["item"], offered.get("for_whom"))
+    form = typed or FilledForm.filled(item, offered["answers"], page.translate)
     unchanged = {name for name, value in offered["answers"].items() if form.content.get(name) == value}
     sources = {name: source_of(page, source) for name, source in offered["sources"].items() if name in unchanged}
     form = with_account_warnings(page, form, unchanged.intersection(offered["foreign_accounts"]))

@@ -42,7 +42,7 @@ class OfferDriver(LiveDriver):
             "result": {"name": "核定书", "effect": "pays", "asks": {"amount": amount}},
         }
         if asks_for_card:
-            source["asks"] = {"收款": {"card": "银行卡号"}}
+            source["asks"] = {"收款": {"card": {"title": "银行卡号", "kind": "bank-card"}}}
         self.publish(source)
 
     def run(self, work, *arguments):

@@ -41,6 +41,13 @@ def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]
     return {"choices": choices, "has_account": has_account}
 
 
+def narrow_to_offer(question: ForWhomQuestion | None) -> ForWhomQuestion | None:
+    """An offer is the applicant's own, so only the account is left to ask."""
+    if question is None or not question["has_account"]:
+        return None
+    return {"choices": [], "has_account": True}
+
+
 def takes_account(catalogue: Catalogue, item: ServiceItem) -> bool:
     services = _list_services(catalogue, item)
     return any(may_pay(catalogue, service) and not list_account_questions(service) for service in services)

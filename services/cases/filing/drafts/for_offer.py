@@ -6,11 +6,13 @@ import uuid
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.for_whom import ACCOUNT
 from onehall.contracts.errors import NotFound
 from onehall.contracts.responses.offers import OfferDraft, OwnOffers
 from services.cases.casework.offer_views import describe_offer
 from services.cases.core.offers import domain, matching
 from services.cases.core.transaction import Transaction
+from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer
 from services.cases.filing.automatic.confirmation import make_fingerprint
 from services.cases.filing.drafts import commands, prefills, store
 from services.cases.rules import validation
@@ -37,14 +39,16 @@ def begin_for_offer(tx: Transaction, item: str, account: Mapping[str, Any] | Non
     store.lock_applicant(tx.session, applicant)
     if not account or matching.find_next(tx, item, account) is None:
         raise NotFound("offer", item)
+    asks_for_account = narrow_to_offer(find_for_page(tx, tx.catalogue.get(item), {})) is not None
     if begun := store.list_of(tx.session, applicant, item, tx.now, 1):
         draft_id = str(begun[0].id)
     else:
         draft_id = str(uuid.uuid4())
-        commands.begin_draft(tx, draft_id, item, account)
+        commands.begin_draft(tx, draft_id, item, account, asks_for_whom=asks_for_account)
     draft = store.load(tx.session, tx.ciphers.drafts, draft_id, applicant)
     if draft is None:
         raise NotFound("offer", item)
     validator = tx.item(item, draft.item_version).validator
     faults = validation.errors_in(validation.only_asked(prefills.drop_rejected(tx, draft).form, validator), validator)
-    return {"draft": draft_id, "is_complete": not faults}
+    lacks_account = asks_for_account and draft.asks_for_whom and ACCOUNT not in draft.for_whom
+    return {"draft": draft_id, "is_complete": not (faults or lacks_account)}

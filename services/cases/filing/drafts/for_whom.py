@@ -14,7 +14,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
 from services.cases.core.transaction import Transaction
 from services.cases.documents.for_whom import answer
-from services.cases.documents.for_whom.question import find_question
+from services.cases.documents.for_whom.question import find_question, narrow_to_offer
 from services.cases.documents.results.holder import list_marked
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.domain import Draft, Prefill
@@ -23,9 +23,12 @@ from services.cases.rules.validation import field_error
 _OWN_SOURCES: Final = (facts.ACCOUNT, facts.CASE, facts.CERTIFICATE)
 
 
-def describe(tx: Transaction, item: ServiceItem, draft: Draft) -> DraftForWhom | None:
+def describe(tx: Transaction, item: ServiceItem, draft: Draft, *, has_offer: bool) -> DraftForWhom | None:
     """Return what pages ask. A missing choice is a fault only for them: a filing without one means unknown."""
     question = _find_question(tx, item, draft)
+    # a choice that was made before the offer came must stay visible
+    if has_offer and fields.CHOICE not in draft.for_whom:
+        question = narrow_to_offer(question)
     if question is None:
         return None
     answers = _list_asked(question, draft)

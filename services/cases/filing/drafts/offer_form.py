@@ -17,6 +17,7 @@ from services.cases.core import access_log
 from services.cases.core.offers import domain, matching
 from services.cases.core.offers.domain import Offer
 from services.cases.core.transaction import Transaction
+from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer
 from services.cases.documents.prefilling.queries import known_answers
 from services.cases.filing.automatic.confirmation import make_fingerprint
 from services.cases.filing.automatic.promise import is_instant_for_actor
@@ -45,7 +46,7 @@ def _describe_form(tx: Transaction, offer: Offer, account: Mapping[str, Any] | N
     if draft and (draft.item_version != item.version or member_answers.list_masked_fields(tx, draft)):
         return None
     if draft and to_request(draft.for_whom) not in ({}, {"relation": SELF}):
-        # only the pages of an application show and file another person, or an account beside the form
+        # only the pages of an application show the person or the account that a draft has beside its form
         return None
     answers = draft.form if draft else {}
     sources = draft.sources if draft else {}
@@ -62,6 +63,7 @@ def _describe_form(tx: Transaction, offer: Offer, account: Mapping[str, Any] | N
         "fingerprint": make_fingerprint(tx, offer),
         "is_instant": is_instant_for_actor(tx, item.code) and fit_to_item(tx, offer, item) is not None,
         "draft": draft.id if draft else None,
+        "for_whom": narrow_to_offer(find_for_page(tx, item, answers)),
         "answers": answers,
         "sources": sources,
         "foreign_accounts": bank_accounts.list_foreign(tx, item, answers, sources, draft),

@@ -86,11 +86,9 @@ def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     foreign_accounts = []
     if "list_offer" in description:
         foreign_accounts = bank_accounts.list_foreign(tx, item, answers, draft.sources, draft)
-    # an offer is the applicant's own, but an answer that they gave before it came must stay visible
-    is_asked = "list_offer" not in description or bool(draft.for_whom)
     return {
         "draft": draft_view(draft, tx),
-        "for_whom": for_whom.describe(tx, item, draft) if is_asked else None,
+        "for_whom": for_whom.describe(tx, item, draft, has_offer="list_offer" in description),
         "is_new_to_member": member_answers.needs_prefill(tx, draft),
         "earlier_answers": list_earlier_answers(tx, draft),
         "item": described(description | where | ({"fetched": fetched} if fetched else {})),

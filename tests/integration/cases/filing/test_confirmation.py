@@ -97,6 +97,7 @@ def city(cases_database):
     city = City(cases_database)
     city.publish(
         subsidy("heating"),
+        read_guide("cooling", kind="benefit", automatic={"listed": True}, result=RESULT),
         read_guide("refund", asks=BANK),
         read_guide("record", automatic={}, result={"effect": "decides"}),
         read_guide("charged", automatic={}, result={"effect": "decides"}, fee=10),
@@ -311,3 +312,38 @@ def test_the_card_that_was_shown_is_filed_whatever_the_draft_says_by_then(city):
     ann.press(page, "/offers/confirm")
     (stored,) = city.sql(f"SELECT {form_loader.of_case()} FROM cases WHERE applicant = :who", who=ann.actor.subject)  # noqa: S608
     assert form_loader.read(CIPHERS.forms, stored)["card"] == CARD
+
+
+def assert_paid_to_card(person):
+    (number,) = person.list_cases()
+    case = person.city.call("get_case", number, actor=OFFICER)
+    assert (case["decision"], case["for_whom"]) == ("approved", {"account": {"number": CARD, "holder": "陈大山"}})
+
+
+def test_an_offer_asks_for_the_account_if_its_form_does_not(city):
+    ann = Person(city)
+    city.offer(ann, item="cooling")
+    page = ann.read("/offers")
+    assert "payeeAccount" in PageForm(page, "application").fields
+    assert "forWhom" not in page
+    without_holder = ann.press(page, "/offers/confirm", payeeAccount=CARD)
+    assert without_holder.status_code == 422
+    assert ann.press(without_holder.text, "/offers/confirm", payeeHolder="陈大山").status_code == 303
+    assert_paid_to_card(ann)
+
+
+def test_the_pages_of_an_application_ask_for_an_offers_account_too(city):
+    ann = Person(city)
+    city.offer(ann, item="cooling")
+    call = partial(city.call, actor=ann.actor)
+    only_account = {"choices": [], "has_account": True}
+    assert call("get_start", "cooling", ann.account).get("for_whom") == only_account
+    begun = call("begin_for_offer", "cooling", ann.account)
+    assert not begun["is_complete"]
+    url = f"/drafts/{begun['draft']}"
+    assert 'name="payeeAccount"' in ann.pages.get(url, follow_redirects=True).text
+    call("save_draft", begun["draft"], "cooling", {"payeeAccount": CARD, "payeeHolder": "陈大山"}, None)
+    assert call("get_draft", begun["draft"])["for_whom"]["question"] == only_account
+    assert call("begin_for_offer", "cooling", ann.account)["is_complete"]
+    ann.press(ann.read(f"{url}/check"), f"{url}/submit")
+    assert_paid_to_card(ann)
