@@ -51,6 +51,8 @@ class MatchedRow(SheetRow):
 class ComparedOffer(CaseOffer):
     name_comparison: Comparison
     known_name: str | None
+    is_free: bool
+    """The case does not hold the row, but its approval would use it."""
 
 
 class GrantGroup(TypedDict):

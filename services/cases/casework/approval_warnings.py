@@ -30,7 +30,7 @@ from onehall.contracts.approval_warnings import (
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.casework import earlier_cases, renewal_warnings
-from services.cases.casework.offer_approval import claim_contested, lacks_offer, list_name_warnings
+from services.cases.casework.offer_approval import claim_free_row, lacks_offer, list_name_warnings
 from services.cases.casework.step_records.queries import list_not_passed
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
@@ -100,7 +100,7 @@ def require_confirmed(
         confirmed += filter(is_note, warnings)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])
-    claim_contested(tx, change.case, item)
+    claim_free_row(tx, draft.basis.found)
     # applicants read the history and must not learn of other people's cases, so it keeps nothing about repeats
     details = dict(change.details)
     for warning in identity:

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from onehall.contracts.actors import is_company
 from onehall.contracts.approval_warnings import LISTED_NAME
 from services.cases.casework.offer_names import compare_name
-from services.cases.catalogue.applicant_facts import CREDIT_CODE
+from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
-from services.cases.core.holdings.subject import load_subject
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.offers import domain, store
+from services.cases.core.offers.domain import Offer
 from services.cases.core.offers.matching import is_listed, list_person_keys, list_typed_keys
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
@@ -31,14 +35,39 @@ def list_name_warnings(tx: Transaction, case: Case, item: ServiceItem) -> list[s
     return []
 
 
-def claim_contested(tx: Transaction, case: Case, item: ServiceItem) -> None:
-    """Let an approved case use up the row that it has named, but that another case had held without being approved."""
-    reasons = (case.referral_reasons or "").split()
-    if {domain.USED, domain.UNPROVED}.isdisjoint(reasons) or store.load_for_case(tx, case.number):
+def claim_free_row(tx: Transaction, found: cases.LoadedCase) -> None:
+    """Let an approved case that holds no row use up the one that its officer was shown."""
+    case = found.case
+    if not is_listed(tx.catalogue, tx.item(case.item, case.item_version)) or store.load_for_case(tx, case.number):
         return
-    subject = load_subject(tx, case.number)
+    keys = _list_keys(tx, found)
+    if offer := _select_free(case, keys, store.lock_running(tx, case.item, keys)):
+        store.claim(tx.session, offer.id, case.number, None)
+
+
+def find_free_row(tx: Transaction, found: cases.LoadedCase) -> Offer | None:
+    """Return the row that `claim_free_row` would use."""
+    keys = _list_keys(tx, found)
+    rows = [offer for offer in store.find_running(tx, keys) if offer.item == found.case.item]
+    return _select_free(found.case, keys, rows)
+
+
+def _list_keys(tx: Transaction, found: cases.LoadedCase) -> list[str]:
+    """A person who is named beside the form comes before the applicant, who remains the payee."""
+    subject = find_subject(tx, found)
+    companies = list_typed_keys(subject.item, subject.answers, CREDIT_CODE)
     # in a company's form, the ID number is its handler's
-    keys = list_typed_keys(item, subject.answers, CREDIT_CODE) or list_person_keys(subject)
-    available = [offer for offer in store.lock_running(tx, case.item, keys) if offer.is_available]
-    if available:
-        store.claim(tx.session, available[0].id, case.number, None)
+    if companies or is_company(found.case.applicant):
+        return companies
+    return [*list_person_keys(subject), *list_typed_keys(subject.item, subject.answers, ID_NUMBER)]
+
+
+def _select_free(case: Case, keys: Sequence[str], rows: Sequence[Offer]) -> Offer | None:
+    """Only the first key that is listed counts. A list that came after the filing may be for another period, unless
+    the case was listed then."""
+    if {domain.USED, domain.UNPROVED}.isdisjoint((case.referral_reasons or "").split()):
+        rows = [offer for offer in rows if offer.approved_at and offer.approved_at <= case.submitted_at]
+    for key in keys:
+        if listed := [offer for offer in rows if offer.entitlement.key == key]:
+            return next((offer for offer in listed if offer.is_available), None)
+    return None

@@ -10,6 +10,7 @@ from services.cases.catalogue.applicant_facts import COMPANY_NAME, ID_NUMBER, MA
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.subject import find_subject
 from services.cases.core.offers.domain import Entitlement
+from services.cases.core.offers.matching import list_person_keys
 from services.cases.core.offers.names import compare_company
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
@@ -26,7 +27,8 @@ def compare_name(tx: Transaction, found: LoadedCase, item: ServiceItem, listed: 
     """A name that was only typed can differ, but is never the same."""
     if listed.is_company and found.company and found.company.credit_code == listed.number:
         return ComparedName(compare_company(listed, found.company), found.company.name)
-    concerned = None if listed.is_company else find_subject(tx, found).for_whom.person
+    subject = find_subject(tx, found)
+    concerned = subject.for_whom.person if listed.key in list_person_keys(subject) else None
     verified = None if listed.is_company or concerned else _find_verified_name(tx, found, item)
     if verified:
         return ComparedName("same" if is_same_name(listed.name, verified) else "differs", verified)

@@ -6,6 +6,7 @@ from typing import Any
 
 from chassis.domain.responses.offers import ComparedOffer
 from onehall.contracts.responses.offers import Field, OfferView
+from services.cases.casework.offer_approval import find_free_row
 from services.cases.casework.offer_names import compare_name
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
@@ -15,6 +16,7 @@ from services.cases.core.offers.matching import is_listed
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.views import describe_values
+from services.cases.rules.workflow.states import OPEN
 
 
 def describe_offer(tx: Transaction, offer: Offer) -> OfferView:
@@ -37,7 +39,11 @@ def fit_to_item(tx: Transaction, offer: Offer, item: ServiceItem) -> dict[str, A
 
 
 def describe_for_staff(tx: Transaction, found: LoadedCase, item: ServiceItem) -> ComparedOffer | None:
-    offer = store.load_for_case(tx, found.case.number) if is_listed(tx.catalogue, item) else None
+    if not is_listed(tx.catalogue, item):
+        return None
+    offer = store.load_for_case(tx, found.case.number)
+    if offer is None and found.case.status in OPEN:
+        offer = find_free_row(tx, found)
     if offer is None:
         return None
     name = compare_name(tx, found, item, offer.entitlement)
@@ -51,5 +57,6 @@ def describe_for_staff(tx: Transaction, found: LoadedCase, item: ServiceItem) ->
         "known_name": name.known,
         "number": offer.entitlement.number,
         "is_cancelled": offer.is_cancelled,
+        "is_free": offer.case != found.case.number,
         "granted": granted or {},
     }

@@ -11,6 +11,7 @@ from tests.support.cases.offers import AT_COUNTER, CARD, EDITOR, ITEM, OFFICER, 
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
 
 CHILD = {"relation": "child", "person": {"name": "陈宝"}}
+APPROVAL = {"granted": {"amount": "600"}, "confirmed": ["not-listed", "other-person"]}
 
 
 @pytest.fixture(scope="module")
@@ -88,3 +89,33 @@ def test_a_row_is_compared_with_the_name_of_the_person_whom_the_case_is_for(city
     with pytest.raises(InvalidInput) as error:
         city.act(case["number"], "accept_and_approve", confirmed=[])
     assert "listed-name" in [fault["value"] for fault in error.value.faults]
+
+
+@pytest.mark.parametrize("corrected", [None, {"relation": "self"}])
+def test_a_payment_to_a_listed_applicant_uses_their_row_whomever_they_have_named(city, ann, corrected):
+    offer_list = city.offer(ann)
+    case = file(ann, CHILD)
+    if corrected:
+        correct(ann, case, corrected)
+    shown = city.case_file(case)["list_offer"]
+    assert (shown["number"], shown["name_comparison"]) == (ann.row["number"], "same")
+    assert "准予后即算已使用" in open_pages(city, OFFICER).get(f"/cases/{case['number']}").text
+    assert ann.offers()
+    city.act(case["number"], "accept_and_approve", **APPROVAL)
+    assert [row["state"] for row in city.read(offer_list)["rows"]] == ["granted"]
+    assert not ann.offers()
+
+
+def test_a_second_claim_for_a_listed_relative_leaves_the_applicants_row(city, ann):
+    father = Person(city)
+    city.offer(ann, father)
+    for_father = {"relation": "deceased", "person": {"name": "陈大山", "id_number": father.row["number"]}}
+    city.act(file(ann, for_father)["number"], "accept_and_approve", **APPROVAL)
+    assert city.case_file(file(ann, for_father))["list_offer"] is None
+
+
+def test_an_approval_leaves_the_row_of_a_later_list(city, ann):
+    case = file(ann, {"relation": "self"})
+    city.offer(ann)
+    city.act(case["number"], "accept_and_approve", **APPROVAL)
+    assert ann.offers()
