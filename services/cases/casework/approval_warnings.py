@@ -67,7 +67,9 @@ def require_confirmed(
     """Return the approval with the confirmations that its history keeps, and its grounds. Raise `InvalidInput` with
     each warning that is not `confirmed`. API clients that send no list approve without any, unless a step was not
     passed, or the case lacks its row of a list or the form with its corrected answers."""
-    approval, granted, pays = draft.basis.approval, draft.entries.granted, draft.pays
+    approval, granted = draft.basis.approval, draft.entries.granted
+    # released API clients send an item's own amount but no `result`, and must meet no new refusal
+    pays = draft.pays and sent.result is not None
     not_passed = list_not_passed(tx, change.case, item.procedure)
     is_unlisted = lacks_offer(tx, change.case, item)
     if sent.confirmed is None and not (not_passed or is_unlisted or lacks_corrected_form(tx, item, change.case)):

@@ -19,7 +19,7 @@ from onehall.contracts.approval_warnings import (
     REPEAT,
     REVOKED_BEFORE,
 )
-from services.cases.casework.earlier_payments import is_selective, list_paid, may_have_paid
+from services.cases.casework.earlier_payments import is_selective, list_paid
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.queries import describe_office
@@ -31,6 +31,7 @@ from services.cases.core.holdings.queries import find_holder, load_for_case, loc
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.holdings.subject import find_subject, load_subject
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results.payments import may_have_paid
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 

@@ -11,13 +11,8 @@ from services.cases.core.holdings.scope import find_scope
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.offers.other_periods import find_other_periods
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results.payments import may_have_paid
 from services.cases.rules.workflow.case import Case
-
-
-def may_have_paid(tx: Transaction, case: Case) -> bool:
-    """Return whether `list_paid` can return anything."""
-    scope = find_scope(tx.catalogue, case.item)
-    return scope.pays or scope.is_unknown or is_listed(tx.catalogue, tx.item(case.item, case.item_version))
 
 
 def is_selective(tx: Transaction, case: Case) -> bool:

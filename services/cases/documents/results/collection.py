@@ -31,6 +31,8 @@ def find_collection(item: ServiceItem, answers: Mapping[str, Any]) -> Collection
 def add_collection(item: ServiceItem, draft: Draft, approval: Change) -> Change:
     collection = find_collection(item, draft.basis.answers)
     # an import cannot tell whether there is a paper, but an officer who enters an amount knows what is granted
-    if item.is_generated and draft.basis.approval.effect is None and draft.pays:
+    # (an item's own amount may also be one that the applicant owes)
+    edits = draft.entries.edits
+    if item.is_generated and draft.basis.approval.effect is None and edits and edits.payment:
         collection = PAYMENT
     return replace(approval, case=replace(approval.case, collection=collection))

@@ -36,6 +36,7 @@ from services.cases.documents.results.licences.approval import Approval
 from services.cases.documents.results.money_format import list_amounts
 from services.cases.documents.results.particulars import Particulars
 from services.cases.documents.results.payee import Payee, find_payee
+from services.cases.documents.results.payments import may_have_paid, states_amount
 from services.cases.documents.results.value_grounds import Issued
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.case import Case
@@ -54,6 +55,8 @@ class Basis:
     for_whom: ForWhom
     payee: Payee | None
     may_pay: bool
+    compares_payments: bool
+    """Whether an amount would be checked against earlier grants."""
     earlier: Sequence[tuple[Result, Content]]
     """The results of a reopened case."""
     held: Sequence[HeldCertificate]
@@ -108,8 +111,9 @@ class Draft:
 
     @property
     def pays(self) -> bool:
-        """Whether the officer has entered an amount."""
-        return self.entries.edits is not None and self.entries.edits.payment is not None
+        """Whether the officer has entered an amount to pay. A licence's amount, such as a capital, is none."""
+        basis = self.basis
+        return (basis.may_pay or basis.compares_payments) and states_amount(basis.item, self.content)
 
 
 def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, decision: str = "approved") -> Basis:
@@ -126,6 +130,7 @@ def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, dec
         for_whom=for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom),
         payee=find_payee(tx, item, found),
         may_pay=approval.effect == "pays" or (approval.effect is None and may_pay(tx.catalogue, item)),
+        compares_payments=may_have_paid(tx, case),
         earlier=store.list_of_case(tx.session, tx.ciphers.results, case.number) if case.reopened_at else (),
         held=succession.list_held(tx, item, case, answers, company) if is_standalone else (),
     )

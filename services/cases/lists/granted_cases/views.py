@@ -15,6 +15,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results.money_format import list_amounts, number_in
 from services.cases.documents.results.particulars import Particulars, Payment
 from services.cases.documents.results.payee import find_payee
+from services.cases.documents.results.payments import states_amount
 from services.cases.documents.results.views import fields_with_holder
 from services.cases.lists.granted_cases.domain import DayRange, Grant, find_corrected
 
@@ -67,7 +68,7 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
         return "unreadable"
     if find_corrected(grant, case.grants):
         return "correction"
-    has_amount = _has_amount(case.item, grant)
+    has_amount = states_amount(case.item, grant.content)
     has_account = grant.content.particulars and grant.content.particulars.account
     if not (has_amount or has_account or may_pay(tx.catalogue, case.item)):
         return "new"
@@ -75,13 +76,6 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
     if case.item.result and case.item.result.effect_for(case.loaded.form) in ("replaces", "ends"):
         return "change"
     return "new" if has_amount else "no-amount"
-
-
-def _has_amount(item: ServiceItem, grant: Grant) -> bool:
-    content = grant.content
-    if content.particulars and content.particulars.payment:
-        return True
-    return any(number_in(content.fields.get(name)) for name in list_amounts(item.description))
 
 
 def _describe_fields(item: ServiceItem, grant: Grant) -> list[Field]:

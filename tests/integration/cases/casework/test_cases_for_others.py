@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from onehall.contracts.errors import InvalidInput
+from services.cases.catalogue.in_memory import Catalogue
 from services.cases.catalogue.links.model import Links, ResultLink
 from tests.support.cases.result_drafts import Office, service, translate
 from tests.support.factories.id_numbers import new_id_number
@@ -23,6 +24,9 @@ ITEMS = [
     service("permit", result=PERMIT | {"fields": ["full_name", "id_number"], "replaces_by": ["id_number"]}),
     service("benefit", generated=True, kind="benefit"),
     service("unknown", generated=True, kind="public-service"),
+    service("own-amount", kind="public-service", result={"asks": {"sum": {"title": "补贴", "kind": "amount"}}}),
+    service("decides", kind="public-service", result={"effect": "decides"}),
+    service("approval", generated=True, kind="licence"),
     in_family("issues"),
     in_family("ends"),
 ]
@@ -132,3 +136,28 @@ def test_a_survivor_holds_a_certificate_that_replaces_none_of_theirs(office):
     number = file(office, "issues", {"relation": "deceased", "person": {"name": "陈老"}})
     approve(office, number, granted={"licence_number": number})
     assert (verify(office, number)["form"], office.rows(number)["逝者"]) == ("certificate", "陈老")
+
+
+@pytest.mark.parametrize("item", ["decides", "approval"])
+def test_no_amount_is_taken_where_earlier_payments_are_not_compared(office, item):
+    assert office.approve(file(office, item), payment=PAYMENT) == {"/result/payment": "notEditable"}
+
+
+def test_an_amount_can_be_corrected_after_an_editor_has_said_that_the_service_only_decides(office):
+    number = file(office, "unknown")
+    approve(office, number, payment=PAYMENT)
+    office.catalogue = Catalogue([service("unknown", kind="public-service", result={"effect": "decides"})])
+    office.act(number, "reopen", note="写错")
+    approve(office, number, "approve", payment=PAYMENT | {"amount": "10"})
+    assert "10.00" in office.rows(number)["给付金额"]
+
+
+def test_a_services_own_amount_is_compared_with_earlier_payments(office):
+    program = replace(office.officer, client="registry-office")
+    father = office.form
+    for _ in range(2):
+        # released clients meet no new warning, but their payments count
+        paid = file(office, "own-amount")
+        office.act(paid, "accept_and_approve", program, confirmed=[], granted={"sum": "100"})
+    office.become("陈小山")
+    assert f"granted-before:{paid}" in approve(office, file(office, "own-amount", **father), granted={"sum": "100"})

@@ -81,7 +81,10 @@ def _ask_line(draft: Draft) -> Asking:
 def _ask_payment(draft: Draft) -> Asking:
     if draft.basis.may_pay:
         return "no" if money_format.list_amounts(draft.basis.item.description) else "required"
-    return "folded" if draft.result.form == domain.DECISION else "no"
+    # a reopened case repeats its amount, whatever an editor has said since
+    if draft.entries.edits and draft.entries.edits.payment:
+        return "folded"
+    return "folded" if draft.basis.compares_payments and draft.result.form == domain.DECISION else "no"
 
 
 def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:

@@ -1,0 +1,24 @@
+"""Whether a result states an amount, and whether its service can pay one."""
+
+from __future__ import annotations
+
+from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.holdings.scope import find_scope
+from services.cases.core.offers.matching import is_listed
+from services.cases.core.transaction import Transaction
+from services.cases.documents.results.domain import Content
+from services.cases.documents.results.money_format import list_amounts, number_in
+from services.cases.rules.workflow.case import Case
+
+
+def may_have_paid(tx: Transaction, case: Case) -> bool:
+    """Return whether the earlier grants of the case's service count as payments."""
+    scope = find_scope(tx.catalogue, case.item)
+    return scope.pays or scope.is_unknown or is_listed(tx.catalogue, tx.item(case.item, case.item_version))
+
+
+def states_amount(item: ServiceItem, content: Content) -> bool:
+    """It may be in the row that every draft has, or in a field of the item's own."""
+    if content.particulars and content.particulars.payment:
+        return True
+    return any(number_in(content.fields.get(name)) for name in list_amounts(item.description))
