@@ -87,7 +87,7 @@ def _last_in_sql(sql: str) -> Iterator[str]:
 
 
 def _name(column: str) -> str:
-    return _DIRECTION.sub("", column).strip().rpartition(".")[2].strip("\"'")
+    return _DIRECTION.sub("", column).partition(" COLLATE ")[0].strip().rpartition(".")[2].strip("\"'")
 
 
 @pytest.mark.slow

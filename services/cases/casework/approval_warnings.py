@@ -95,8 +95,7 @@ def require_confirmed(
     if is_over_at_approval(tx, item, change.case.number, granted):
         warnings.append(PERIOD_OVER)
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
-    if earlier:
-        warnings = [*earlier_cases.list_warnings(tx, change.case, draft.basis.found.form, earlier, warnings), *warnings]
+    warnings = [*earlier_cases.list_warnings(tx, change.case, draft.basis.found.form, earlier, warnings), *warnings]
     confirmed = list(sent.confirmed or ())
     if sent.result is not None and draft.basis.found.is_upgraded:
         confirmed += filter(is_note, warnings)

@@ -93,10 +93,12 @@ def load_for_approval(tx: Transaction, item: ServiceItem, case: Case, *, pays: b
 
 
 def list_warnings(
-    tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings, others: Collection[str]
+    tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings | None, others: Collection[str]
 ) -> list[str]:
     """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
     granted meanwhile. `others` are the other warnings, which may name the same case."""
+    if earlier is None:
+        return []
     findings = [
         found
         for found in _list_findings(tx, case, answers, earlier)
