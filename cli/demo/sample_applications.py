@@ -8,7 +8,6 @@ from datetime import date, datetime, timedelta
 from typing import Any, Final
 
 from cli.common.i18n import current_language
-from cli.demo import texts
 from gateway.printing import specimens
 from onehall.contracts.actors import IN_PERSON, Actor
 from services.cases.catalogue.in_memory import ServiceItem
@@ -17,6 +16,10 @@ from services.identity.core.assurance import COUNTER
 PHOTO: Final = "photo"
 _CLIENTS: Final = {"web": "web", "app": "app-pages", "kiosk": "kiosk", "hall": "hall"}
 _ON_EVERY_PAPER: Final = ("full_name", "id_number", "birth_date")
+# Results and official forms print these answers, and are in Chinese whatever the terminal's language.
+_ADDRESSES: Final = ("广安市广安区思源大道{number}号", "广安市广安区建安北路{number}号", "广安市广安区幸福路{number}号")
+_HOME_TOWN: Final = "南充市顺庆区人民中路{number}号"
+_EMPLOYER: Final = "广安区实验食品有限公司"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +49,7 @@ class Person:
 
 def fill_in(item: ServiceItem, person: Person) -> dict[str, Any]:
     """Return the item's example with this person's answers."""
-    address = texts.ADDRESSES[person.serial % len(texts.ADDRESSES)].format(number=person.serial + 3)
+    address = _ADDRESSES[person.serial % len(_ADDRESSES)].format(number=person.serial + 3)
     relative = f"{person.name[0]}{'建平' if person.name.endswith('志远') else '志远'}"
     by_name = {
         "full_name": person.name,
@@ -56,12 +59,12 @@ def fill_in(item: ServiceItem, person: Person) -> dict[str, Any]:
         "trade_name": f"广安区{person.name}面馆",
         "address": address,
         "current_address": address,
-        "registered_address": texts.HOME_TOWN.format(number=person.serial + 11),
-        "employer_or_school": texts.EMPLOYER,
+        "registered_address": _HOME_TOWN.format(number=person.serial + 11),
+        "employer_or_school": _EMPLOYER,
         "emergency_contact": relative,
     }
     # the questions of a paper form have generated names
-    by_title = {"现居住地址": address, "饮食禁忌": texts.NO_CHILLI, "联系人姓名": relative}
+    by_title = {"现居住地址": address, "饮食禁忌": "不吃辣", "联系人姓名": relative}
     answers = {}
     for name, example in item.description["example"].items():
         question = item.form.questions[name].schema

@@ -53,14 +53,6 @@ SORRY_FOR_DELAY: Final = _localized(
 )
 DEPUTY_NAMED: Final = _localized("现在每个岗位都安排了替岗人员。", "Every officer now has a deputy.")
 
-ADDRESSES: Final = (
-    _localized("广安市广安区思源大道{number}号", "{number} Siyuan Avenue, Guang'an District"),
-    _localized("广安市广安区建安北路{number}号", "{number} Jian'an North Road, Guang'an District"),
-    _localized("广安市广安区幸福路{number}号", "{number} Xingfu Road, Guang'an District"),
-)
-HOME_TOWN: Final = _localized("南充市顺庆区人民中路{number}号", "{number} Renmin Road, Nanchong")
-EMPLOYER: Final = _localized("广安区实验食品有限公司", "Guang'an Sample Foods Ltd")
-NO_CHILLI: Final = _localized("不吃辣", "Chilli")
 AFTER_A_FIRE: Final = _localized(
     "上周家里厨房失火，修理需要3000元。", "Our kitchen burnt down last week. The repair costs 3,000 yuan."
 )
