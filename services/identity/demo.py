@@ -58,6 +58,7 @@ ACCOUNTS = (
     _account("owner", "唐建华"),
     Account("", "leader", "高志远", roles=(LEADER,), region="511600"),
     Account("", "leader2", "许文清", roles=(LEADER,), region="511602"),
+    _account("supervisor2", "马春梅", "officer", "supervisor", department="human-resources"),
 )
 
 COMPANY_OWNER = "owner"

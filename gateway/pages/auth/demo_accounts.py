@@ -40,6 +40,7 @@ ACCOUNTS: Final = (
     DemoAccount("clerk2", "clerk", hall="chengdu-centre"),
     DemoAccount("officer5", "officer", "civil-affairs", "chengdu-centre"),
     DemoAccount("leader2", "leader", region="511602"),
+    DemoAccount("supervisor2", "supervisor", "human-resources"),
 )
 """The accounts that `identity` seeds. The page folds away all but the first of each role."""
 
