@@ -9,6 +9,7 @@ from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.search import tokenizer
+from tests.support.cases.places import read_referrals
 from tests.support.factories.official_lists import as_csv, imported, rows
 
 NAMES = (
@@ -250,6 +251,16 @@ def test_a_daily_need_finds_the_service_that_has_only_its_official_name():
             result = listing.list_items(catalogue, query, ALL, None, 1)
             assert [item["name"]["zh-Hans"] for item in result["items"]] == [name], query
             assert not result["uncertain"], query
+
+
+@pytest.mark.parametrize("query", ["老人吃饭", "老人吃饭补贴", "独居老人吃饭问题", "老人午饭", "老人订餐"])
+def test_meals_for_older_people_come_before_their_allowances_and_other_meals(query):
+    names = ("社区助餐服务申请", "高龄津贴", "老年人取暖补贴", "住院伙食补助费申领", "养老机构食堂经营许可")
+    catalogue = Catalogue([*yaml_loader.shipped().all(), *signposts(*names)], referrals=read_referrals())
+    result = listing.list_items(catalogue, query, ALL, None, 1)
+    assert [item["name"]["zh-Hans"] for item in result["items"]] == ["社区助餐服务申请"]
+    assert not result["uncertain"]
+    assert not result["elsewhere"]
 
 
 def test_help_for_older_people_is_listed_under_old_age():
