@@ -160,3 +160,6 @@ def test_the_home_page_leads_into_each_channel_and_each_fits_a_laptop(browser: B
                 assert page.evaluate("document.documentElement.scrollHeight") <= height, path
         page.get_by_role("button", name=translate("kiosk.as-demo-citizen")).click()
         page.wait_for_url(f"{base}/kiosk/cases")
+
+        page.set_viewport_size({"width": 360, "height": 640})
+        enter("App", "/app/")
