@@ -87,7 +87,7 @@ class Finding:
     a code, which may contain the values: `<code>.what` names the thing, `<code>.says` is the message, `<code>.hurt` the
     impact on people, and `<code>.next` what to do if there is no command for it. The fields `what`, `says` and `hurt`
     can name other texts to use instead. If `hurt` is set, the text `<hurt>.next` says what to do. The texts in `says`
-    are joined.
+    are joined, and make a whole sentence with a subject of its own, since `what` is shown as a heading.
     """
 
     state: State

@@ -93,7 +93,7 @@ def _about_queue(queue: Mapping[str, Any], running: set[str]) -> Finding:
 
 
 def _describe_backlog(queue: Mapping[str, Any], *, is_ours: bool) -> list[str]:
-    """Return the keys of the sentences about a queue. Its name is the subject of the first."""
+    """Return the keys of the sentences about a queue."""
     reader = "service" if is_ours else "program"
     if not queue["waiting"]:
         return ["queue.only-dead" if queue["dead"] else f"queue.read-by-{reader}"]

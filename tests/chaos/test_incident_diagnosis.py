@@ -108,7 +108,7 @@ def test_doctor_reports_a_memory_alarm_of_an_idle_broker(platform: Platform, peo
     with memory_alarm(platform):
         found = require_reported(platform, "broker's memory and disk")["broker's memory and disk"]
         assert list(problems(platform)) == ["broker's memory and disk"]
-        assert found["says"].startswith("memory alarm")
+        assert found["says"].startswith("it has raised a memory alarm")
         assert found["values"]["fault"] == "memory-alarm"
     require_healthy(platform)
 
@@ -122,7 +122,7 @@ def has_arrived(platform: Platform, number: str) -> bool:
 def test_doctor_reports_read_only_databases(platform: Platform, people: People) -> None:
     with all_sessions_read_only(platform):
         found = require_reported(platform, "database cases", "database identity")
-        message = "read-only: default_transaction_read_only of the configuration file is on"
+        message = "it is read-only, because default_transaction_read_only of the configuration file is on"
         assert found["database cases"]["says"] == message
         assert "can read" in found["database cases"]["hurt"]
         code, _, err = call_command(platform.environment, "client", "disable", "rp-test")

@@ -65,5 +65,5 @@ def test_memberships_of_a_role_are_named(servers: Platform, monkeypatch: pytest.
             (found,) = (each for each in hardening._about_roles() if each.code != "role-well")
         finally:
             cursor.execute(f"DROP ROLE {group}")
-    assert found.to_line().says == f"is a member of the roles {group}, pg_read_all_data"
+    assert found.to_line().says == f"it is a member of the roles {group}, pg_read_all_data"
     assert found.values["service"] == "rating"

@@ -180,7 +180,7 @@ def test_local_fakes_that_are_down_are_reported_before_any_email_is_sent(monkeyp
 def test_read_only_database_is_reported_with_cause_and_impact(is_standby, why):
     error = databases.read_only("cases", is_standby=is_standby, source="database")
     lines = by_name(databases.findings_of({"cases": error}, {}))
-    assert lines["database cases"].says == f"read-only: {why}"
+    assert lines["database cases"].says == f"it is read-only, because {why}"
     assert "can read" in lines["database cases"].hurt
 
 
@@ -188,7 +188,7 @@ def test_a_platform_that_does_not_run_is_one_line():
     (line,) = by_name(
         _about_processes([ProcessStatus(process.name, None) for process in topology.processes()])
     ).values()
-    assert (line.state, line.says) == (State.WRONG, "none answers")
+    assert (line.state, line.says) == (State.WRONG, "no process answers")
 
 
 def test_clock_skew_against_the_database_is_reported():
@@ -278,8 +278,8 @@ def test_an_old_event_has_waited_only_since_its_queue_was_empty():
 @pytest.mark.parametrize(
     ("waiting", "says"),
     [
-        (27, "holds 27 events for a program of tax, which is 11 more than 10 min ago"),
-        (1, "holds 1 event for a program of tax, which is 15 fewer than 10 min ago"),
+        (27, "the queue holds 27 events for a program of tax, which is 11 more than 10 min ago"),
+        (1, "the queue holds 1 event for a program of tax, which is 15 fewer than 10 min ago"),
     ],
 )
 def test_a_backlog_is_described_in_sentences(waiting, says):
@@ -333,9 +333,9 @@ def test_calendar_that_ends_soon_is_reported_once(days, state):
 @pytest.mark.parametrize(
     ("free_gb", "state", "says"),
     [
-        (100, State.WELL, "100.0 GB (25%) free where cases runs"),
-        (20, State.NOTE, "20.0 GB (5%) free where cases runs"),
-        (0, State.WRONG, "0.0 GB (0%) free where cases runs"),
+        (100, State.WELL, "the disk has 100.0 GB (25%) free where cases runs"),
+        (20, State.NOTE, "the disk has 20.0 GB (5%) free where cases runs"),
+        (0, State.WRONG, "the disk has 0.0 GB (0%) free where cases runs"),
     ],
 )
 def test_the_fullest_disk_of_a_city_s_platform_is_named(monkeypatch, free_gb, state, says):
@@ -476,8 +476,8 @@ def test_the_statuses_alone_tell_what_works_what_fails_and_what_is_unknown(monke
 @pytest.mark.parametrize(
     ("fault", "english", "chinese"),
     [
-        ("refuses-connections", "refuses connections", "拒绝连接"),
-        ("SMTPConnectError", "cannot be reached", "无法连接"),
+        ("refuses-connections", "it refuses connections", "拒绝连接"),
+        ("SMTPConnectError", "it cannot be reached", "无法连接"),
         ("greeting 554", "greeting 554", "greeting 554"),
     ],
 )

@@ -83,7 +83,7 @@ def test_json_output_has_the_code_and_values_beside_the_text(capsys):
     assert line == {
         "state": "note",
         "what": "client rp-test",
-        "says": "ends in 3 d, on 2027-01-05",
+        "says": "it expires in 3 d, on 2027-01-05",
         "since": None,
         "hurt": None,
         "next": None,

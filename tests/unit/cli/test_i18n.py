@@ -118,8 +118,8 @@ def test_chinese_findings_are_printed_in_aligned_columns(capsys: pytest.CaptureF
     found = [Finding(State.NOTE, "client-ends", values), Finding(State.WRONG, "platform-down", next="onehall up")]
     output = printed(capsys, *(each.to_line("zh-Hans") for each in found), locale_tag="zh-Hans")
     assert output.splitlines()[:2] == [
-        "提示  客户端 rp-test  3 天后到期，最后一天是 2027-01-05",
-        "故障  进程            全部没有响应",
+        "提示  客户端 rp-test  该客户端将在 3 天后到期，最后一天是 2027-01-05",
+        "故障  进程            所有进程都没有响应",
     ]
     assert "影响：平台没有运行，所有功能都无法使用" in output
     assert "下一步：" in output
@@ -158,7 +158,7 @@ def test_json_output_is_the_same_in_every_locale(
     values = {"part": "mail", "provider": "mail", "ago": timedelta(hours=3)}
     found = Finding(State.WELL, "part-works", values, what="part.mail").to_line()
     (line,) = json.loads(printed(capsys, found, as_json=True))["lines"]
-    assert (line["what"], line["says"]) == ("mail server", "works, last seen 3 h ago")
+    assert (line["what"], line["says"]) == ("mail server", "it worked when it was last used, 3 h ago")
 
 
 @pytest.mark.parametrize(

@@ -35,4 +35,4 @@ def test_the_table_is_translated():
 
 def test_a_pipe_gets_a_line_for_each_queue():
     code, output, _ = call_command({"LC_ALL": "C"}, "events", "queues")
-    assert (code, output.splitlines()[-1].split()[:4]) == (1, ["ok", "notify.cases", "is", "empty."])
+    assert (code, output.splitlines()[-1].split()[:6]) == (1, ["ok", "notify.cases", "the", "queue", "is", "empty."])
