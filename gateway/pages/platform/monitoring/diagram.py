@@ -104,6 +104,8 @@ class Diagram:
     subscribers: tuple[Subscriber, ...] | None
     subscriptions: Connection
     dead_letters: int | None
+    is_first_poll: bool
+    """A rate needs two polls, so it is no sign of a fault that none is known yet."""
 
     @property
     def has_unknown_backlog(self) -> bool:
@@ -145,6 +147,7 @@ class DiagramBuilder:
             subscribers=subscribers,
             subscriptions=subscriptions,
             dead_letters=self._count_dead_letters(),
+            is_first_poll=self._traffic.is_first_poll,
         )
 
     def _process(self, name: str) -> Part:

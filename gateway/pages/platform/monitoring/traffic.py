@@ -80,6 +80,10 @@ class Traffic:
         return grown / seconds if seconds > 0 else None
 
     @property
+    def is_first_poll(self) -> bool:
+        return len(self._polls) == 1
+
+    @property
     def is_continuous(self) -> bool:
         """Whether the processes were watched since the poll before. Some counters grow only then."""
         *earlier, latest = self._polls

@@ -162,7 +162,7 @@ def test_stuck_deliveries_are_found_without_prometheus(watched):
     shown = watched.look()
     assert shown.problems == ["messages-late", "webhook-late"]
     assert shown.not_well == {"subscribers": "degraded", "dept.late.x": "down", "dept.failed.x": "degraded"}
-    assert "900 deliveries to the webhook of failed were given up" in shown.text
+    assert "has given up 900 deliveries to the webhook of failed" in shown.text
 
 
 def full_disk(watched):
@@ -245,7 +245,7 @@ def test_a_failing_push_service_does_not_hide_stuck_mail(monkeypatch):
 def test_a_rate_is_the_growth_in_all_replicas(watched):
     watched.statuses["gateway-2"] = watched.healthy("gateway")
     watched.statuses["gateway"]["counters"] = {"requests.kiosk": 1000}
-    assert watched.look().connection("requests-kiosk") == "? rate unknown"
+    assert watched.look().connection("requests-kiosk") == "… rate unknown"
 
     watched.statuses["gateway"]["counters"] = {"requests.kiosk": 1003}
     watched.statuses["gateway-2"]["counters"] = {"requests.kiosk": 2}
