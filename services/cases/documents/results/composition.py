@@ -166,6 +166,8 @@ def compose(tx: Transaction, basis: Basis, entries: Entries) -> Draft:
         if VALID_UNTIL not in granted:
             result = replace(result, valid_until=succession.find_last_day(tx, issued, basis.held, position))
     content = _apply_values(content, edits.values)
+    if content.person and content.person == holder.find_beneficiary(content, item):
+        content = replace(content, person="")
     # Version skew with 0.7: it cannot read particulars
     if basis.found.is_upgraded:
         content = replace(content, particulars=_select_particulars(basis, result, entries.edits))

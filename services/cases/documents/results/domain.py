@@ -70,7 +70,8 @@ class Content:
     collection: Collection | None = None
     """That of its case at the approval. The document stays the same when the paper is ready."""
     person: str | None = None
-    """The name of the person who holds it although the form names a company. It is empty if the form has none."""
+    """The name of the person who holds it although the form names a company. It is empty if the form has none,
+    or if `fields` state it already."""
     situation: Mapping[str, str] = field(default_factory=dict)
     """The name of the situation, in a decision of a service whose situations differ in their effects."""
     is_automatic: bool = False

@@ -163,8 +163,12 @@ def test_a_guide_that_a_city_publishes_announces_collection(cases_database):
     assert "collection" not in compile_item(guide, "card", online=True)["result"]
 
 
-def test_the_document_says_that_a_person_holds_it_who_has_typed_a_company(cases_database):
-    permit = Permit(cases_database, CERTIFICATE, audience="organisation", applicant=["company_name", "credit_code"])
+@pytest.mark.parametrize(("fields", "title"), [(["company_name"], "持有人"), (["full_name", "company_name"], "姓名")])
+def test_the_document_says_that_a_person_holds_it_who_has_typed_a_company(cases_database, fields, title):
+    result = CERTIFICATE | {"fields": fields}
+    permit = Permit(cases_database, result, audience="organisation", applicant=["company_name", "credit_code"])
     permit.act("approve")
-    assert permit.printed()["rows"][0] == ("持有人", "李桂芳")
+    first, *others = permit.printed()["rows"]
+    assert first == (title, "李桂芳")
+    assert "李桂芳" not in str(others)
     assert permit.printed()["parts"][0]["lines"][0] in permit.verified("").text
