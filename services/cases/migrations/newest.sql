@@ -1573,7 +1573,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0146');
+INSERT INTO alembic_version VALUES ('0147');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2104,6 +2104,8 @@ CREATE INDEX cases_of_applicant ON cases USING btree (applicant, number);
 CREATE INDEX cases_of_applicant_awaited ON cases USING btree (applicant) WHERE ((status = ANY (ARRAY['correction_requested'::text, 'provisionally_accepted'::text])) OR ((status = ANY (ARRAY['submitted'::text, 'accepted'::text])) AND (clock_from IS NULL) AND (due_on IS NOT NULL)) OR (NOT (question IS DISTINCT FROM 'asked'::text)));
 
 CREATE INDEX cases_of_applicant_due ON cases USING btree (applicant, due_on, number DESC) WHERE (status = ANY (ARRAY['submitted'::text, 'accepted'::text, 'provisionally_accepted'::text, 'correction_requested'::text, 'suspended'::text]));
+
+CREATE INDEX cases_of_applicant_ready ON cases USING btree (applicant) WHERE ((collection = 'ready'::text) AND (delivered_by IS NULL));
 
 CREATE INDEX cases_of_item_filtered ON cases USING btree (item, number) INCLUDE (department, status, decision, region, channel, handler, assignee, due_on, due_stage, clock_from);
 
