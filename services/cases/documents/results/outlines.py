@@ -24,7 +24,7 @@ _IS_LISTED: Final = "number = ANY (string_to_array(:numbers, ' '))"
 _GRANTED: Final = text(
     f"""
     WITH RECURSIVE own AS (
-        SELECT * FROM results WHERE {_IS_LISTED} AND (item = ANY (:items) OR paper = :paper)
+        SELECT * FROM results WHERE {_IS_LISTED} AND item = ANY (:items)
     ), successors (id) AS (
         SELECT replaced_by FROM own WHERE replaced_by IS NOT NULL
         UNION SELECT (SELECT replaced_by FROM results WHERE id = successors.id) FROM successors
@@ -72,10 +72,10 @@ class Outline(NamedTuple):
 
 
 def iterate_granted(
-    tx: Transaction, numbers: Collection[str], items: list[str], paper: str | None, day: date, since: datetime
+    tx: Transaction, numbers: Collection[str], items: list[str], day: date, since: datetime
 ) -> Iterator[Outline]:
-    """Yield what `store.list_granted` would return for those of the cases that have one of the items, or this paper."""
-    return _iterate(tx, _GRANTED, numbers, items=items, paper=paper, day=day, since=since)
+    """Yield what `store.list_granted` would return for those of the cases that have one of the items."""
+    return _iterate(tx, _GRANTED, numbers, items=items, day=day, since=since)
 
 
 def iterate_certificates(tx: Transaction, numbers: Collection[str], holder: str, paper: str) -> Iterator[Outline]:

@@ -95,7 +95,8 @@ def _search_renewed(tx: Transaction, case: Case, paper: str, stated: Mapping[str
 
 def _find_candidates(tx: Transaction, case: Case, paper: str, stated: Mapping[str, Any]) -> set[str]:
     texts = [value for value in stated.values() if isinstance(value, str)]
-    return value_blind_index.find_cases(tx, [case.applicant], lambda sample: sample.paper == paper, lambda _: texts)
+    samples = value_blind_index.list_samples(tx, [case.applicant])
+    return value_blind_index.find_cases(tx, samples, lambda sample: sample.paper == paper, lambda _: texts)
 
 
 def find_position(

@@ -96,18 +96,23 @@ def clear(session: Session, result_id: str) -> None:
     session.execute(_CLEAR, {"id": result_id})
 
 
+def list_samples(tx: Transaction, accounts: Collection[str]) -> list[Outline]:
+    """Return one of the accounts' results for each shape."""
+    return list(outlines.decrypt(tx, _SAMPLES.execute(tx.session, {"accounts": list(accounts)}).all()))
+
+
 def find_cases(
     tx: Transaction,
-    accounts: Collection[str],
+    samples: Collection[Outline],
     is_in_scope: Callable[[Outline], bool],
     list_texts: Callable[[Outline], list[str]],
 ) -> set[str]:
-    """Return at least the accounts' cases whose result is in scope and has all the texts.
+    """Return at least those cases of the samples' accounts whose result is in scope and has all the texts.
 
     Both functions get a sample, and must return what holds for every result of its shape.
     """
     filtered, hashes = [], []
-    for sample in outlines.decrypt(tx, _SAMPLES.execute(tx.session, {"accounts": list(accounts)}).all()):
+    for sample in samples:
         if sample.shape != _make_shape(tx, sample, outlines.read_form(tx, sample)):
             continue
         if not is_in_scope(sample):
@@ -115,7 +120,7 @@ def find_cases(
         elif texts := list_texts(sample):
             filtered.append(sample.shape)
             hashes.append(" ".join(_hash(tx, sample.shape, texts)))
-    values = {"accounts": list(accounts), "filtered": filtered, "hashes": hashes}
+    values = {"accounts": list({sample.holder for sample in samples}), "filtered": filtered, "hashes": hashes}
     return set(_FIND.execute(tx.session, values).scalars())
 
 

@@ -100,19 +100,10 @@ def load_held(
     if not (grants and holdings.is_truncated):
         return _load(tx, item, case, holder, holdings, grants, grants)
     items = find_scope(tx.catalogue, case.item).codes
-    # a successor counts even if its service has left the family since
-    paper = item.result.code if item.result and item.result.code != domain.DECISION else None
-    if search.list_texts:
-        own = {grant.number for grant in holdings.grants if grant.applicant not in holder.accounts}
-        own |= list_case_numbers(tx, searched, without_accounts=True)
-        own |= value_blind_index.find_cases(
-            tx, holder.accounts, lambda sample: sample.item in items or sample.paper == paper, search.list_texts
-        )
-    else:
-        own = grants | list_case_numbers(tx, searched)
-    own.discard(case.number)
+    own = _list_candidates(tx, searched, items, search) - {case.number}
+    own |= {grant.number for grant in holdings.grants if grant.applicant not in holder.accounts}
     numbers = sorted(own)[-MAX_SEARCHED:] if search.is_limited else own
-    found = outlines.iterate_granted(tx, numbers, items, paper, _find_first_day(tx, case, holdings), case.submitted_at)
+    found = outlines.iterate_granted(tx, numbers, items, _find_first_day(tx, case, holdings), case.submitted_at)
     matches, newest = _search(tx, found, search, () if _is_for_company(item, case, holder) else holder.id_numbers)
     named = [grant.number for grant in holdings.grants if grant.is_by_id_number]
     compared = matches[:MAX_MATCHES] if search.is_limited else matches
@@ -133,6 +124,19 @@ def load_newest_held(
         if held.valid:
             return held
     return load_held(tx, item, case, answers, Search(), holdings=holdings)
+
+
+def _list_candidates(tx: Transaction, holder: Holder, items: list[str], search: Search) -> set[str]:
+    """Return the holder's cases, without those that the blind index rules out."""
+    if search.list_texts is None:
+        return list_case_numbers(tx, holder)
+    samples = value_blind_index.list_samples(tx, holder.accounts)
+    papers = {sample.paper for sample in samples if sample.item in items} - {domain.DECISION}
+    if any(sample.paper in papers and sample.item not in items for sample in samples):
+        # a successor whose service has left the family is found only through its predecessor, which has other values
+        return list_case_numbers(tx, holder)
+    matching = value_blind_index.find_cases(tx, samples, lambda sample: sample.item in items, search.list_texts)
+    return matching | list_case_numbers(tx, holder, without_accounts=True)
 
 
 def _search(
