@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import islice
 from typing import Final
 
 from sqlalchemy import text
@@ -25,6 +26,8 @@ UNTRUE: Final = "approved-after-untrue"
 
 BATCH_SIZE: Final = 200
 _BATCHES_PER_RUN: Final = 10
+_MAX_PARTNERS: Final = 20
+"""Thousands of results may have one placeholder as their number, which would make millions of pairs."""
 
 # only one replica at a time, because two would not see each other's numbers
 _TRY_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('review of results', 0))")
@@ -152,17 +155,19 @@ def _duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Ite
         for result, content in valid
     }
     by_key: dict[str, list[tuple[Result, Content]]] = {}
-    for other in number_blind_index.list_same(tx, [value for each in unique.values() for value in each.values()]):
+    numbers = [value for each in unique.values() for value in each.values()]
+    for other in uniqueness.list_candidates(tx, [result for result, _ in valid], numbers):
         if other[0].status == domain.VALID:
             for key in {number_blind_index.key_of(value) for value in other[1].fields.values()}:
                 by_key.setdefault(key, []).append(other)
     for result, content in valid:
         for name, value in unique[result.id].items():
             # one pair for each, so that no result is left without a partner when another pair has been corrected
-            for other in by_key.get(number_blind_index.key_of(value), ()):
-                if duplicate := uniqueness.find_duplicate(tx, result, content.fields, name, [other]):
-                    newer, older = sorted((result, duplicate), key=lambda each: (each.issued_at, each.id), reverse=True)
-                    yield newer.id, older.id
+            others = by_key.get(number_blind_index.key_of(value), ())
+            compared = (uniqueness.find_duplicate(tx, result, content.fields, name, [other]) for other in others)
+            for duplicate in islice(filter(None, compared), _MAX_PARTNERS):
+                newer, older = sorted((result, duplicate), key=lambda each: (each.issued_at, each.id), reverse=True)
+                yield newer.id, older.id
 
 
 def rehash(database: Database, catalogue: Catalogue, ciphers: Ciphers) -> int:

@@ -138,7 +138,7 @@ def find_cases(tx: Transaction, search: str) -> list[str]:
 
 
 def list_same(
-    tx: Transaction, numbers: Collection[object], is_compared: Callable[[str, ServiceItem], bool] | None = None
+    tx: Transaction, numbers: Collection[object], is_compared: Callable[[str, ServiceItem], bool]
 ) -> list[tuple[Result, Content]]:
     """List the results that may print one of these numbers, in any field. The oldest comes first.
 
@@ -150,7 +150,7 @@ def list_same(
     values = {"hashes": hashes, "keys": keys, "owner": CERTIFICATE}
     ids: list[str] = []
     for group in tx.session.execute(_SAME, values).all() if keys else ():
-        if is_compared is None or is_compared(group.paper, tx.item(group.item, group.item_version)):
+        if is_compared(group.paper, tx.item(group.item, group.item_version)):
             ids += group.ids.split()
     found = store.load_by_id(tx.session, tx.ciphers.results, ids).values() if ids else ()
     return sorted(found, key=lambda each: (each[0].issued_at, each[0].id))

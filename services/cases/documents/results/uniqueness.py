@@ -37,13 +37,20 @@ def unique_in(tx: Transaction, item: ServiceItem, stated: Mapping[str, Any]) -> 
 
 def lock_and_list(tx: Transaction, result: Result, numbers: Collection[object]) -> list[tuple[Result, Content]]:
     """Lock these numbers of a result until the end of the transaction, and list the results that may have one."""
+    # always in the same order, so that two decisions cannot deadlock
+    tx.session.execute(_LOCK, {"keys": sorted(map(key_of, numbers))})
+    return list_candidates(tx, [result], numbers)
+
+
+def list_candidates(
+    tx: Transaction, results: Collection[Result], numbers: Collection[object]
+) -> list[tuple[Result, Content]]:
+    """List what `find_duplicate` must compare with these results, which have these numbers."""
 
     def is_compared(paper: str, item: ServiceItem) -> bool:
         has_series = any(NUMBER in field for field in granted_in(item.description).values())
-        return has_series or paper == result.paper or item.code == result.item
+        return has_series or any(paper == result.paper or item.code == result.item for result in results)
 
-    # always in the same order, so that two decisions cannot deadlock
-    tx.session.execute(_LOCK, {"keys": sorted(map(key_of, numbers))})
     return number_blind_index.list_same(tx, numbers, is_compared)
 
 

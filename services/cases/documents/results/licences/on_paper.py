@@ -25,7 +25,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.results import domain, number_blind_index
 from services.cases.documents.results.domain import Licence
-from services.cases.documents.results.licences import choices, family
+from services.cases.documents.results.licences import choices
 from services.cases.documents.results.licences.held import HeldLicences, Search, load_held
 from services.cases.documents.results.licences.pending_renewals import is_in_force
 from services.cases.documents.results.number_blind_index import key_of
@@ -179,12 +179,16 @@ def list_faults(tx: Transaction, paper: PaperCase, granted: Mapping[str, Any]) -
 
 def _list_of_others(tx: Transaction, item: ServiceItem, number: object) -> list[Licence]:
     """The form may name the wrong holder. Numbers that identify a person are not indexed, so they are not found."""
-    same = [Licence(result, content, None, None) for result, content in number_blind_index.list_same(tx, [number])]
+
+    def is_in_family(paper: str, issuer: ServiceItem) -> bool:
+        return item.result is not None and tx.catalogue.find_licence_type(paper, issuer.code) == item.result.code
+
+    found = number_blind_index.list_same(tx, [number], is_in_family)
+    same = [Licence(result, content, None, None) for result, content in found]
     return [
         licence
         for licence in same
         if licence.result.form == domain.CERTIFICATE and is_in_force(tx, licence.result)
-        if item.result and family.type_of(tx.catalogue, licence.result) == item.result.code
         if _has_number(licence, number)
     ]
 
