@@ -14,6 +14,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, ViewportSize, syn
 from tests.support.browsers.shared_browser import ARGUMENTS, CHROMIUM
 from tests.support.e2e.pages import QUICK, sign_in_unseen, speak
 from tests.support.repository import ROOT
+from tests.support.servers.processes import SLOW
 
 FOLDERS = {"en": ROOT / "docs" / "pictures" / "en", "zh-Hans": ROOT / "docs" / "pictures"}
 LAPTOP = ViewportSize(width=1280, height=760)
@@ -43,6 +44,7 @@ class Camera:
 
     def _start_session(self, username: str | None) -> BrowserContext:
         context = self.browser.new_context(base_url=self.base, locale=self.language, user_agent=QUICK)
+        context.set_default_timeout(SLOW * 1000)
         # with an open stream of news, the network is never idle
         context.add_init_script("delete window.EventSource")
         speak(context, self.base, self.language)
