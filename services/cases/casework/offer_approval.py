@@ -10,6 +10,7 @@ from services.cases.casework.offer_names import compare_name
 from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
+from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.subject import find_subject
 from services.cases.core.offers import domain, store
 from services.cases.core.offers.domain import Offer
@@ -59,15 +60,21 @@ def _list_keys(tx: Transaction, found: cases.LoadedCase) -> list[str]:
     # in a company's form, the ID number is its handler's
     if companies or is_company(found.case.applicant):
         return companies
+    if subject.relation is Relation.ADULT:
+        # they may have a row of their own, even if the applicant has not given their number
+        return list_person_keys(subject)
     return [*list_person_keys(subject), *list_typed_keys(subject.item, subject.answers, ID_NUMBER)]
 
 
 def _select_free(case: Case, keys: Sequence[str], rows: Sequence[Offer]) -> Offer | None:
-    """Only the first key that is listed counts. A list that came after the filing may be for another period, unless
-    the case was listed then."""
-    if {domain.USED, domain.UNPROVED}.isdisjoint((case.referral_reasons or "").split()):
+    """Only the first key that is listed counts. A case that was not listed at its filing takes no row from another
+    case, and none of a later list, which may be for another period."""
+    was_listed = not {domain.USED, domain.UNPROVED}.isdisjoint((case.referral_reasons or "").split())
+    if not was_listed:
         rows = [offer for offer in rows if offer.approved_at and offer.approved_at <= case.submitted_at]
     for key in keys:
         if listed := [offer for offer in rows if offer.entitlement.key == key]:
-            return next((offer for offer in listed if offer.is_available), None)
+            return next(
+                (offer for offer in listed if offer.is_available and (was_listed or offer.state == "open")), None
+            )
     return None

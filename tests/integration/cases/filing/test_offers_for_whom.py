@@ -119,3 +119,17 @@ def test_an_approval_leaves_the_row_of_a_later_list(city, ann):
     city.offer(ann)
     city.act(case["number"], "accept_and_approve", **APPROVAL)
     assert ann.offers()
+
+
+def test_a_claim_for_another_adult_leaves_the_applicants_row(city, ann):
+    city.offer(ann)
+    case = file(ann, {"relation": "adult", "person": {"name": "陈小山"}})
+    city.act(case["number"], "accept_and_approve", **APPROVAL)
+    assert ann.offers()
+
+
+def test_a_claim_for_a_child_leaves_the_row_of_an_unverified_open_case(city, ann):
+    city.offer(ann)
+    ann.account |= {"is_name_confirmed": False, "documents": [], "verification": None}
+    file(ann, {"relation": "self"})
+    assert city.case_file(file(ann, CHILD))["list_offer"] is None
