@@ -20,8 +20,8 @@ def take(camera: Camera, platform: Platform, people: People, names: Collection[s
     with visiting(camera.browser, camera.base, camera.language, news=True) as page:
         page.set_viewport_size(LAPTOP)
         open_signed_in(page, "/operator/platform", "operator")
-        # a rate is unknown until the second reading
-        page.locator("[data-connection]", has_text="?").first.wait_for(state="detached")
+        # a rate is pending until the second reading
+        page.locator("[data-connection]", has_text="…").first.wait_for(state="detached")
         pictures["platform-well"] = page.screenshot()
         with stopped(platform, "broker"):
             numbers = [people.file_until_answered() for _ in range(4)]
