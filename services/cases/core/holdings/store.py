@@ -174,7 +174,7 @@ def find(
 
 
 def list_numbers(session: Session, keys: Keys, *, without_accounts: bool) -> set[str]:
-    """`without_accounts` leaves out the cases whose applicant is one of `keys.accounts`."""
+    """`without_accounts` leaves out the cases whose applicant is one of the accounts."""
     if without_accounts:
         return set(_OF_OTHER_ACCOUNTS.execute(session, keys._asdict()).scalars())
     return set[str]().union(*session.execute(_NUMBERS, keys._asdict()).scalars())
