@@ -12,9 +12,11 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from cli.demo import mailbox
+from cli.demo.sample_applications import Person, fill_in
 from cli.local.demo_activity import DemoActivity
 from cli.local.platform import Platform
 from cli.local.status import run_summary
+from services.cases.catalogue import yaml_loader
 from tests.conftest import PORT, STATE
 from tests.support.browsers.page_client import send_password
 from tests.support.checks.accessibility import require_no_violations
@@ -22,7 +24,6 @@ from tests.support.checks.untranslated import Reading, is_untranslated, untransl
 from tests.support.e2e.pages import base, browser, translate, visiting
 from tests.support.e2e.tour import Newcomer, play_tour, taking_tour
 from tests.support.servers.platforms import fresh
-from tests.support.servers.processes import SLOW
 
 __all__ = ("base", "browser")
 
@@ -131,8 +132,10 @@ def test_the_tour_works_and_stays_in_english(browser: Browser, base: str, platfo
         play_tour(newcomer)
         verify_certificate(newcomer)
 
-    # the officer's next case is a sample, whose applicant has given the example's addresses
-    answers = httpx2.get(f"{base}/api/v1/items/residence-permit", timeout=SLOW).json()["example"].values()
+    # the officer's next case is a sample, and what its applicant has typed is not translated
+    item = yaml_loader.shipped().get("residence-permit")
+    people = [Person("", "王秀英", f"11010118900101{serial:03}0") for serial in range(1000)]
+    answers = [answer for person in people for answer in fill_in(item, person).values()]
     assert {text: url for text, url in newcomer.untranslated.items() if text not in answers} == {}
 
 
