@@ -89,7 +89,7 @@ def load_for_approval(tx: Transaction, item: ServiceItem, case: Case, *, pays: b
         # such a service has locked no offer and no certificate, so the order of locks holds
         lock_holder(tx, holder)
     # the latest payment may be that of the oldest case
-    return load_for_case(tx, case, holder, may_truncate=not may_have_paid(tx, case))
+    return load_for_case(tx, case, holder, may_truncate=not may_have_paid(tx, item))
 
 
 def list_warnings(

@@ -20,7 +20,10 @@ def is_selective(tx: Transaction, case: Case) -> bool:
     if is_listed(tx.catalogue, tx.item(case.item, case.item_version)):
         return True
     codes = find_scope(tx.catalogue, case.item).codes
-    return may_have_paid(tx, case) and len({tx.catalogue.counts_once(code) for code in codes}) > 1
+    return (
+        may_have_paid(tx, tx.item(case.item, case.item_version))
+        and len({tx.catalogue.counts_once(code) for code in codes}) > 1
+    )
 
 
 def list_paid(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings) -> list[Holding]:
@@ -29,7 +32,7 @@ def list_paid(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: 
     if earlier.grants and is_listed(tx.catalogue, tx.item(case.item, case.item_version)):
         ticked = find_other_periods(tx, case.number, [grant.number for grant in earlier.grants])
         return [grant for grant in earlier.grants if grant.number not in ticked]
-    if not may_have_paid(tx, case):
+    if not may_have_paid(tx, tx.item(case.item, case.item_version)):
         return []
     published = tx.catalogue.get(case.item)
     if published.automatic or not any(counted_in(published.description, answers)):

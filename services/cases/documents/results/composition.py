@@ -130,7 +130,7 @@ def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, dec
         for_whom=for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom),
         payee=find_payee(tx, item, found),
         may_pay=approval.effect == "pays" or (approval.effect is None and may_pay(tx.catalogue, item)),
-        compares_payments=may_have_paid(tx, case),
+        compares_payments=may_have_paid(tx, item),
         earlier=store.list_of_case(tx.session, tx.ciphers.results, case.number) if case.reopened_at else (),
         held=succession.list_held(tx, item, case, answers, company) if is_standalone else (),
     )

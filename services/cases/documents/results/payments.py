@@ -8,13 +8,12 @@ from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Content
 from services.cases.documents.results.money_format import list_amounts, number_in
-from services.cases.rules.workflow.case import Case
 
 
-def may_have_paid(tx: Transaction, case: Case) -> bool:
-    """Return whether the earlier grants of the case's service count as payments."""
-    scope = find_scope(tx.catalogue, case.item)
-    return scope.pays or scope.is_unknown or is_listed(tx.catalogue, tx.item(case.item, case.item_version))
+def may_have_paid(tx: Transaction, item: ServiceItem) -> bool:
+    """Return whether the earlier grants of this service count as payments."""
+    scope = find_scope(tx.catalogue, item.code)
+    return scope.pays or scope.is_unknown or is_listed(tx.catalogue, item)
 
 
 def states_amount(item: ServiceItem, content: Content) -> bool:

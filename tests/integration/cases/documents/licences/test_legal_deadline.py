@@ -144,7 +144,7 @@ def test_a_timely_renewal_is_deemed_granted_and_its_approval_leaves_no_gap(hall)
     assert hall.on(LAST_DAY).call("get_result", licence)["is_deemed_renewed"] is False
     assert hall.state(licence) == "deemed"
     assert hall.on(AFTER).verify(licence)["valid_until"] == LAST_DAY
-    assert hall.on(AFTER).do(queries.list_certificates_by_type, hall.citizen.subject, [MINING]) == []
+    assert hall.on(AFTER).do(queries.list_few_certificates, hall.citizen.subject, [MINING]) == []
     late = hall.on("2027-04-01")
     late.act(renewal, "resume")
     late.act(renewal, "approve")
