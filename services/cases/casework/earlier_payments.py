@@ -17,13 +17,11 @@ from services.cases.rules.workflow.case import Case
 
 def is_selective(tx: Transaction, case: Case) -> bool:
     """Return whether `list_paid` may skip the newest grants and still return an older one."""
-    if is_listed(tx.catalogue, tx.item(case.item, case.item_version)):
+    item = tx.item(case.item, case.item_version)
+    if is_listed(tx.catalogue, item):
         return True
     codes = find_scope(tx.catalogue, case.item).codes
-    return (
-        may_have_paid(tx, tx.item(case.item, case.item_version))
-        and len({tx.catalogue.counts_once(code) for code in codes}) > 1
-    )
+    return may_have_paid(tx, item) and len({tx.catalogue.counts_once(code) for code in codes}) > 1
 
 
 def list_paid(tx: Transaction, case: Case, answers: Mapping[str, Any], earlier: Holdings) -> list[Holding]:

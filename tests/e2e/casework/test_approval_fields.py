@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
+from gateway.i18n import CATALOGUES
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - fixtures
@@ -47,6 +48,10 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
         expect(officer.locator("[id='granted.amount-fault']")).to_contain_text("8642.50")
         amount.fill("¥5,871.3")
         follow(officer.locator(approve))
+        # the example's ID number is not the account's
+        translate = CATALOGUES[language]
+        expect(officer.locator("h1")).to_contain_text(translate("filed-by.confirm-other-person-title"))
+        follow(officer.get_by_role("button", name=translate("filed-by.confirm-button")))
         expect(officer.get_by_role("status").filter(has_text=number)).to_contain_text("5871.30")
     details = citizen.get(f"/api/v1/cases/{number}/result/details").raise_for_status().json()
     assert details["granted"]["amount"] == "5871.30"
