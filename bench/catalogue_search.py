@@ -37,7 +37,7 @@ PROOFS = 10_000
 def measure_search() -> tuple[float, float]:
     """Return how long `cases` works on one search (95th percentile in milliseconds), among a tenth of a district's
     items and among all."""
-    items = [*yaml_loader.shipped().all(), *(ServiceItem(each | {"version": 1}) for each in _imported())]
+    items = [*yaml_loader.shipped().all(), *(ServiceItem(source | {"version": 1}) for source in _imported())]
     typed = list(_queries())
     return _search(Catalogue(items[::10]), typed), _search(Catalogue(items), typed)
 

@@ -19,6 +19,6 @@ def with_region(name: dict[str, str], region: dict[str, str]) -> dict[str, str]:
     overlap = 1 if found and found[0] == place[-1] else 0
     if place.isdigit() or own.startswith(place) or (found and not overlap):
         return name
-    full = {each: region.get(each, place) + name.get(each, own)[overlap:] for each in ("zh-Hans", "zh-Hant")}
+    full = {script: region.get(script, place) + name.get(script, own)[overlap:] for script in ("zh-Hans", "zh-Hant")}
     english = name.get("en", own)
     return full | {"en": full["zh-Hans"] if english == own else f"{english}, {region.get('en', place)}"}

@@ -90,9 +90,9 @@ def report_of(review: Review, translate: Catalogue, most: int | None = MAX_LISTE
 
 def _derive_issuers(*directories: Directory) -> set[str]:
     """Return the names that are made up for open offices without a full name. The entries of a later directory win."""
-    regions = {entry["code"]: entry["name"] for each in directories for entry in each["regions"]}
-    departments = {entry["code"]: entry["name"] for each in directories for entry in each["departments"]}
-    offices = {entry["code"]: entry for each in directories for entry in each["offices"]}
+    regions = {entry["code"]: entry["name"] for directory in directories for entry in directory["regions"]}
+    departments = {entry["code"]: entry["name"] for directory in directories for entry in directory["departments"]}
+    offices = {entry["code"]: entry for directory in directories for entry in directory["offices"]}
     names = set()
     for office in offices.values():
         department = departments.get(office["department"])

@@ -94,7 +94,7 @@ def find_repeated(tx: Transaction, cases: Sequence[Case]) -> dict[str, list[dict
     found = store.find(tx.session, hashes, today=filing_day(tx.now)) if hashes else []
     shown: dict[str, list[Duplicate]] = {}
     for case in counted:
-        others = [each for each in found if _is_other(each, case) and each.hashes & known[case.number]]
+        others = [other for other in found if _is_other(other, case) and other.hashes & known[case.number]]
         if selected := _select_shown(tx, others, known[case.number]):
             shown[case.number] = selected
     loaded = {case.number: case for case in counted}
@@ -121,7 +121,7 @@ def _find(
     loaded = load_cases(tx.session, {other.number for other in shown})
     views = []
     for other in shown:
-        same = [name for each in sorted(other.hashes & fields_by_hash.keys()) for name in fields_by_hash[each]]
+        same = [name for hashed in sorted(other.hashes & fields_by_hash.keys()) for name in fields_by_hash[hashed]]
         views.append(_view(tx, loaded[other.number], other, list(dict.fromkeys(same))))
     return views
 

@@ -155,7 +155,7 @@ def _duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Ite
         for result, content in valid
     }
     by_key: dict[str, list[tuple[Result, Content]]] = {}
-    numbers = [value for each in unique.values() for value in each.values()]
+    numbers = [value for fields in unique.values() for value in fields.values()]
     for other in uniqueness.list_candidates(tx, [result for result, _ in valid], numbers):
         if other[0].status == domain.VALID:
             for key in {number_blind_index.key_of(value) for value in other[1].fields.values()}:

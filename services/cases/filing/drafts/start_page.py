@@ -53,7 +53,7 @@ def get_start(
     is_held = {certificate_type: bool(each) for certificate_type, each in held.items()}
     found = list(domain.unmet_conditions(conditions, days, is_held, filing_day(tx.now)))
     unmet_fields = {each.field for each in found}
-    unmet_views = [unmet_condition_view(tx, each, held.get(each.certificate_type or "")) for each in found]
+    unmet_views = [unmet_condition_view(tx, unmet, held.get(unmet.certificate_type or "")) for unmet in found]
     already_shown = {each["certificate"]["case"] for each in unmet_views if each["certificate"]}
     return {
         "drafts": drafts,
