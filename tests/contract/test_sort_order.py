@@ -24,7 +24,7 @@ OTHER_KEYS = {
     "chassis/relay/replay_store.py": {"1"},
     "cli/doctor/hardening.py": {"1"},
     "services/notify/bulletins/public_search.py": {"1"},
-    "services/cases/documents/results/store.py": {"paper"},
+    "services/cases/documents/results/succession_store.py": {"paper"},
     "services/cases/reports/findings/totals.py": {"responsible"},
     "services/cases/reports/statistics/evidence.py": {"paper"},
     "services/identity/delegation/mandates/store.py": {"principal"},

@@ -4,22 +4,22 @@ about the same subject."""
 from __future__ import annotations
 
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, store
+from services.cases.documents.results import domain, succession_store
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 
 
 def reconcile_certificates(tx: Transaction, holder: str) -> None:
     """Keep the latest certificate of each subject valid, and mark the others as replaced by it."""
-    for certificate_type in store.list_types_with_several(tx.session, holder):
-        store.lock_certificates(tx.session, holder, certificate_type)
-        held = store.list_succession(tx.session, tx.ciphers.results, holder, certificate_type)
+    for certificate_type in succession_store.list_types_with_several(tx.session, holder):
+        succession_store.lock_certificates(tx.session, holder, certificate_type)
+        held = succession_store.list_succession(tx.session, tx.ciphers.results, holder, certificate_type)
         valid = sorted((each for each in held if each.result.status == domain.VALID), key=lambda each: each.order)
         for index, older in enumerate(valid):
             later = next((each for each in reversed(valid[index + 1 :]) if _is_same(tx, older, each)), None)
             if later is not None:
-                store.supersede_renewed(tx.session, [older.result.id], later.result)
+                succession_store.supersede_renewed(tx.session, [older.result.id], later.result)
                 # nobody loses a day by it
-                store.extend(tx.session, later.result.id, older.result.valid_until)
+                succession_store.extend(tx.session, later.result.id, older.result.valid_until)
 
 
 def _is_same(tx: Transaction, older: HeldCertificate, later: HeldCertificate) -> bool:

@@ -23,7 +23,7 @@ from services.cases.core.second_officer.requirement import end_request, require_
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments.views import to_check_view
-from services.cases.documents.results import domain, issuance, official_seals, store
+from services.cases.documents.results import domain, download_store, issuance, official_seals
 from services.cases.documents.results.access import issuer_in, require_result
 from services.cases.documents.results.domain import Result
 from services.cases.documents.results.photos import photo_of
@@ -105,8 +105,8 @@ def record_download(tx: Transaction, number: str, language: str, sha256: str, ma
     by = tx.actor.as_staff(part) if is_staffs else tx.actor
     is_file = sha256 == result.file_sha256
     if not is_file:
-        store.save_document(tx.session, result.id, language, sha256, tx.now)
-    store.add_download(
+        download_store.save_document(tx.session, result.id, language, sha256, tx.now)
+    download_store.add_download(
         tx.session,
         {
             "result": result.id,

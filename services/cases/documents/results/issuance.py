@@ -25,6 +25,7 @@ from services.cases.documents.results import (
     official_seals,
     store,
     succession,
+    succession_store,
     value_blind_index,
 )
 from services.cases.documents.results.composition import Draft, compose, find_grounds
@@ -130,21 +131,21 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
     if replaces:
         # before any row is locked, as in an approval. Otherwise a replaced certificate could be restored
         # while it is being revoked
-        store.lock_certificates(tx.session, case.applicant, declared["code"])
+        succession_store.lock_certificates(tx.session, case.applicant, declared["code"])
     revoked = store.revoke(tx.session, case.number, reason, tx.now)
     if revoked and (predecessor := licences.restore(tx, item, case, revoked, reason)):
         require_no_newer(tx, item, revoked, predecessor)
         return _follow_restored(tx, predecessor)
     if not replaces or revoked is None or reason not in (domain.ERROR, domain.REOPENED):
         return Revocation(was_valid=revoked is not None)
-    held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
+    held = succession_store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
     # where the office grants the last day, it may have given fewer days on purpose
     keeps_day = "validity" in declared or "until" in find_granted_days(item.description)
     today = filing_day(tx.now)
     successor = certificate_replacement_rules.find_restored(held, revoked, today, keeps_day=keeps_day)
     if successor is None:
         return Revocation(was_valid=True)
-    store.restore(tx.session, successor, instead_of=revoked)
+    succession_store.restore(tx.session, successor, instead_of=revoked)
     return _follow_restored(tx, successor)
 
 

@@ -13,7 +13,13 @@ from services.cases.core import access_log
 from services.cases.core import store as cases
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import certificate_replacement_rules, domain, holder, store, succession
+from services.cases.documents.results import (
+    certificate_replacement_rules,
+    domain,
+    holder,
+    succession,
+    succession_store,
+)
 from services.cases.documents.results.composition import compose, load_basis
 from services.cases.documents.results.drafts.proposal import propose
 from services.cases.documents.results.licences.approval import Approval
@@ -44,7 +50,7 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
         for each in held
         if holder.is_replaced(item, case.applicant, each.content.fields, own_fields, each.result.company, company)
     ]
-    since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
+    since = succession_store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     later = certificate_replacement_rules.newer_than(same, (since, case.number, 0), filing_day(tx.now))
     other = cases.load_case(tx.session, later.result.number) if later else None
     if later is None or other is None or not roles.roles_of(tx.actor, other):

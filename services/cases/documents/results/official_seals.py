@@ -20,7 +20,14 @@ from services.cases.core import access_log
 from services.cases.core.second_officer.domain import UNDO_WINDOW
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.views import to_check_view
-from services.cases.documents.results import abandoned_seals, domain, official_seal_store, store, withdrawn_seals
+from services.cases.documents.results import (
+    abandoned_seals,
+    domain,
+    download_store,
+    official_seal_store,
+    store,
+    withdrawn_seals,
+)
 from services.cases.documents.results.access import issuer_in, require_result
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.holder import is_for_person
@@ -199,7 +206,7 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     # everybody who verifies the result can compare it. If the result has ended or changed in the meantime, nobody gets
     # this document, and its seal is withdrawn next
     if result.status == domain.VALID and _document(seal, result):
-        store.save_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
+        download_store.save_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
     return seal.sha256
 
 

@@ -74,7 +74,7 @@ class Outline(NamedTuple):
 def iterate_granted(
     tx: Transaction, numbers: Collection[str], items: list[str], day: date, since: datetime
 ) -> Iterator[Outline]:
-    """Yield what `store.list_granted` would return for those of the cases that have one of the items."""
+    """Yield what `licences.store.list_granted` would return for those of the cases that have one of the items."""
     return _iterate(tx, _GRANTED, numbers, items=items, day=day, since=since)
 
 

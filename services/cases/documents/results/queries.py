@@ -22,7 +22,15 @@ from services.cases.core.renewal_period import find_renewal_period, is_renewable
 from services.cases.core.second_officer.domain import REVOKE
 from services.cases.core.second_officer.requirement import needs_second_officer
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, grounds_view, holder, official_seals, store, value_grounds
+from services.cases.documents.results import (
+    domain,
+    download_store,
+    grounds_view,
+    holder,
+    official_seals,
+    store,
+    value_grounds,
+)
 from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.licences import family, renewal_views
@@ -146,7 +154,7 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
         "photo": shown_photo(tx, result, item),
         "delivered_by": case.delivered_by,
         "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
-        "downloads": [download_view(row) for row in store.list_downloads(tx.session, result.id, MAX_SHOWN)],
+        "downloads": [download_view(row) for row in download_store.list_downloads(tx.session, result.id, MAX_SHOWN)],
         **_revoking(tx, case, result),
         "reasons": list(domain.REVOCATION_REASONS),
     }
@@ -241,7 +249,7 @@ def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | 
     rate_limits.refund(tx.session, buckets)
     result, content = found
     item = tx.item(result.item, result.item_version)
-    documents = store.list_documents(tx.session, result.id, MAX_SHOWN)
+    documents = download_store.list_documents(tx.session, result.id, MAX_SHOWN)
     view = verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents)
     if view["status"] == domain.EXPIRED:
         view |= renewal_views.describe_state(tx, result)

@@ -19,7 +19,7 @@ from services.cases.core.renewal_period import find_max_days, is_renewable
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import certificate_replacement_rules as rules
-from services.cases.documents.results import domain, holder, outlines, store, value_blind_index
+from services.cases.documents.results import domain, holder, outlines, store, succession_store, value_blind_index
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Content, HoldingCompany, Result
 from services.cases.documents.results.value_grounds import Issued
@@ -47,7 +47,7 @@ class Position:
 def lock(tx: Transaction, item: ServiceItem, case: Case) -> None:
     declared = item.description.get("result", {})
     if declared.get("electronic") and declared.get("replaces_by"):
-        store.lock_certificates(tx.session, case.applicant, declared["code"])
+        succession_store.lock_certificates(tx.session, case.applicant, declared["code"])
 
 
 def list_held(
@@ -58,7 +58,9 @@ def list_held(
     if not declared.get("electronic") or not (declared.get("replaces_by") or declared.get("valid_months")):
         return []
     paper = declared["code"]
-    held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, paper, limit=MAX_UNFILTERED + 1)
+    held = succession_store.list_succession(
+        tx.session, tx.ciphers.results, case.applicant, paper, limit=MAX_UNFILTERED + 1
+    )
     if len(held) <= MAX_UNFILTERED:
         return held
     ignored = {*holder.to_compare(item, case.applicant, {}, company), *granted_in(item.description)}
@@ -67,7 +69,9 @@ def list_held(
         ids = _search_replaced(tx, case, paper, {name: stated[name] for name in replaces_by if name in stated})
     else:
         ids = _search_renewed(tx, case, paper, stated)
-    return store.list_succession(tx.session, tx.ciphers.results, case.applicant, paper, ids=ids) if ids else []
+    return (
+        succession_store.list_succession(tx.session, tx.ciphers.results, case.applicant, paper, ids=ids) if ids else []
+    )
 
 
 def _search_replaced(tx: Transaction, case: Case, paper: str, stated: Mapping[str, Any]) -> list[str]:
@@ -113,7 +117,7 @@ def find_position(
             issued.item, result.holder, each.content.fields, fields, each.result.company, result.company
         )
     ]
-    since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
+    since = succession_store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     order = (since, result.number, result.serial)
     later = rules.newer_than(same, order, result.issued_on)
     stays = later is not None and newer != renewal.REPLACE
@@ -193,7 +197,7 @@ def insert(tx: Transaction, result: Result, content: Content, position: Position
         preferred_at = later.since + timedelta.resolution if later else None
         store.insert(tx.session, tx.ciphers.results, result, content, preferred_at=preferred_at)
         if position.valid:
-            store.supersede_renewed(tx.session, [each.result.id for each in position.valid], result)
+            succession_store.supersede_renewed(tx.session, [each.result.id for each in position.valid], result)
     if position.own:
-        store.follow_own(tx.session, result)
+        succession_store.follow_own(tx.session, result)
     return result

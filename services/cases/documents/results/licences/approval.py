@@ -29,9 +29,10 @@ from services.cases.core import origins
 from services.cases.core import store as cases
 from services.cases.core.origins import Origins
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, holder, store
+from services.cases.documents.results import domain, holder, succession_store
 from services.cases.documents.results.domain import Content, HoldingCompany, Licence, Result
 from services.cases.documents.results.licences import choices, on_paper, values
+from services.cases.documents.results.licences import store as licence_store
 from services.cases.documents.results.licences.on_paper import PaperCase
 from services.cases.documents.results.licences.pending_renewals import is_case_deemed_granted
 from services.cases.documents.results.licences.removals import Removals, find_removals
@@ -74,7 +75,7 @@ def require_approval(tx: Transaction, item: ServiceItem, case: Case, sent: Detai
     if item.result is None or not (item.result.effect or on_paper.may_be_on_paper(tx, item)):
         return Approval(item)
     answers = cases.load_form(tx, case.number)
-    store.lock_certificates(tx.session, case.applicant, item.result.code)
+    succession_store.lock_certificates(tx.session, case.applicant, item.result.code)
     licence = choices.require_choice(tx, item, case, answers)
     approval = plan(tx, item, answers, licence, origins.load(tx.session, case.number) if licence else {})
     approval = replace(approval, is_deemed_granted=is_case_deemed_granted(tx, case))
@@ -245,9 +246,9 @@ def end_predecessor(tx: Transaction, approval: Approval, follower: Result) -> No
     if approval.licence is None:
         return
     if approval.effect == "ends":
-        store.end_licence(tx.session, approval.licence.result.id, domain.REVOKED, domain.AT_REQUEST, follower)
+        licence_store.end_licence(tx.session, approval.licence.result.id, domain.REVOKED, domain.AT_REQUEST, follower)
     else:
-        store.end_licence(tx.session, approval.licence.result.id, domain.SUPERSEDED, domain.RENEWED, follower)
+        licence_store.end_licence(tx.session, approval.licence.result.id, domain.SUPERSEDED, domain.RENEWED, follower)
 
 
 def _find_first_day(approval: Approval, before: Result, result: Result) -> date | None:
@@ -286,13 +287,13 @@ def lock_line(tx: Transaction, item: ServiceItem, case: Case) -> bool:
         if declared and (declared.effect or tx.catalogue.family_of(declared.code))
     }
     for code in sorted(types):
-        store.lock_certificates(tx.session, case.applicant, code)
+        succession_store.lock_certificates(tx.session, case.applicant, code)
     return bool(types)
 
 
 def require_last_of_line(tx: Transaction, case: Case) -> None:
     """A second approval of an earlier case would put a valid licence beside its successor, or undo a cancellation."""
-    follower = store.load_follower(tx.session, tx.ciphers.results, case.number)
+    follower = licence_store.load_follower(tx.session, tx.ciphers.results, case.number)
     if follower and follower[1].line:
         raise InvalidInput([Fault(pointer="/action", rule="reopenFollowed", value=follower[0].number)])
 
@@ -313,4 +314,4 @@ def restore(tx: Transaction, item: ServiceItem, case: Case, revoked: str, reason
         ended_as = domain.RENEWED
     else:
         return None
-    return store.restore_licence(tx.session, case.applicant, revoked, ended_as)
+    return licence_store.restore_licence(tx.session, case.applicant, revoked, ended_as)

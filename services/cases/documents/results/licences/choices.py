@@ -18,10 +18,11 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import ACTS_ON_HELD, GIVES_DOCUMENT, Effect
 from services.cases.core import access_log
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, store
+from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Licence, Result
 from services.cases.documents.results.holder import is_for_concerned
 from services.cases.documents.results.licences import family
+from services.cases.documents.results.licences import store as licence_store
 from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import roles
@@ -98,13 +99,13 @@ def _list(tx: Transaction, item: ServiceItem, holder: str, case: str | None = No
         return Listed([], has_unlisted=False)
     code = item.result.code
     members = [member.code for member in tx.catalogue.family_of(code)]
-    found = store.list_licences(tx.session, tx.ciphers, holder, code, members, case)
+    found = licence_store.list_licences(tx.session, tx.ciphers, holder, code, members, case)
     licences = [
         licence
-        for licence in found[: store.MAX_PER_TYPE]
+        for licence in found[: licence_store.MAX_PER_TYPE]
         if code in (licence.result.paper, family.type_of(tx.catalogue, licence.result)) and is_licence(tx, licence)
     ]
-    return Listed(licences, has_unlisted=len(found) > store.MAX_PER_TYPE)
+    return Listed(licences, has_unlisted=len(found) > licence_store.MAX_PER_TYPE)
 
 
 def is_licence(tx: Transaction, approved: Licence) -> bool:

@@ -20,9 +20,10 @@ from services.cases.core.holdings.questions import names_employee
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, outlines, store, value_blind_index
+from services.cases.documents.results import domain, outlines, value_blind_index
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import choices
+from services.cases.documents.results.licences import store as licence_store
 from services.cases.documents.results.licences.pending_renewals import has_legal_deadline, is_in_force
 from services.cases.documents.results.licences.values import Stated, list_fields
 from services.cases.documents.results.outlines import Outline
@@ -187,7 +188,7 @@ def _load(
     if not numbers:
         return found
     day = _find_first_day(tx, case, holdings)
-    for result, content, form in store.list_granted(tx.session, tx.ciphers, numbers, day, case.submitted_at):
+    for result, content, form in licence_store.list_granted(tx.session, tx.ciphers, numbers, day, case.submitted_at):
         licence = Licence(result, content, form.get(SITUATION), None)
         held = Held(licence, form, _is_of_named(tx, item, case, holder, licence, form))
         if result.number not in own and not held.is_of_named:

@@ -16,9 +16,10 @@ from onehall.contracts.responses.licence_changes import ChangedFact
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
-from services.cases.documents.results import domain, store
+from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Licence
 from services.cases.documents.results.licences import choices, family
+from services.cases.documents.results.licences import store as licence_store
 from services.cases.documents.results.licences.values import Stated
 from services.cases.rules.case_number import filing_day
 
@@ -42,7 +43,7 @@ def list_outdated(tx: Transaction, account: Mapping[str, Any] | None) -> list[Ou
     current = _list_current(account or {})
     if not current:
         return []
-    approvals = store.list_approvals(tx.session, tx.ciphers, tx.actor.subject, tx.catalogue.family_members)
+    approvals = licence_store.list_approvals(tx.session, tx.ciphers, tx.actor.subject, tx.catalogue.family_members)
     compared = (_compare(tx, licence, current) for licence in approvals if _is_held(tx, licence))
     differing = [found for found in compared if found.facts and _is_about_holder(found.stated, account or {})]
     if not differing:

@@ -147,8 +147,8 @@ def test_too_many_similar_licences_leave_it_unknown(holder):
 def test_a_page_loads_only_a_few_licences(holder, monkeypatch):
     holder.multiply(holder.get("stall", place="南街"))
     number = holder.apply("stall")
-    read = Mock(wraps=store._from_row)
-    monkeypatch.setattr(store, "_from_row", read)
+    read = Mock(wraps=store.from_row)
+    monkeypatch.setattr(store, "from_row", read)
     assert holder.read_case(number)["held_licences"]["is_truncated"]
     assert 0 < read.call_count < MANY / 4
 

@@ -14,7 +14,7 @@ from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.choices import ChoiceFinder
 from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import find_holder_fields
-from services.cases.documents.results import store
+from services.cases.documents.results.licences import store as licence_store
 from services.cases.filing.drafts import start_page
 from tests.support.cases.driver import SUPERVISOR, Driver
 from tests.support.factories.encryption_keys import CIPHERS
@@ -57,7 +57,7 @@ def holder(cases_database):
     holder.oldest = holder.given(now=clock.now() - timedelta(days=100)).get("stall", "陈大山")
     newest = holder.get("stall", "李四")
     with cases_database.transaction() as session:
-        copy_case(session, CIPHERS, newest, store.MAX_PER_TYPE, days=3, varied="place", is_same_holder=True)
+        copy_case(session, CIPHERS, newest, licence_store.MAX_PER_TYPE, days=3, varied="place", is_same_holder=True)
     return holder
 
 

@@ -16,7 +16,7 @@ from services.cases.casework import case_actions
 from services.cases.documents.declarations import store as declarations
 from services.cases.documents.declarations import verification
 from services.cases.documents.results import commands as results
-from services.cases.documents.results import store
+from services.cases.documents.results import succession_store
 from tests.support.cases.certificate_succession import Holder, at
 from tests.support.cases.driver import SUPERVISOR
 from tests.support.cases.transactions import SHIPPED, opened, transaction
@@ -120,7 +120,9 @@ def live(holder, person, act, number, today):
 
 def possessions(tx, holder):
     """Return the permits that are valid or can become valid again, and whether the person is barred from declaring."""
-    held = store.list_succession(tx.session, tx.ciphers.results, holder.citizen.subject, "residence-permit-card")
+    held = succession_store.list_succession(
+        tx.session, tx.ciphers.results, holder.citizen.subject, "residence-permit-card"
+    )
     permits = {
         (each.result.id, each.result.status, each.result.valid_until)
         for each in held
