@@ -40,6 +40,7 @@ _DEAD_COLUMNS = (
     Column("TYPE", lambda letter: letter["type"] or f"unreadable ({letter['bytes']} bytes)"),
     Column("SUBJECT", "subject"),
     Column("SEQUENCE", "sequence", is_optional=True),
+    Column("ERROR", "error"),
     Column("ID", "id"),
 )
 _PARKED_COLUMNS = (
@@ -222,7 +223,7 @@ def _require_choice(subscriber: str | None, filters: Filter, everything: bool) -
 def _to_record(letter: DeadLetter) -> Record:
     envelope = letter.envelope
     if envelope is None:
-        unknown = dict.fromkeys(("time", "type", "subject", "sequence", "id"))
+        unknown = dict.fromkeys(("time", "type", "subject", "sequence", "id", "error"))
         return {"queue": letter.queue.name, **unknown, "bytes": len(letter.body)}
     return {
         "queue": letter.queue.name,
@@ -231,13 +232,15 @@ def _to_record(letter: DeadLetter) -> Record:
         "subject": envelope.subject,
         "sequence": envelope.sequence,
         "id": envelope.id,
+        "error": letter.error,
     }
 
 
 def _line(letter: Record) -> str:
     if letter["type"] is None:
         return f"{letter['queue']}\tunreadable\t{letter['bytes']} bytes"
-    return to_tab_separated(letter)
+    # released scripts read the id as the last field
+    return to_tab_separated({key: value for key, value in letter.items() if key != "error"})
 
 
 def _utc(time: datetime | None) -> datetime | None:

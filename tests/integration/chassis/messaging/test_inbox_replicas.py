@@ -132,6 +132,8 @@ def test_a_dead_letter_blocks_its_case_in_every_replica_until_redriven_or_discar
     }
     letters = [json.loads(line) for [line] in onehall("list-dead", "--subscriber", "rating", "--json")]
     assert {(letter["subject"], letter["sequence"]) for letter in letters} == {(redriven, 2), (discarded, 2)}
+    assert {letter["error"] for letter in letters} == {"ZeroDivisionError"}
+    assert {line[-1] for line in onehall("list-dead", "--subscriber", "rating")} == {letter["id"] for letter in letters}
     for command in ("list-dead", "list-parked"):
         table = read_table(call_command(servers.environment, "events", command, is_terminal=True)[1])
         assert {redriven, discarded} <= {row["SUBJECT"] for row in table}
