@@ -320,6 +320,7 @@ async def _page(
         marks=opened.marks,
         url=opened.address,
         answers=answers,
+        account_url=_find_account_url(opened) if is_at_kiosk else None,
         form=with_lists(form, item, may_import=True).without_unasked().for_browser(autocomplete_for(page)),
         step=opened.step_of(opened.check.address),
         back=opened.before(opened.check.address),
@@ -353,6 +354,14 @@ def _url_of(opened: DraftContext, key: str) -> str:
     """Return the link to a field. A cell's field is on the page of its row."""
     anchor = f"#{html_name(key)}"
     return f"{opened.address}/questions/{row}{origin_query('check')}{anchor}" if (row := row_of(key)) else anchor
+
+
+def _find_account_url(opened: DraftContext) -> str | None:
+    """A kiosk skips optional questions, but a payment's account cannot be added after the approval."""
+    question = for_whom_fields.ACCOUNT
+    if question not in opened.item["form"]["properties"] or opened.draft["form"].get(question):
+        return None
+    return opened.question_at(question)
 
 
 def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:

@@ -1,5 +1,6 @@
 """Pages promise what an automatic service does, and a confirmation holds only for what they have shown."""
 
+import re
 import uuid
 from dataclasses import replace
 from datetime import timedelta
@@ -15,6 +16,7 @@ from services.cases.core.forms import loader as form_loader
 from tests.support.cases.driver import LiveDriver
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.factories.id_numbers import new_credit_code, new_id_number
+from tests.support.gateway.channels import session_of
 from tests.support.gateway.fakes import bearer, make_gateway_client, web_session
 from tests.support.gateway.item_editing import HEADERS, PageForm, ReplicaRpc
 
@@ -346,4 +348,22 @@ def test_the_pages_of_an_application_ask_for_an_offers_account_too(city):
     assert call("get_draft", begun["draft"])["for_whom"]["question"] == only_account
     assert call("begin_for_offer", "cooling", ann.account)["is_complete"]
     ann.press(ann.read(f"{url}/check"), f"{url}/submit")
+    assert_paid_to_card(ann)
+
+
+def test_a_kiosk_offers_to_add_the_account_before_the_application_is_sent(city):
+    ann = Person(city)
+    city.offer(ann, item="cooling")
+    ann.rpc.answers["identity.get_web_session"] = session_of("kiosk", sub=ann.actor.subject, acr="3", scope="cases")
+    ann.pages.cookies.set("onehall_kiosk", "k-1")
+    draft = city.call("begin_for_offer", "cooling", ann.account, actor=ann.actor)["draft"]
+    url = f"/kiosk/drafts/{draft}"
+    (link,) = re.findall(r'href="([^"]+)"[^>]*>\s*Add a bank account', ann.read(f"{url}/check"))
+    page = ann.pages.get(link)
+    for question, answer in (("payeeAccount", CARD), ("payeeHolder", "陈大山")):
+        fields = PageForm(page.text, "question").fields
+        assert question in fields
+        page = ann.pages.post(f"{url}/questions/{question}", data=fields | {question: answer}, follow_redirects=True)
+    assert "Add a bank account" not in page.text
+    ann.press(page.text, f"{url}/submit")
     assert_paid_to_card(ann)
