@@ -14,6 +14,16 @@ PAYMENT = {"amount": "100", "period": "once"}
 PERMIT = {"code": "permit", "name": "居住证", "form": "certificate", "electronic": True}
 SELF = {"relation": "self"}
 
+OTHERS_NUMBER = {"kind": "id-number", "known": "somebody-else"}
+FUNERAL = {
+    "kind": "benefit",
+    "asks": {
+        "逝者": {"deceased": OTHERS_NUMBER | {"title": "逝者身份证号"}},
+        "领取": {"collector": OTHERS_NUMBER | {"title": "领取人身份证号"}},
+    },
+    "documents": {"claim": {"name": "申领表", "filled_online": True, "optional": True, "questions": ["deceased"]}},
+}
+
 
 def in_family(effect):
     link = ResultLink((("", effect),), "cn-nurse-licence", is_unlimited=True)
@@ -27,6 +37,8 @@ ITEMS = [
     service("own-amount", kind="public-service", result={"asks": {"sum": {"title": "补贴", "kind": "amount"}}}),
     service("decides", kind="public-service", result={"effect": "decides"}),
     service("approval", generated=True, kind="licence"),
+    service("funeral", **FUNERAL),
+    service("settled-funeral", result={"concerns": "other"}, **FUNERAL),
     in_family("issues"),
     in_family("ends"),
 ]
@@ -110,6 +122,21 @@ def test_a_reopened_case_counts_for_the_person_whom_its_new_result_names(office,
     office.become("李小")
     second = file(office, item, {"relation": "deceased", "person": person})
     assert approve(office, second, payment=PAYMENT) == ([] if edits else [f"granted-before:{first}"])
+
+
+@pytest.mark.parametrize(
+    ("item", "typed", "is_asked"),
+    [
+        ("funeral", ["collector"], True),
+        ("funeral", ["collector", "deceased"], True),
+        ("settled-funeral", ["collector"], True),
+        ("settled-funeral", ["collector", "deceased"], False),
+    ],
+)
+def test_an_id_number_in_the_form_does_not_settle_whom_a_payment_concerns(office, item, typed, is_asked):
+    number = file(office, item, SELF, **{question: new_id_number() for question in typed})
+    errors = office.approve(number, payment=PAYMENT)
+    assert list(errors) == (["/result/concerned/name"] if is_asked else [])
 
 
 def test_staff_read_that_the_account_is_implausible(office):
