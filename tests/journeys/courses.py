@@ -8,6 +8,7 @@ from tests.journeys.browser import DeadEnd, translate
 from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE, Item
 from tests.journeys.channels import file_copy
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey, Person
+from tests.journeys.offer_lists import AMOUNT
 from tests.journeys.paper_form import find_question
 from tests.journeys.value import Value
 
@@ -42,6 +43,12 @@ class Course(Value):
         _approve_on_page(journey)
         issued = staff.read(f"/cases/{journey.number}/result/details")
         rows = [*issued["fields"], *issued["particulars"]]
+        if journey.combination.service.is_listed and not journey.doubt:
+            # The page has the list's amount in an input, which is no row of the draft. A doubtful applicant's case is
+            # approved through the API, without values.
+            amounts = [row["value"] for row in rows if row["name"] == "amount"]
+            journey.record("result.as-listed", amounts == [AMOUNT], rows)
+            rows = [row for row in rows if row["name"] != "amount"]
         shown = [row for row in draft["fields"] if row["name"] != "result_name"]
         journey.record("result.as-shown", rows == shown, (shown, rows))
         if journey.joint:
