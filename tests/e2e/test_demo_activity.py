@@ -62,7 +62,6 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
     mailbox = Mailbox(platform.state.mail)
     wait_until("the citizen has an email", lambda: any(number in mail.text for mail in mailbox.read()))
     assert count(platform, "notify", "deliveries WHERE status = 'failed'") == 0
-    assert count(platform, "notify", f"deliveries WHERE channel = 'sms' AND number = '{number}'") == 1
 
     # a developer's subscriber finds the new event, and none of the year
     program = Program(DEPARTMENT, base, platform.environment[BROKER_VARIABLE], CLIENT_SECRET)
@@ -71,6 +70,13 @@ def test_an_interrupted_fill_is_completed_and_leaves_nothing_in_the_way(platform
 
     run_command(platform.environment, "demo", "year", "--first-run")
     assert count(platform, "cases", "cases") == cases + 1
+
+    # the citizen gets a text message about a decision, and none about mere progress
+    approved = file_case(base, closed=True)
+    texts = "deliveries WHERE channel = 'sms'"
+    about_approval = f"{texts} AND number = '{approved}' AND event = 'case.approved'"
+    assert wait_until("the approval has a text message", lambda: count(platform, "notify", about_approval)) == 1
+    assert count(platform, "notify", f"{texts} AND number = '{number}'") == 0
 
 
 def test_a_real_provider_ends_the_text_messages_of_the_tour(platform: Platform, monkeypatch) -> None:
