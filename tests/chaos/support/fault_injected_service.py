@@ -6,6 +6,12 @@ What a guard is for shows in what goes wrong without it.
 
 from __future__ import annotations
 
+if __name__ == "__main__":
+    # before the imports below: they load socketserver, which would keep a selector that blocks all greenlets
+    import eventlet
+
+    eventlet.monkey_patch()
+
 import os
 import sys
 from collections.abc import Callable
