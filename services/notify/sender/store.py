@@ -18,6 +18,10 @@ from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.enrichment import enrich
 from services.notify.sender.sms_coalescing import coalesce
 
+# OFFSET 0 hides the status from the planner. After a quiet time its statistics say that nothing is pending, so it would
+# read all pending deliveries for each of them
+_OF_SAME_CASE = "(SELECT * FROM deliveries WHERE number = d.number OFFSET 0)"
+
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It
 # does not wait for one that waits for the end of quiet hours, because it may be urgent; for a letter that is to be
 # printed, because both are printed together; or for one whose text an operator has to correct. If the earlier one waits
@@ -25,7 +29,7 @@ from services.notify.sender.sms_coalescing import coalesce
 # `DeliveryType`, so that many mails do not delay a code
 _CLAIM = Prepared(
     "claim",
-    """
+    f"""
     WITH due AS (
         SELECT found.* FROM unnest(CAST(:words AS text[]), CAST(:places AS int[])) AS way (word, places)
         CROSS JOIN LATERAL (
@@ -34,9 +38,8 @@ _CLAIM = Prepared(
             FROM deliveries AS d
             WHERE status = 'pending' AND channel = way.word AND next_attempt_at <= now() AND locked_until IS NULL
               AND NOT EXISTS (
-                  SELECT FROM deliveries AS earlier
-                  WHERE earlier.number = d.number AND earlier.recipient = d.recipient
-                    AND earlier.channel = d.channel AND earlier.status = 'pending'
+                  SELECT FROM {_OF_SAME_CASE} AS earlier
+                  WHERE earlier.recipient = d.recipient AND earlier.channel = d.channel AND earlier.status = 'pending'
                     AND (
                         split_part(COALESCE(earlier.last_error, ''), ' ', 1)
                             NOT IN ('quiet', 'night', 'printing', 'text')
@@ -64,12 +67,12 @@ _CLAIM = Prepared(
             SELECT max(m.answer_by) FROM messages AS m WHERE m.event_id = d.event_id
         ) END AS answer_by,
         (
-            SELECT max(earlier.next_attempt_at) FROM deliveries AS earlier
-            WHERE earlier.number = d.number AND earlier.recipient = d.recipient AND earlier.channel = d.channel
+            SELECT max(earlier.next_attempt_at) FROM {_OF_SAME_CASE} AS earlier
+            WHERE earlier.recipient = d.recipient AND earlier.channel = d.channel
               AND earlier.status = 'pending' AND earlier.last_error = 'night' AND earlier.next_attempt_at > now()
               AND (earlier.created_at, earlier.id) < (d.created_at, d.id)
         ) AS waits_until
-    """,
+    """,  # noqa: S608 - no value is in it
 )
 
 _OVER = text(
