@@ -14,7 +14,22 @@ from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.rules.workflow.renewal import Term
 from services.cases.rules.workflow.states import OPEN
 
+MAX_UNDECIDED: Final = 30
+"""For each hash, because staff see only the newest few. A limit on decided cases could hide a grant."""
+
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
+_CANDIDATES: Final = f"""
+    SELECT number FROM (
+        SELECT number, is_undecided,
+            row_number() OVER (PARTITION BY position, is_undecided ORDER BY number COLLATE "C" DESC) AS place
+        FROM unnest(CAST(:hashes AS text[])) WITH ORDINALITY AS searched (hash, position), LATERAL (
+            SELECT number, (
+                SELECT status IN ({_OPEN}) AND reopened_at IS NULL FROM cases WHERE number = counted.number
+            ) AS is_undecided
+            FROM counted_answers counted WHERE hashes @> ARRAY[hash] OFFSET 0
+        ) AS matches
+    ) AS ranked WHERE place <= {MAX_UNDECIDED} OR NOT is_undecided
+"""  # noqa: S608 - the names are our own
 # a case is current while it is open, and after its approval as long as the result is valid; cases that other systems
 # have decided have no result here. Without the array, the planner would expect thousands of matches and scan all cases.
 _FIND: Final = Prepared(
@@ -33,7 +48,7 @@ _FIND: Final = Prepared(
         EXISTS (SELECT FROM case_history WHERE number = c.number AND event = 'case.approved') AS was_approved
         OFFSET 0
     ) AS state
-    WHERE near.number = ANY (ARRAY(SELECT number FROM counted_answers WHERE hashes && CAST(:hashes AS text[])))
+    WHERE near.number = ANY (ARRAY({_CANDIDATES}))
         AND c.number <> ALL (CAST(:but AS text[])) AND (c.joint IS NULL OR c.joint <> ALL (CAST(:joint AS text[])))
         AND (c.idempotency_key IS NULL OR c.idempotency_key <> ALL (CAST(:but AS text[])))
         AND NOT EXISTS (
@@ -66,6 +81,7 @@ def find(
     joint: Sequence[str] = (),
 ) -> list[Duplicate]:
     """List the cases that have one of these hashes, and that are open or were ever approved, the newest first.
+    Of the undecided ones, each hash finds at most `MAX_UNDECIDED`.
 
     Cases in `but` are left out, by their numbers or by the drafts that they were filed from. So are parts of the joint
     cases in `joint`.

@@ -5,6 +5,7 @@ import secrets
 import uuid
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from unittest.mock import Mock
 
 import pytest
 from sqlalchemy import text
@@ -17,6 +18,7 @@ from services.cases.core import form_index
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims import commands as duplicate_commands
 from services.cases.core.duplicate_claims import queries as duplicate_queries
+from services.cases.core.duplicate_claims import store as duplicate_store
 from services.cases.core.encryption import AnswerHashes, ciphers_of
 from services.cases.core.joint_parts import store as joint_parts
 from services.cases.core.joint_parts.domain import JointCase
@@ -459,6 +461,16 @@ def test_many_other_claims_do_not_hide_the_paid_one(city, invoice, paid):
     listed = city.do(lambda tx: duplicate_queries.find_repeated(tx, [cases.load_case(tx.session, own)]), actor=OFFICER)
     assert [other["number"] for other in listed[own]] == city.duplicates(own)
     assert len(listed[own]) == duplicate_queries.MAX_SHOWN
+
+
+def test_only_the_newest_undecided_claims_are_read_but_every_reopened_one(city, invoice, monkeypatch):
+    paid, *_, own = [city.file(REFUND, invoice_number=invoice) for _ in range(duplicate_store.MAX_UNDECIDED + 5)]
+    city.decide(paid, "approve", OFFICER)
+    city.act(paid, "reopen", OFFICER, note="The sum is wrong.", versions="*")
+    read = Mock(wraps=duplicate_store.Duplicate)
+    monkeypatch.setattr(duplicate_store, "Duplicate", read)
+    assert paid in city.duplicates(own)
+    assert len({call.args[0] for call in read.call_args_list}) == duplicate_store.MAX_UNDECIDED
 
 
 def test_many_claims_with_one_answer_do_not_hide_the_claim_with_another(city, invoice):
