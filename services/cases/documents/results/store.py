@@ -19,7 +19,7 @@ from services.cases.core.grounds import store as grounds_store
 from services.cases.documents.results.domain import LOST, Content, Result
 from services.cases.documents.results.particulars import Particulars
 
-NAMES = tuple(each.name for each in fields(Result) if each.name != "region")
+NAMES = tuple(field.name for field in fields(Result) if field.name != "region")
 # only another approval replaces an approval, but releases up to 0.4 stored `superseded` after a refusal, too
 _STATUS = """
     CASE WHEN status = 'superseded' AND end_reason = 'reopened' AND decision = 'approved' AND NOT EXISTS (

@@ -197,7 +197,7 @@ def insert(tx: Transaction, result: Result, content: Content, position: Position
         preferred_at = later.since + timedelta.resolution if later else None
         store.insert(tx.session, tx.ciphers.results, result, content, preferred_at=preferred_at)
         if position.valid:
-            succession_store.supersede_renewed(tx.session, [each.result.id for each in position.valid], result)
+            succession_store.supersede_renewed(tx.session, [older.result.id for older in position.valid], result)
     if position.own:
         succession_store.follow_own(tx.session, result)
     return result
