@@ -155,7 +155,7 @@ class ItemResult(BaseModel):
     one_per_holder: bool | None = None
     concerns: str | None = Field(
         default=None,
-        description="whom a payment concerns: only the person in the form (`applicant`), or always another person"
+        description="whom a payment concerns: only the people in the form (`applicant`), or always another person"
         " (`other`). If null, it depends on the case",
     )
     delivery: list[str] | None = None

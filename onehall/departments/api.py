@@ -224,7 +224,7 @@ class ItemResult(TypedDict):
     """whether the office takes back the earlier paper"""
     one_per_holder: NotRequired[bool | None]
     concerns: NotRequired[str | None]
-    """whom a payment concerns: only the person in the form (`applicant`), or always another person (`other`). If
+    """whom a payment concerns: only the people in the form (`applicant`), or always another person (`other`). If
     null, it depends on the case"""
     delivery: NotRequired[list[str] | None]
     collection: NotRequired[str | None]

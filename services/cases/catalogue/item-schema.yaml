@@ -303,7 +303,7 @@ properties:
       hand_back: {type: boolean}
       # the officer is warned before a holder gets a second one
       one_per_holder: {type: boolean}
-      # whom a payment concerns: only the person in the form, or always another one. Without it, the officer is asked
+      # whom a payment concerns: only the people in the form, or always another one. Without it, the officer is asked
       concerns: {enum: [applicant, other]}
       # how the citizen gets it; without it: a paper at the counter or by post, an electronic one by download as well
       delivery: {type: array, minItems: 1, uniqueItems: true, items: {enum: [download, counter, post]}}

@@ -35,7 +35,7 @@ class ItemResult:
     """Whether the office takes back the paper that is replaced or ended."""
     is_one_per_holder: bool
     concerns: Literal["applicant", "other"] | None
-    """Whom a payment concerns: nobody but the person in the form, or always another person, who must be named.
+    """Whom a payment concerns: nobody but the people in the form, or always another person, who must be named.
     None if no editor has settled it, so that the officer names somebody or chooses "nobody"."""
 
     @classmethod

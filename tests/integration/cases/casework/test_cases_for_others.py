@@ -124,19 +124,23 @@ def test_a_reopened_case_counts_for_the_person_whom_its_new_result_names(office,
     assert approve(office, second, payment=PAYMENT) == ([] if edits else [f"granted-before:{first}"])
 
 
-@pytest.mark.parametrize(
-    ("item", "typed", "is_asked"),
-    [
-        ("funeral", ["collector"], True),
-        ("funeral", ["collector", "deceased"], True),
-        ("settled-funeral", ["collector"], True),
-        ("settled-funeral", ["collector", "deceased"], False),
-    ],
-)
-def test_an_id_number_in_the_form_does_not_settle_whom_a_payment_concerns(office, item, typed, is_asked):
+@pytest.mark.parametrize("item", ["funeral", "settled-funeral"])
+@pytest.mark.parametrize("typed", [["collector"], ["collector", "deceased"]])
+def test_an_id_number_in_the_form_does_not_settle_whom_a_payment_concerns(office, item, typed):
     number = file(office, item, SELF, **{question: new_id_number() for question in typed})
-    errors = office.approve(number, payment=PAYMENT)
-    assert list(errors) == (["/result/concerned/name"] if is_asked else [])
+    assert list(office.approve(number, payment=PAYMENT)) == ["/result/concerned/name"]
+
+
+@pytest.mark.parametrize("item", ["funeral", "settled-funeral"])
+def test_a_claim_on_a_widows_behalf_names_the_deceased_too(office, item):
+    deceased = {"name": "赵大", "id_number": new_id_number()}
+    widow = {"full_name": "赵四", "id_number": new_id_number()}
+    first = file(office, item, {"relation": "adult"}, collector=new_id_number(), **widow)
+    assert list(office.approve(first, payment=PAYMENT)) == ["/result/concerned/name"]
+    approve(office, first, payment=PAYMENT, concerned=deceased)
+    office.become("赵小")
+    second = file(office, item, SELF, collector=new_id_number())
+    assert f"granted-before:{first}" in approve(office, second, payment=PAYMENT, concerned=deceased)
 
 
 def test_staff_read_that_the_account_is_implausible(office):
@@ -149,7 +153,7 @@ def test_staff_read_that_the_account_is_implausible(office):
 def test_a_client_that_sends_no_result_confirms_no_payment_for_another_person(office):
     number = file(office, "benefit", {"relation": "adult"}, full_name="赵四", id_number=new_id_number())
     program = replace(office.officer, client="registry-office")
-    assert office.approve(number, program, payment=PAYMENT) == {"/confirmed": "confirm"}
+    assert office.approve(number, program, payment=PAYMENT, concerns_nobody=True) == {"/confirmed": "confirm"}
     assert office.act(number, "accept_and_approve", program, confirmed=[])["decision"] == "approved"
 
 

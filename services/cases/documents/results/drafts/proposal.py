@@ -11,8 +11,6 @@ from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEnt
 from onehall.contracts.doubts.words import is_placeholder
 from services.cases.catalogue.result_fields import find_granted_days, granted_in
 from services.cases.core.for_whom.domain import Relation
-from services.cases.core.holdings.index import hides_person
-from services.cases.core.holdings.questions import list_other_questions
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, money_format, views
@@ -89,24 +87,18 @@ def _ask_payment(draft: Draft) -> Asking:
 
 
 def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:
-    """A relative who claims a funeral benefit may well have answered "for myself", so that settles nothing.
-    Neither does another person's ID number in the form, which may be the payee's."""
+    """A relative who claims a funeral benefit may well have answered "for myself", or apply for the widow, so that
+    settles nothing. Neither does another person's ID number in the form, which may be the payee's."""
     if basis.for_whom.person:
         return "named"
-    if basis.for_whom.relation not in (None, Relation.SELF):
+    if basis.for_whom.relation in (Relation.CHILD, Relation.DECEASED, Relation.EMPLOYEE):
         return "folded"
     today = tx.catalogue.get(basis.case.item) if basis.case.item in tx.catalogue else basis.item
     concerns = today.result.concerns if today.result else None
     if concerns == "other":
-        return "folded" if _has_other_number(tx, basis) else "named"
+        return "named"
     is_settled = concerns == "applicant" or is_listed(tx.catalogue, basis.item)
     return "required" if basis.may_pay and not is_settled else "folded"
-
-
-def _has_other_number(tx: Transaction, basis: Basis) -> bool:
-    if hides_person(tx.catalogue, basis.item, basis.answers, basis.case.joint):
-        return False
-    return any(basis.answers.get(name) for name in list_other_questions(basis.item))
 
 
 def _ask_last_day(draft: Draft) -> Asking:

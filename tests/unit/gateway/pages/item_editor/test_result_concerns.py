@@ -10,7 +10,7 @@ from tests.support.gateway.item_editor import Drafts
 
 
 @pytest.mark.parametrize(
-    ("concerns", "words"), [("applicant", "Only the person in the form"), ("other", "Always another person")]
+    ("concerns", "words"), [("applicant", "Only the people in the form"), ("other", "Always another person")]
 )
 def test_the_choice_reaches_the_item_and_its_reviewer_and_can_be_taken_back(concerns, words):
     drafts = Drafts(kind="benefit")
