@@ -9,6 +9,7 @@ from typing import Any, Final
 from urllib.parse import urlsplit
 
 from aiobotocore.httpsession import AIOHTTPSession
+from botocore.exceptions import ClientError
 from fsspec.asyn import sync_wrapper
 from s3fs import S3FileSystem
 
@@ -53,8 +54,15 @@ class _Bucket(S3FileSystem):  # type: ignore[misc]
     retries = 1
 
     async def _call_s3(self, method: str, *options: Any, **more: Any) -> Any:
-        async with asyncio.timeout(REQUEST_TIMEOUT_SECONDS):
-            return await super()._call_s3(method, *options, **more)
+        try:
+            async with asyncio.timeout(REQUEST_TIMEOUT_SECONDS):
+                return await super()._call_s3(method, *options, **more)
+        except OSError as error:
+            # `s3fs` reads an open object with If-Match. Once it is deleted, SeaweedFS responds with 412, not with 404
+            cause = error.__cause__
+            if isinstance(cause, ClientError) and cause.response["Error"].get("Code") == "PreconditionFailed":
+                raise FileNotFoundError("the object was deleted or replaced") from error
+            raise
 
     call_s3 = sync_wrapper(_call_s3)
 
