@@ -267,6 +267,9 @@ class FileStore:
 
     def check_health(self) -> None:
         """Test the store. Raise one of the errors in `STORE_ERRORS` if nothing can be written now."""
+        if self._is_bucket:
+            # some stores would create a mistyped bucket for the probe
+            self._system.find_first(self._root)
         if not self._is_local:
             probe = f"{self._root}/{_PROBES}/{uuid4()}"
             self._system.pipe_file(probe, b"ok")

@@ -16,10 +16,11 @@ import pytest
 from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import running_server
 
-KEY, SECRET = "k", "s"
+KEY, ADMIN_KEY, SECRET = "k", "admin", "s"
 _IDENTITIES = (
     # the rights that the manual asks for
     {"name": "hall", "credentials": [{"accessKey": KEY, "secretKey": SECRET}], "actions": ["Read", "Write", "List"]},
+    {"name": "admin", "credentials": [{"accessKey": ADMIN_KEY, "secretKey": SECRET}], "actions": ["Admin"]},
     # tests create buckets with unsigned requests
     {"name": "anonymous", "actions": ["Admin"]},
 )

@@ -351,3 +351,5 @@ def test_the_health_check_notices_a_mistyped_bucket_and_leaves_no_object(address
     assert client(address).find(bucket) == []
     with pytest.raises(STORE_ERRORS):
         FileStore(f"s3://{bucket}x", options(address)).check_health()
+    with pytest.raises(STORE_ERRORS):
+        FileStore(f"s3://{bucket}x", options(address) | {"key": seaweedfs.ADMIN_KEY}).check_health()
