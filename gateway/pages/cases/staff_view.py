@@ -3,9 +3,9 @@ and the possible actions."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
-from functools import partial
+from functools import cache, partial
 from typing import Any, Final
 
 from starlette.datastructures import FormData
@@ -148,7 +148,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         ),
         "repeats": file.get("repeats", ()),
         "earlier": _find_earlier(file),
-        "answers_in_words": partial(answers_in_words, file["item"], common["form"].content, page),
+        "answers_in_words": make_title_formatter(file["item"], common["form"].content, page),
         "begins_with": begins_with,
         "refuses_by": next((form.name for form in list_forms(Layout.CUSTOM, available) if form.name in REASONED), ""),
         "leads_on": is_officer,
@@ -258,10 +258,18 @@ def _unanswered(file: CaseFile, correction: Correction | None, page: Page) -> li
     ]
 
 
-def answers_in_words(item: dict[str, Any], answers: dict[str, Any], page: Page, keys: Sequence[str]) -> str:
-    """Return the questions or cells with these keys as one text."""
-    titles = {each.key: each.title for each in Form.of(item).walk(answers)}
-    return page.translate("list.comma").join(page.translate.pick(titles.get(key)) or key for key in keys)
+def make_title_formatter(item: dict[str, Any], answers: dict[str, Any], page: Page) -> Callable[[Sequence[str]], str]:
+    """Return a function that joins the titles of questions or cells, given their keys. It parses the form lazily and
+    only once, because most pages list no duplicate claim, and some list ten."""
+
+    @cache
+    def read_titles() -> dict[str, str]:
+        return {answer.key: page.translate.pick(answer.title) for answer in Form.of(item).walk(answers)}
+
+    def format_titles(keys: Sequence[str]) -> str:
+        return page.translate("list.comma").join(read_titles().get(key) or key for key in keys)
+
+    return format_titles
 
 
 def _first_button(file: CaseFile, available: Collection[str]) -> str:

@@ -12,7 +12,6 @@ import uuid
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from types import MappingProxyType
 from typing import Any, Final
 
@@ -24,7 +23,7 @@ from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases.staff_view import answers_in_words
+from gateway.pages.cases.staff_view import make_title_formatter
 from gateway.pages.counter.act_as_clerk import act, clerk_of
 from gateway.pages.counter.visit import ACCEPT
 from gateway.pages.documents import absences
@@ -411,7 +410,7 @@ def _page(
         error_text=message,
         is_other_person=is_other_person,
         repeats=repeats or opened.found["repeats"],
-        answers_in_words=partial(answers_in_words, item, form.content, page),
+        answers_in_words=make_title_formatter(item, form.content, page),
         first=next((each.name for each in visible if status == OK and each.is_required and not each.has_answer), ""),
         start={"hindrances": opened.found["hindrances"]},
         existing=opened.found["existing"],

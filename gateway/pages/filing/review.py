@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import partial
 from typing import Annotated, Any, Final
 
 from fastapi import Query
@@ -21,7 +20,7 @@ from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
 from gateway.pages.cases.action_forms import seen_in
-from gateway.pages.cases.staff_view import answers_in_words
+from gateway.pages.cases.staff_view import make_title_formatter
 from gateway.pages.documents import online_forms
 from gateway.pages.documents.attachments import (
     are_refused,
@@ -336,7 +335,7 @@ async def _page(
         start={"hindrances": opened.found["hindrances"]},
         existing=opened.found["existing"],
         repeats=opened.found["repeats"],
-        answers_in_words=partial(answers_in_words, item, form.content, page),
+        answers_in_words=make_title_formatter(item, form.content, page),
         until_acceptance=[] if is_at_counter else brought_later(found, document_names(item, translate)),
         seen=ticks.seen if is_at_counter else None,
         costs=costs_in(opened.found, translate),

@@ -19,16 +19,16 @@ MAX_UNDECIDED: Final = 30
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
 _CANDIDATES: Final = f"""
-    SELECT number FROM (
-        SELECT number, is_undecided,
-            row_number() OVER (PARTITION BY position, is_undecided ORDER BY number COLLATE "C" DESC) AS place
-        FROM unnest(CAST(:hashes AS text[])) WITH ORDINALITY AS searched (hash, position), LATERAL (
+    SELECT number FROM unnest(CAST(:hashes AS text[])) AS hash, LATERAL (
+        WITH matches AS MATERIALIZED (
             SELECT number, (
                 SELECT status IN ({_OPEN}) AND reopened_at IS NULL FROM cases WHERE number = counted.number
             ) AS is_undecided
-            FROM counted_answers counted WHERE hashes @> ARRAY[hash] OFFSET 0
-        ) AS matches
-    ) AS ranked WHERE place <= {MAX_UNDECIDED} OR NOT is_undecided
+            FROM counted_answers counted WHERE hashes @> ARRAY[hash]
+        )
+        SELECT number FROM matches WHERE NOT is_undecided
+        UNION ALL (SELECT number FROM matches WHERE is_undecided ORDER BY number COLLATE "C" DESC LIMIT {MAX_UNDECIDED})
+    ) AS chosen
 """  # noqa: S608 - the names are our own
 # a case is current while it is open, and after its approval as long as the result is valid; cases that other systems
 # have decided have no result here. Without the array, the planner would expect thousands of matches and scan all cases.
