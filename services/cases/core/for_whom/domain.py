@@ -46,3 +46,8 @@ class ForWhom:
     """Whom the last approval names, unless that is `person`. The applicant's answer stays as it was."""
     account_author: Route | Literal["unknown"] | None = None
     """Who has entered the account, here or in the form. None if it is whoever has filed."""
+
+    @property
+    def has_other_in_form(self) -> bool:
+        """The applicant has said that the form's usual questions are about somebody else."""
+        return self.relation not in (None, Relation.SELF) and self.person is None

@@ -50,8 +50,7 @@ class Subject:
 
     @property
     def has_other_in_form(self) -> bool:
-        """The applicant has said that the form's usual questions are about somebody else."""
-        return self.relation not in (None, Relation.SELF) and self.for_whom.person is None
+        return self.for_whom.has_other_in_form
 
     @property
     def is_for_other(self) -> bool:

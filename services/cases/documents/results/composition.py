@@ -233,6 +233,9 @@ def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Pa
     is_decision = result.form == domain.DECISION
     situation = stated_details.name_situation(basis.item, basis.answers) if is_decision else {}
     relation = basis.for_whom.relation or _get_inherited(basis).relation
+    if edits.concerned and basis.for_whom.has_other_in_form:
+        # the relation is that of the person in the form, and would print an orphan's dead father as "Child or ward"
+        relation = None
     particulars = Particulars(situation=situation, relation=relation, concerned=edits.concerned)
     if basis.decision != "approved":
         return particulars

@@ -132,15 +132,30 @@ def test_an_id_number_in_the_form_does_not_settle_whom_a_payment_concerns(office
 
 
 @pytest.mark.parametrize("item", ["funeral", "settled-funeral"])
-def test_a_claim_on_a_widows_behalf_names_the_deceased_too(office, item):
+@pytest.mark.parametrize("relation", ["adult", "child"])
+def test_a_claim_on_a_survivors_behalf_names_the_deceased_too(office, item, relation):
     deceased = {"name": "赵大", "id_number": new_id_number()}
-    widow = {"full_name": "赵四", "id_number": new_id_number()}
-    first = file(office, item, {"relation": "adult"}, collector=new_id_number(), **widow)
+    survivor = {"full_name": "赵四", "id_number": new_id_number()}
+    first = file(office, item, {"relation": relation}, collector=new_id_number(), **survivor)
     assert list(office.approve(first, payment=PAYMENT)) == ["/result/concerned/name"]
     approve(office, first, payment=PAYMENT, concerned=deceased)
     office.become("赵小")
     second = file(office, item, SELF, collector=new_id_number())
     assert f"granted-before:{first}" in approve(office, second, payment=PAYMENT, concerned=deceased)
+
+
+def test_the_other_person_may_be_the_child_in_the_form(office):
+    child = {"full_name": "赵宝", "id_number": new_id_number()}
+    number = file(office, "settled-funeral", {"relation": "child"}, collector=new_id_number(), **child)
+    approve(office, number, payment=PAYMENT, concerns_nobody=True)
+    assert verify(office, number)["status"] == "valid"
+
+
+@pytest.mark.parametrize("relation", ["child", "deceased"])
+def test_a_third_person_is_not_printed_with_the_relation_of_the_person_in_the_form(office, relation):
+    number = file(office, "benefit", {"relation": relation}, full_name="赵宝", id_number=new_id_number())
+    approve(office, number, payment=PAYMENT, concerned={"name": "赵大"})
+    assert [title for title, value in office.rows(number).items() if value == "赵大"] == ["涉及人员"]
 
 
 def test_staff_read_that_the_account_is_implausible(office):

@@ -87,16 +87,17 @@ def _ask_payment(draft: Draft) -> Asking:
 
 
 def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:
-    """A relative who claims a funeral benefit may well have answered "for myself", or apply for the widow, so that
+    """A relative who claims a funeral benefit may well have answered "for myself", or apply for an orphan, so that
     settles nothing. Neither does another person's ID number in the form, which may be the payee's."""
     if basis.for_whom.person:
         return "named"
-    if basis.for_whom.relation in (Relation.CHILD, Relation.DECEASED, Relation.EMPLOYEE):
+    if basis.for_whom.relation is Relation.DECEASED:
         return "folded"
     today = tx.catalogue.get(basis.case.item) if basis.case.item in tx.catalogue else basis.item
     concerns = today.result.concerns if today.result else None
     if concerns == "other":
-        return "named"
+        # the child or employee in the form may be that other person
+        return "required" if basis.for_whom.relation in (Relation.CHILD, Relation.EMPLOYEE) else "named"
     is_settled = concerns == "applicant" or is_listed(tx.catalogue, basis.item)
     return "required" if basis.may_pay and not is_settled else "folded"
 
