@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from chassis.domain.name_comparison import is_same_name
 from chassis.util import readable_codes
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
@@ -15,7 +16,7 @@ from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.city.cross_region.issuing_authority import name_on_results
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store as for_whom_store
-from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.holdings.scope import may_pay
 from services.cases.core.transaction import Transaction
@@ -232,10 +233,7 @@ def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Pa
     edits = edits or find_default_edits(basis)
     is_decision = result.form == domain.DECISION
     situation = stated_details.name_situation(basis.item, basis.answers) if is_decision else {}
-    relation = basis.for_whom.relation or _get_inherited(basis).relation
-    if edits.concerned and basis.for_whom.has_other_in_form:
-        # the relation is that of the person in the form, and would print an orphan's dead father as "Child or ward"
-        relation = None
+    relation = _select_relation(basis, edits.concerned)
     particulars = Particulars(situation=situation, relation=relation, concerned=edits.concerned)
     if basis.decision != "approved":
         return particulars
@@ -247,6 +245,19 @@ def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Pa
         account=basis.payee.account if basis.payee and is_paid else None,
         corrects=basis.last_approval[0].document_number if basis.last_approval else None,
     )
+
+
+def _select_relation(basis: Basis, concerned: ConcernedPerson | None) -> Relation | None:
+    """It becomes the title of the person concerned. The relation of somebody whom the officer has added is unknown:
+    an orphan's dead father must not be printed as "Child or ward"."""
+    for_whom = basis.for_whom
+    if concerned and for_whom.has_other_in_form:
+        return None
+    is_replaced = concerned and for_whom.person and not is_same_name(concerned.name, for_whom.person.name)
+    # without a relation, a certificate would count as the applicant's own (`holder.is_for_concerned`)
+    if is_replaced and not holder.gives_certificate(basis.item):
+        return None
+    return for_whom.relation or _get_inherited(basis).relation
 
 
 def find_grounds(tx: Transaction, draft: Draft, grounds: Grounds) -> Grounds:

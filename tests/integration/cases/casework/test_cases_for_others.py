@@ -158,6 +158,13 @@ def test_a_third_person_is_not_printed_with_the_relation_of_the_person_in_the_fo
     assert [title for title, value in office.rows(number).items() if value == "赵大"] == ["涉及人员"]
 
 
+@pytest.mark.parametrize(("name", "title"), [("赵宝", "子女或被监护人"), ("赵大", "涉及人员")])
+def test_the_relation_is_printed_only_for_the_person_whom_the_applicant_has_named(office, name, title):
+    number = file(office, "benefit", {"relation": "child", "person": {"name": "赵宝"}})
+    approve(office, number, payment=PAYMENT, concerned={"name": name})
+    assert office.rows(number)[title] == name
+
+
 def test_staff_read_that_the_account_is_implausible(office):
     number = file(office, "benefit", {"account": {"number": "1" * 16, "holder": "陈大山"}})
     doubts = office.call("get_case", number, actor=office.officer).get("doubts", ())
