@@ -79,8 +79,9 @@ def slow_to_commit() -> None:
     def add_and_stop(session: Session, event: Event, **kwargs: Any) -> None:
         add(session, event, **kwargs)
         if isinstance(event, CaseSubmitted):
-            # the row goes to the server with the next statement
-            session.execute(text("SELECT 1"))
+            # the row goes to the server with the next statement. The frozen process still gets RPCs, and a few of
+            # their timeouts outlast the limit for an idle transaction
+            session.execute(text("SET LOCAL idle_in_transaction_session_timeout = 0"))
             failpoints.reach("outbox.added")
 
     outbox.add = add_and_stop
