@@ -9,7 +9,7 @@ resources:
 images:
   - name: onehall
     newName: registry.example/onehall
-    newTag: 0.8.0
+    newTag: 0.9.0
 
 configMapGenerator:
   - name: onehall
