@@ -97,9 +97,7 @@ def read_counts(statuses: Iterable[Mapping[str, Any] | None]) -> dict[str, Queue
         for queue in (status or {}).get("queues", ()):
             since = datetime.fromisoformat(queue["since"]) if queue["since"] else None
             at = datetime.fromisoformat(queue["at"])
-            # Version skew with 0.7: its relay exempts no queue.
-            is_lag_exempt = queue.get("is_lag_exempt", False)
-            counts[queue["queue"]] = QueueCount(queue["waiting"], queue["dead"], since, at, is_lag_exempt)
+            counts[queue["queue"]] = QueueCount(queue["waiting"], queue["dead"], since, at, queue["is_lag_exempt"])
     return counts
 
 

@@ -33,7 +33,6 @@ from services.cases.core.store import save_change
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import domain, store
 from services.cases.documents.attachments.domain import Attachment
-from services.cases.documents.for_whom import question as for_whom_question
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as drafts
@@ -148,7 +147,7 @@ class Casework:
             idempotency_key=draft,
             seen=documents if request.channel == "hall" else (),
             confirmations=[form.code for form in item.online_forms] or None,
-            for_whom=_say_for_whom(request, person) if for_whom_question.is_enabled(tx) else None,
+            for_whom=_say_for_whom(request, person),
         )
         filing = application_checks.prepare_filing(self._catalogue, tx.actor, application, tx.places)
         number = submission.submit_case(tx, filing)["number"]

@@ -6,7 +6,7 @@ Proof = Literal["household-register", "birth-certificate", "adoption-certificate
 """The kind of document that has shown a clerk who a child's guardian is."""
 PROOFS: Final[tuple[Proof, ...]] = get_args(Proof)
 
-Obstacle = Literal["card-not-read", "upgrade-unfinished"]
+Obstacle = Literal["card-not-read"]
 
 
 class GuardianshipEntry(TypedDict):

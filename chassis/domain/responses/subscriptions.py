@@ -75,4 +75,3 @@ class SubscriptionDetails(TypedDict):
     webhook: dict[str, Any] | None
     deliveries: LatestDeliveries | None
     activity: QueueActivity | None
-    can_pause: bool

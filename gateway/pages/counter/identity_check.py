@@ -18,7 +18,6 @@ _WRONG_NAME = ("no-name", "name")
 _ERRORS = {
     ("/id_number", "unique"): ("taken", "id_number"),
     ("/former", "format"): ("format", "former"),
-    ("/name", "renameAfterUpgrade"): ("upgrade", "name"),
     ("/name", "same"): ("other-name", "name"),
 }
 """For each error that `identity` may find: which text says so, and at which field."""

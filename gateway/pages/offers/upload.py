@@ -163,14 +163,11 @@ async def _check(page: Page, new: NewList, rows: list[SheetRow], headings: Mappi
 async def _save(page: Page, new: ReviewedList, found: ReadList) -> None:
     for unread in found.unread.describe_pages():
         await page.call(cases.save_unread_cells, new, unread)
-    review = found.review.copy()
-    # Version skew with 0.7: its pages have no words for this doubt. The summary says that marks were not checked.
-    review["doubts"] = [doubt for doubt in review["doubts"] if doubt["kind"] != "unknown-marks"]
     batches = _split(found.rows)
     for batch in batches:
         sent = new.copy()
         if batch is batches[-1]:
-            sent["sheet_review"] = review
+            sent["sheet_review"] = found.review
         people = [row for row in batch if not row["is_company"]]
         accounts = await page.call(identity.get_listed_accounts, [[row["number"], row["name"]] for row in people])
         await page.call(cases.save_offer_rows, sent, [_match(row, accounts) for row in batch])

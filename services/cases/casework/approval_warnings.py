@@ -97,7 +97,7 @@ def require_confirmed(
     warnings += [NOT_LISTED] if is_unlisted else list_name_warnings(tx, change.case, item)
     warnings = [*earlier_cases.list_warnings(tx, change.case, draft.basis.found.form, earlier, warnings), *warnings]
     confirmed = list(sent.confirmed or ())
-    if sent.result is not None and draft.basis.found.is_upgraded:
+    if sent.result is not None:
         confirmed += filter(is_note, warnings)
     if unconfirmed := [warning for warning in warnings if warning not in confirmed]:
         raise InvalidInput([Fault(pointer=POINTER, rule="confirm", value=warning) for warning in unconfirmed])

@@ -35,7 +35,7 @@ class NewKeys:
     """What the codes of new shipped document types begin with."""
 
 
-NEW_KEYS: Final[dict[str, NewKeys]] = {"0.8.0": NewKeys(of_item=("result.concerns",))}
+NEW_KEYS: Final[dict[str, NewKeys]] = {}
 """The keys that the previous release cannot handle, by the release that has brought them."""
 
 

@@ -355,7 +355,7 @@ class LoadedCase(NamedTuple):
     prefilled: origins.Origins = MappingProxyType({})
     for_whom: bytes | None = None
     """The encrypted record of whom it is for."""
-    # Version skew with 0.7: what it cannot read waits for `upgrade finish`
+    # Version skew with 0.8: what it cannot read waits for `upgrade finish`
     is_upgraded: bool = True
 
 
@@ -501,7 +501,7 @@ def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
         company,
         origins.parse(prefilled),
         for_whom,
-        feature_gates.is_among(releases, "0.8.0"),
+        feature_gates.is_among(releases, "0.9.0"),
     )
 
 

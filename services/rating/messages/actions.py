@@ -230,8 +230,7 @@ def _find_neighbour(ctx: ActionContext, department: str, region: str, township: 
 
 def _require_township(ctx: ActionContext, townships: list[str], county: str) -> str:
     """Return the township that the officer has chosen, or `COUNTY` for all. The error lists the choices."""
-    # Version skew with 0.7: its gateways send no such key, and their page cannot ask.
-    chosen: str = ctx.details.get("township", county)
+    chosen: str = ctx.details.get("township") or ""
     choices = [*townships, county]
     if chosen not in choices:
         raise InvalidInput([Fault(pointer="/township", rule="township", value=choices)])

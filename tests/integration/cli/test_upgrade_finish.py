@@ -34,7 +34,6 @@ NEW_KEYS = backward_compatibility.NewKeys(
     of_item=("steps.another_officer",), of_question=("items",), formats=("bank-card",), kinds=("month",)
 )
 """The tests pretend that this release has brought them."""
-REAL_KEYS = dict(backward_compatibility.NEW_KEYS)
 SITUATION = (
     "asks: {情形: {why: {title: 情形, choices: [新办, 补办]}}}\ndocuments: {notice: {name: 声明, if: {why: 补办}}}"
 )
@@ -95,14 +94,6 @@ def test_new_features_wait_for_the_end_of_the_upgrade(onehall, cases_database, u
     assert "cannot roll back" in onehall("upgrade", "finish")[1]
     assert find_in(cases_database, find_unfinished_upgrade) == []
     assert onehall("catalogue", "publish", *paths)[1].startswith(f"{len(paths)} new")
-
-
-def test_whom_a_payment_concerns_waits_for_release_0_8(onehall, unfinished, monkeypatch, tmp_path):
-    monkeypatch.setattr(backward_compatibility, "NEW_KEYS", REAL_KEYS)
-    path = write_source(tmp_path, "result: {form: payment, concerns: other}")
-    assert "onehall upgrade finish" in onehall("catalogue", "publish", path)[2]
-    onehall("upgrade", "finish")
-    assert onehall("catalogue", "publish", path)[0] == 0
 
 
 def test_what_older_releases_have_brought_does_not_wait(onehall, unfinished, tmp_path):

@@ -34,7 +34,7 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     unkeyed = cooldown_keys.key_of("the same", tx.actor.client, tx.actor.hand, key, payload)
     # a request may contain a form, and an unkeyed digest would confirm a guess
     keyed = [bytes.fromhex(digest) for digest in tx.ciphers.answers.hashes(f"action {unkeyed.hex()}")]
-    # Version skew with 0.7: it recognises only the unkeyed digest
+    # Version skew with 0.8: until forms are encrypted, it claims the unkeyed digest, and both must lock the same row
     this_with_key = keyed[0] if tx.encrypts_forms else unkeyed
     free = cooldown_keys.claim(tx.session, (any_with_key, this_with_key), KEY_TTL, tx.now)
     if any_with_key in free:

@@ -68,8 +68,6 @@ def require_fitting(
     """Raise `InvalidInput` if the answer does not go with this service, applicant and form."""
     if for_whom == ForWhom():
         return
-    if not question.is_enabled(tx):
-        raise InvalidInput([field_error(_POINTER, "notYetEnabled", True)])
     errors = list_own_identity_errors(item, form, for_whom, list(facts.of_account(tx.account or {})))
     allowed = _list_relations(item, applicant)
     if for_whom.relation not in (None, *allowed):

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.db import feature_gates
 from chassis.domain.for_whom import SELF
 from chassis.domain.responses.for_whom import ForWhomQuestion
 from services.cases.catalogue import applicant_facts as facts
@@ -19,15 +18,9 @@ from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.documents.results.payee import list_account_questions
 
 
-def is_enabled(tx: Transaction) -> bool:
-    # Version skew with 0.7: its replicas would file and approve a case without reading the answer.
-    return feature_gates.is_finished(tx.session, "0.8.0")
-
-
 def find_for_page(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:
     """Return the question for a new application or a correction. API clients are not asked."""
-    question = find_question(tx, item, answers) if licence_choices.is_page(tx.actor) else None
-    return question if question and is_enabled(tx) else None
+    return find_question(tx, item, answers) if licence_choices.is_page(tx.actor) else None
 
 
 def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:

@@ -169,9 +169,7 @@ def compose(tx: Transaction, basis: Basis, entries: Entries) -> Draft:
     content = _apply_values(content, edits.values)
     if content.person and content.person == holder.find_beneficiary(content, item):
         content = replace(content, person="")
-    # Version skew with 0.7: it cannot read particulars
-    if basis.found.is_upgraded:
-        content = replace(content, particulars=_select_particulars(basis, result, entries.edits))
+    content = replace(content, particulars=_select_particulars(basis, result, entries.edits))
     return Draft(basis, entries, result, content, granted, own, position)
 
 

@@ -147,9 +147,6 @@ def insert(
     (`certificate_replacement_rules`)."""
     saved = asdict(content)
     del saved["grounds"]
-    # Version skew with 0.7: it fails on a key that it does not know
-    if content.particulars is None:
-        del saved["particulars"]
     encrypted = cipher.encrypt(json.dumps(saved, ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}

@@ -11,7 +11,6 @@ from chassis.domain.responses.drafts import SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.core.base import CasesBase, rpc_in_transaction, rpc_of_filer
-from services.cases.documents.for_whom.question import is_enabled
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.drafts import (
     absent_documents,
@@ -57,7 +56,7 @@ class DraftEntrypoints(CasesBase):
     ) -> SavedDraft:
         """Begin a draft that is filled in with what the platform knows (`services.cases.documents.prefilling`)."""
         with self.transaction() as tx:
-            asks = licence_choices.is_page(tx.actor) and is_enabled(tx)
+            asks = licence_choices.is_page(tx.actor)
             return draft_commands.begin_draft(
                 tx, id, item, account, form, save=save, item_version=item_version, asks_for_whom=asks
             )

@@ -6,7 +6,6 @@ import uuid
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.messaging import outbox
 from onehall.contracts.actors import SYSTEM
@@ -37,8 +36,5 @@ _CLAIM = text(
 
 
 def report_outages(session: Session) -> None:
-    # Version skew with 0.7: it cannot read the event.
-    if not feature_gates.is_finished(session, "0.8.0"):
-        return
     for owner, name in session.execute(_CLAIM, {"test": SubscriptionTested.type}).all():
         outbox.add(session, WebhookFailed(str(uuid.uuid4()), owner, name), sequence=1, actor=SYSTEM)

@@ -55,8 +55,6 @@ def get_details(tx: Transaction, name: str, cursor: str | None, only_failed: boo
         "webhook": None,
         "deliveries": None,
         "activity": None,
-        # Version skew with 0.7: its gateways offer to pause a webhook only with this key.
-        "can_pause": True,
     }
     if subscription.delivery != WEBHOOK:
         if subscription.ended_at is None:
@@ -74,21 +72,6 @@ def _list_latest(
     rows = store.list_latest(tx.session, subscription.id, _before(cursor), _PAGE + 1, only_failed=only_failed)
     listed = page(rows, _PAGE, key=lambda row: str(row.id), view=_latest_view)
     return {"items": listed["items"], "next": listed["next"]}
-
-
-def get_overview(tx: Transaction, name: str, cursor: str | None) -> dict[str, Any]:
-    # Version skew with 0.7: its gateways fall back on this if `get_subscription_details` is unknown.
-    subscription = subscriptions.get_subscription(tx, name)
-    replays = subscriptions.list_replays(tx, name, None, _LATEST_REPLAYS)
-    shown = {"subscription": subscription, "replays": replays["items"]}
-    if subscription["delivery"] != WEBHOOK:
-        return shown | dict.fromkeys(("webhook", "failed", "attempts"))
-    failed = list_deliveries(tx, name, FAILED, None, _PAGE)
-    return shown | {
-        "webhook": get_webhook(tx, name),
-        "failed": failed["items"],
-        "attempts": list_attempts(tx, name, cursor, _PAGE),
-    }
 
 
 def list_attempts(tx: Transaction, name: str, cursor: str | None, limit: int | None) -> dict[str, Any]:

@@ -11,7 +11,6 @@ from services.cases.integrations.webhooks import commands, outages, queries
 
 
 class WebhookEntrypoints(SubscriptionEntrypoints):
-    get_subscription_overview = rpc_in_transaction(queries.get_overview)
     get_subscription_details = rpc_in_transaction(queries.get_details)
     get_webhook = rpc_in_transaction(queries.get_webhook)
     list_attempts = rpc_in_transaction(queries.list_attempts)

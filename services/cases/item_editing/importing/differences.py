@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Final, get_args
 
-from chassis.db import change_log, feature_gates
+from chassis.db import change_log
 from chassis.db.database import Session
 from chassis.domain.responses.guide_import import ServiceDifference, Versions, name_department
 from onehall.contracts.responses.guide_import import Kind
@@ -132,9 +132,7 @@ def withdraw_gone(
     codes = sorted(code for code, _ in named.intersection(store.list_published(session)) if not own.is_in_another(code))
     if codes:
         withdrawal.withdraw(session, codes, None, now, catalogue)
-        # Version skew with 0.7: its preview would not show that a service is restored
-        if feature_gates.is_finished(session, "0.8.0"):
-            import_withdrawal_store.add(session, codes)
+        import_withdrawal_store.add(session, codes)
     for code in codes:
         change_log.record(session, "item", code, "withdrawn", author)
         notify_of_withdrawal(session, code, None, now)

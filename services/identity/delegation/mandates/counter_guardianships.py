@@ -53,7 +53,7 @@ def list_guardianships(tx: Transaction, visit: str) -> CounterGuardianships:
     """Return the wards of the person who is being served, and their guardians. Of an adult's guardians, only the one
     at the counter is listed, because an adult ward must not have the guardianship ended alone."""
     served = _require_visit(tx, visit)
-    listed = CounterGuardianships(wards=[], guardians=[], obstacle=_find_obstacle(tx, served))
+    listed = CounterGuardianships(wards=[], guardians=[], obstacle=_find_obstacle(served))
     if listed["obstacle"]:
         return listed
     is_minor = _is_minor(tx, served.subject)
@@ -106,7 +106,7 @@ def end_guardianship(tx: Transaction, visit: str, guardianship: str) -> None:
 def require_guardian(tx: Transaction, visit: str) -> str:
     """Return the person whose own card the clerk has read for this visit. Raise `SessionEnded` or `NotPermitted`."""
     served = _require_visit(tx, visit)
-    if served.guardianship or _find_obstacle(tx, served):
+    if served.guardianship or _find_obstacle(served):
         raise NotPermitted("guardianships")
     return served.subject
 
@@ -121,9 +121,7 @@ def _require_visit(tx: Transaction, visit: str) -> Visit:
     return served
 
 
-def _find_obstacle(tx: Transaction, served: Visit) -> Obstacle | None:
-    if not guardianships.is_upgrade_finished(tx.session):
-        return "upgrade-unfinished"
+def _find_obstacle(served: Visit) -> Obstacle | None:
     is_own_card = ID_NUMBER in served.checks and served.membership is None
     # a ward's visit has begun with the guardian's card
     return None if is_own_card or served.guardianship else "card-not-read"

@@ -7,8 +7,6 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, Final
 
-from chassis.db import feature_gates
-from chassis.db.database import Session
 from chassis.domain.responses.guardianships import Proof
 from chassis.messaging import outbox
 from onehall.contracts import access, identity_documents, typed
@@ -105,16 +103,11 @@ def add_guardian(tx: Transaction, ward: str, guardian: str, ends_at: datetime, p
     )
     store.add(session, mandate)
     log_change(tx, ward)
-    if guardian not in earlier_guardians and is_upgrade_finished(session):
+    if guardian not in earlier_guardians:
         publish(tx, GuardianAdded(ward))
         for other in earlier_guardians:
             publish(tx, CoGuardianAdded(other))
     return mandate
-
-
-def is_upgrade_finished(session: Session) -> bool:
-    # Version skew with 0.7: it cannot read the events about guardians, and takes a ward's visit for one in person.
-    return feature_gates.is_finished(session, "0.8.0")
 
 
 def publish(tx: Transaction, event: AccountEvent) -> None:

@@ -9,7 +9,6 @@ from typing import Any
 
 from sqlalchemy import func, insert, select, update
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.domain.name_comparison import is_same_name
 from chassis.messaging import outbox
@@ -247,9 +246,6 @@ def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict
     # if another account keeps the document, say that instead, because the clerk then helps the person with that one
     if has_other_name and not is_proved and (holder is None or (is_joined and is_renamed)):
         return InvalidInput([_OTHER_NAME if shown.name else _NO_NAME])
-    # Version skew with 0.7: it cannot read the event that tells the owner.
-    if is_renamed and is_proved and not feature_gates.is_finished(session, "0.8.0"):
-        return InvalidInput([Fault(pointer="/name", rule="renameAfterUpgrade", value=None)])
     if is_joined:
         account_merge.merge(tx, str(holder), account)
         account_merge.record_merge(tx, account.subject)

@@ -217,16 +217,3 @@ def test_the_answer_is_part_of_an_idempotent_request(city):
     assert file(city, "funeral", {"account": PAYEE}, key="k") == file(city, "funeral", {"account": PAYEE}, key="k")
     with pytest.raises(IdempotencyKeyReused):
         file(city, "funeral", {"account": PAYEE | {"holder": "王建国"}}, key="k")
-
-
-def test_nobody_is_asked_until_the_upgrade_is_finished(city):
-    (version,) = city.sql("DELETE FROM finished_releases RETURNING version")
-    try:
-        person = Applicant(city, "/items/travel/apply")
-        person.send()
-        assert person.place == "check"
-        assert "forWhom" not in person.page.text
-        with pytest.raises(InvalidInput):
-            file(city, "travel", {"relation": "self"})
-    finally:
-        city.sql("INSERT INTO finished_releases (version) VALUES (:version)", version=version)

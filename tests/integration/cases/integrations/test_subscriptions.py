@@ -10,7 +10,6 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.messaging import subscriptions
 from chassis.relay.replay_store import ReplayStore
 from chassis.util import pagination
@@ -807,9 +806,8 @@ def test_all_failed_events_are_sent_again_with_their_ids_and_no_others(do, organ
     assert do(queries.get_subscription, organisation, name)["failed"] == 0
 
 
-def test_an_outage_is_reported_once(cases_database, do, rows, organisation, name, add_delivery, monkeypatch):
-    def count_reports(*, is_upgraded=True):
-        monkeypatch.setattr(feature_gates, "is_finished", lambda *_: is_upgraded)
+def test_an_outage_is_reported_once(cases_database, do, rows, organisation, name, add_delivery):
+    def count_reports():
         with cases_database.transaction() as session:
             outages.report_outages(session)
         return len(rows("SELECT 1 FROM outbox WHERE body LIKE :event", event=f"%work.webhook-failed%{name}%"))
@@ -818,7 +816,7 @@ def test_an_outage_is_reported_once(cases_database, do, rows, organisation, name
     assert count_reports() == 0
     assert do(queries.get_subscription, organisation, name)["failed"] == 0
     add_delivery("failed", 1)
-    assert [count_reports(is_upgraded=False), count_reports(), count_reports()] == [0, 1, 1]
+    assert [count_reports(), count_reports()] == [1, 1]
     add_delivery("failed", 3)
     add_delivery("delivered", 3.5)
     assert count_reports() == 1

@@ -7,7 +7,6 @@ from secrets import randbelow
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, TooManyAttempts
 from onehall.contracts.identity_documents import recognized
@@ -93,8 +92,6 @@ class Counter:
 
 @pytest.fixture
 def counter(driver, clerk):  # noqa: F811
-    with driver.database.transaction() as session:
-        feature_gates.add(session, "0.8.0")
     return Counter(driver, clerk)
 
 
@@ -225,16 +222,6 @@ def test_only_the_clerk_who_has_read_the_guardians_card_records(counter):
         counter.record(actor=replace(counter.clerk, roles=("officer",)))
     with pytest.raises(SessionEnded):
         counter.record(actor=replace(counter.clerk, subject="colleague"))
-
-
-def test_only_the_released_request_works_until_the_upgrade_is_finished(counter, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda session, version: False)
-    confirmed = counter.do(confirm_guardianship, Guardianship(counter.child, NAME, counter.mothers_number))
-    assert counter.notices(counter.child) == []
-    with pytest.raises(NotPermitted):
-        counter.record()
-    with pytest.raises(NotPermitted):
-        counter.do(open_ward_visit, counter.mother, confirmed["id"])
 
 
 def test_a_further_ward_costs_no_statement(counter, driver):

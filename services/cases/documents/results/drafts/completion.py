@@ -88,7 +88,7 @@ def _list_missing(asked: AskedEntries, edits: Edits) -> Iterator[Fault]:
 
 def _list_change_faults(tx: Transaction, draft: Draft, edits: Edits) -> Iterator[Fault]:
     basis = draft.basis
-    if not basis.is_change or not basis.found.is_upgraded:
+    if not basis.is_change:
         return
     if basis.describes_change and not _states_change(tx, draft, edits):
         if LICENCE_PARTICULARS in granted_in(basis.item.description):

@@ -22,8 +22,6 @@ from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
 def propose(tx: Transaction, basis: Basis) -> Draft:
     defaults = find_default_edits(basis)
     draft = compose(tx, basis, Entries(edits=defaults))
-    if not basis.found.is_upgraded:
-        return draft
     edits = reopened.repeat_edits(tx, draft) or replace(defaults, values=_keep_unchanged(tx, draft))
     return draft if edits == defaults else compose(tx, basis, Entries(edits=edits))
 
@@ -50,14 +48,13 @@ def make_digest(draft: Draft) -> str:
     result, content, basis = draft.result, draft.content, draft.basis
     rows = [row for row in views.list_printed_fields(result, content, basis.item) if row["name"] != ENDED_NUMBER]
     shown: list[object] = [rows, content.annex, result.form, result.issuer_name, result.valid_from, result.valid_until]
-    shown += [content.person, content.situation, content.line, basis.found.form, basis.found.is_upgraded]
+    shown += [content.person, content.situation, content.line, basis.found.form]
+    # Version skew with 0.8: its digest ends with this value, and one release may show a draft that the other approves
+    shown.append(True)
     return hashlib.sha256(json.dumps(shown, sort_keys=True, default=str).encode()).hexdigest()
 
 
 def list_asked(tx: Transaction, draft: Draft) -> AskedEntries:
-    # Version skew with 0.7: entries are stored as particulars
-    if not draft.basis.found.is_upgraded:
-        return AskedEntries(granted_line="no", payment="no", concerned="no", valid_until="no")
     return AskedEntries(
         concerned=_ask_concerned(tx, draft.basis),
         granted_line=_ask_line(draft),

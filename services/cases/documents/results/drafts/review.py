@@ -43,6 +43,6 @@ def list_notes(tx: Transaction, draft: Draft) -> list[str]:
 def needs_check(tx: Transaction, draft: Draft, notes: list[str]) -> bool:
     """Whether titles or words have had a say in a licence, so that the officer ticks that they have compared it."""
     basis = draft.basis
-    if not basis.is_change or not basis.found.is_upgraded:
+    if not basis.is_change:
         return False
     return bool(notes or list_unstated(draft) or list_changed(tx, draft))

@@ -70,7 +70,7 @@ def match_answers(draft: Draft) -> dict[str, str]:
 def list_editable(tx: Transaction, draft: Draft) -> Fields:
     """An edit must not bypass evidence, redirect money, or make a computed value or a unique number wrong."""
     basis = draft.basis
-    if not basis.is_change or not basis.found.is_upgraded:
+    if not basis.is_change:
         return {}
     # a value that an earlier approval has removed can be entered again
     draft = without_edits(tx, draft)

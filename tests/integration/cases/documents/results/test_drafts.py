@@ -301,17 +301,6 @@ def test_a_successor_keeps_its_line_and_its_person(office):
     assert office.rows(number).items() >= {"准予内容": "限白天", "涉及人员": "孙有福"}.items()
 
 
-def test_during_an_upgrade_the_draft_is_only_read(office):
-    versions = office.sql("DELETE FROM finished_releases RETURNING version")
-    try:
-        number = office.apply("pension")
-        assert office.approve(number, granted_line="基本养老金") == {"/result/granted_line": "notEditable"}
-        assert office.press(number).status_code == 303
-        assert office.call("get_result", number)["particulars"] == []
-    finally:
-        office.sql("INSERT INTO finished_releases (version) SELECT unnest(CAST(:all AS text[]))", all=versions)
-
-
 TITLES = [
     "地址",
     "变更后的地址",

@@ -9,7 +9,6 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import select, text
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import (
     InvalidInput,
@@ -611,12 +610,6 @@ def rename(driver, account, number, name, clerk=CLERK):
     return assurance_levels.raise_at_counter(call, account.username, number, None, name, rename=True)["renamed"]
 
 
-@pytest.fixture
-def upgraded(monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: True)
-
-
-@pytest.mark.usefixtures("upgraded")
 def test_the_name_on_the_card_replaces_that_of_the_account_with_its_number(driver):
     account, number = driver.register(), new_id_number()
     with driver.database.transaction() as session:
@@ -631,7 +624,6 @@ def test_the_name_on_the_card_replaces_that_of_the_account_with_its_number(drive
     assert events_of(driver, account.subject).count("account.renamed") == 2
 
 
-@pytest.mark.usefixtures("upgraded")
 def test_an_account_without_the_number_is_renamed_only_after_a_phone_code(driver):
     account, number = driver.register(), new_id_number()
     clerk = replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
@@ -643,7 +635,6 @@ def test_an_account_without_the_number_is_renamed_only_after_a_phone_code(driver
     assert rename(driver, account, number, "王小明", clerk)
 
 
-@pytest.mark.usefixtures("upgraded")
 def test_a_stated_previous_number_does_not_give_an_account_another_number_and_name(driver):
     account, previous = driver.register(), new_id_number()
     at_counter(driver, account, previous)
@@ -652,14 +643,6 @@ def test_a_stated_previous_number_does_not_give_an_account_another_number_and_na
         assurance_levels.raise_at_counter(*replacement, "王小明", rename=True)
     assert name_of(driver, account) == account.name
     assert not assurance_levels.raise_at_counter(*replacement, account.name, rename=True)["renamed"]
-
-
-def test_nobody_is_renamed_before_the_upgrade_is_finished(driver, monkeypatch):
-    monkeypatch.setattr(feature_gates, "is_finished", lambda *_: False)
-    account, number = driver.register(), new_id_number()
-    assert not rename(driver, account, number, account.name)
-    with pytest.raises(InvalidInput):
-        rename(driver, account, number, "王小明")
 
 
 def test_invalid_level_raises_at_the_counter_are_refused(driver):

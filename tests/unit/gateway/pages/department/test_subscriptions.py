@@ -57,7 +57,7 @@ def department(subscription=SUBSCRIPTION, **responses):
     usual = {
         "list_subscriptions": {"items": [subscription], "next": "n"},
         "get_subscription": subscription,
-        "get_subscription_details": details | {"webhook": None, "deliveries": None, "can_pause": False},
+        "get_subscription_details": details | {"webhook": None, "deliveries": None},
         "get_subscription_choices": CHOICES,
         "create_subscription": subscription,
         "get_names": {"items": {ITEM["code"]: ITEM["name"]}},
@@ -175,7 +175,7 @@ def test_a_second_press_for_a_failed_event_does_not_replay_it():
         "paused_at": None,
     }
     subscription = SUBSCRIPTION | {"delivery": "webhook", "queue": None, "url": webhook["url"]}
-    details = {"subscription": subscription, "item_names": {}, "replays": [], "activity": None, "can_pause": True}
+    details = {"subscription": subscription, "item_names": {}, "replays": [], "activity": None}
     details |= {"webhook": webhook, "deliveries": {"items": [failed], "next": None}}
     arrived = DeliveryNotFailed("7", "delivered")
     rpc, client = department(get_subscription_details=details, retry_delivery=arrived, resend_delivery={})
@@ -219,7 +219,7 @@ def test_a_delivery_whose_replay_has_arrived_shows_no_error_as_a_success(status_
         | {"status": "active", "pending": 0, "failed": 0, "disabled_at": None, "rests_until": None, "paused_at": None},
         "deliveries": {"items": [delivery], "next": None},
     }
-    details |= {"item_names": {}, "replays": [], "activity": None, "can_pause": True}
+    details |= {"item_names": {}, "replays": [], "activity": None}
     text = department(get_subscription_details=details)[1].get(HERE).text
     assert ("Arrived as a replay" in text, "HTTP " in text) == (is_by_replay, not is_by_replay)
 
