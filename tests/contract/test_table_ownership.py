@@ -1,4 +1,4 @@
-"""docs/develop/architecture.md names the owner of every table of `cases` and `identity`, and only the owner writes it.
+"""docs/develop/tables.md names the owner of every table of `cases` and `identity`, and only the owner writes it.
 
 This reads the source: SQL texts, and SQLAlchemy's statements, whose table is followed through the variables and
 functions of its module. It does not see triggers.
@@ -17,7 +17,7 @@ from sqlalchemy import Table
 
 from tests.support.repository import ROOT, find_files
 
-PAGE = ROOT / "docs/develop/architecture.md"
+PAGE = ROOT / "docs/develop/tables.md"
 SERVICES = ("cases", "identity")
 UNKNOWN = "any"
 """Stands for a table that is chosen at run time, or by another module."""

@@ -1,4 +1,4 @@
-"""docs/develop/architecture.md says of every event who publishes it and who receives it."""
+"""docs/develop/events.md says of every event who publishes it and who receives it."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import re
 from onehall.contracts.topology import events_of, sources
 from tests.support.repository import ROOT
 
-PAGE = ROOT / "docs/develop/architecture.md"
+PAGE = ROOT / "docs/develop/events.md"
 
 
 def published() -> set[tuple[str, str]]:
