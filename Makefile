@@ -72,8 +72,8 @@ test-release: ## run CI, the long tests and the chaos tests on one commit; a sec
 	test "$$(git rev-parse HEAD)" = "$$commit" || { echo "error: the commit has changed during the run" >&2; exit 1; }; \
 	echo "== no test has failed on $$commit. Those listed above as SKIPPED have not run"
 
-durations: setup ## update tests/durations.json, by which test files are sharded, from the last .ci/run (ARGS: another JUnit file)
-	@$(BIN)/python -m tests.durations $(or $(ARGS),$(or $(ONEHALL_STATE),var)/ci/other.xml)
+durations: setup ## update tests/harness/durations.json, by which test files are sharded, from the last .ci/run (ARGS: another JUnit file)
+	@$(BIN)/python -m tests.harness.durations $(or $(ARGS),$(or $(ONEHALL_STATE),var)/ci/other.xml)
 
 check: setup-check ## format, lint, types, import contracts, undeclared imports, stale names, version skew, templates, deployment files
 	@$(BIN)/ruff format --check .

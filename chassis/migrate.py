@@ -90,8 +90,8 @@ def _newest(service: str) -> str:
 
 def create(service: str) -> None:
     """Create everything in a new database, in one transaction. `newest.sql` has the result of all migrations, and is
-    written by `tests/schema_snapshots.py`. This takes a fraction of the time of the migrations, which would build and
-    rebuild many tables."""
+    written by `tests/harness/schema_snapshots.py`. This takes a fraction of the time of the migrations, which would
+    build and rebuild many tables."""
     with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
         cursor.execute(_DISABLE_TIMEOUTS)
         # an interrupted first migration leaves this table, without a row

@@ -15,7 +15,7 @@ from hypothesis.internal.conjecture import providers
 from chassis.observability import dependency_health
 from cli.local import broker, database
 from cli.local.platform import Platform
-from tests.sharding import ShardScheduling, number_of
+from tests.harness.sharding import ShardScheduling, number_of
 from tests.support.browsers.shared_browser import SHARED
 from tests.support.factories.demo_users import People
 from tests.support.fakes import push_service

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.attacks import PAGES, marked, rows
+from tests.harness.attacks import PAGES, marked, rows
 
 
 @pytest.mark.parametrize("kind", PAGES)

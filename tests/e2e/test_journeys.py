@@ -8,8 +8,8 @@ from contextlib import closing, suppress
 
 import pytest
 
-from tests.checkout import get_commit
 from tests.conftest import PORT, STATE
+from tests.harness.checkout import get_commit
 from tests.journeys.browser import Browser, translate
 from tests.journeys.city import PASSWORD, SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run, select_sixth
@@ -110,7 +110,7 @@ def test_journey(journey):
     judge(journey)
 
 
-# `tests/sharding.py` knows these two by their names, and gives each to the next free worker.
+# `tests/harness/sharding.py` knows these two by their names, and gives each to the next free worker.
 @pytest.mark.long
 def test_long_journey_of_first_half(journey):
     judge(journey)

@@ -1,4 +1,4 @@
-// What a program does with the types that openapi-typescript makes. `tests/generated_client.py` does the same in Python.
+// What a program does with the types that openapi-typescript makes. `tests/harness/generated_client.py` does the same in Python.
 
 import createClient from "openapi-fetch";
 import type { components, paths } from "./hall.js";

@@ -14,13 +14,13 @@ import httpx2
 import pytest
 
 from cli.demo.oidc_client import Client, authorize, sign_in
+from tests.harness.variants import long
 from tests.support.fakes.oauth_provider import Provider
 from tests.support.servers import oidc_provider
 from tests.support.servers.command_line import call_command
 from tests.support.servers.oidc_provider import free_issuer, new_person, running
 from tests.support.servers.processes import wait_until
 from tests.support.servers.third_party_clients import REDIRECT_URI, play
-from tests.variants import long
 
 pytestmark = pytest.mark.replicated("identity")
 

@@ -7,11 +7,11 @@ from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import long
 from tests.support.browsers.click_counter import Cost, InteractionCounter
 from tests.support.checks.accessibility import PHONE, require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 pytestmark = pytest.mark.slow
 

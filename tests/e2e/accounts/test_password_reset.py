@@ -19,6 +19,7 @@ from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.identifiers.vault import Vault
 from services.identity.core.key_derivation import Keys
 from services.identity.core.transaction import Call, Configuration
+from tests.harness.variants import also_in_full, languages
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.checks.sent_mails import mails
 from tests.support.e2e.pages import base, browser, follow, sign_in, translate, visiting  # noqa: F401 (two are fixtures)
@@ -26,7 +27,6 @@ from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.servers.processes import wait_until
-from tests.variants import also_in_full, languages
 
 pytestmark = pytest.mark.slow
 

@@ -11,10 +11,10 @@ import pytest
 from playwright.sync_api import expect
 
 from cli.demo import oidc_client
+from tests.harness.variants import languages
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in, submit, translate, visiting  # noqa: F401 (two are fixtures)
 from tests.support.e2e.registration import begin, give_codes, give_details, new_number, skip_identity_check
-from tests.variants import languages
 
 pytestmark = pytest.mark.slow
 

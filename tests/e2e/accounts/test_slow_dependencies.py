@@ -1,8 +1,8 @@
 """Many people wait for an external login, or for the population register, and get no response. Whoever signs in with a
 password is let in while they all still wait.
 
-Nobody's wait ends before the test ends it (`tests/long_timeouts.py`). So if the crowd held up a sign-in, it would never
-finish. CI has the smaller tests of `upstreams/test_gateway_requests.py`.
+Nobody's wait ends before the test ends it (`tests/harness/long_timeouts.py`). So if the crowd held up a sign-in, it
+would never finish. CI has the smaller tests of `upstreams/test_gateway_requests.py`.
 """
 
 from __future__ import annotations
@@ -47,8 +47,8 @@ COPY = """
 @pytest.fixture(scope="module", autouse=True)
 def without_timeouts(platform: Platform) -> Iterator[None]:
     with (
-        replaced_process(platform, "logout-identity", ["tests.long_timeouts", "services.identity.notices"]),
-        replaced_process(platform, "gateway", ["tests.long_timeouts", "gateway"]),
+        replaced_process(platform, "logout-identity", ["tests.harness.long_timeouts", "services.identity.notices"]),
+        replaced_process(platform, "gateway", ["tests.harness.long_timeouts", "gateway"]),
     ):
         for name in ("logout-identity", "gateway"):
             wait_until(f"{name} is ready", partial(is_ready, programs_of(platform, name)[0]))

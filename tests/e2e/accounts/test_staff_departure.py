@@ -25,9 +25,9 @@ from cli.local.fakes.wecom import Colleague
 from cli.local.platform import Platform
 from services.identity import demo_external_logins as demo
 from services.identity.notices.staff_sync_scheduler import SYNC_INTERVAL
+from tests.harness.variants import long
 from tests.support.factories.demo_users import APP, People
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 pytestmark = pytest.mark.slow
 

@@ -32,12 +32,12 @@ from tests.access_matrix.partner_objects import PartnerObjects
 from tests.access_matrix.personal_objects import PersonalObjects
 from tests.access_matrix.routes import MethodsByPath, paths_of
 from tests.access_matrix.table import routes_of, rows
+from tests.harness.variants import long
 from tests.support.e2e.form_editor import services_with_form
 from tests.support.fakes.case_systems import register_system
 from tests.support.fakes.webhook_endpoint import listening
 from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.rating.nightly_jobs import let_night_come
-from tests.variants import long
 
 pytestmark = pytest.mark.slow
 

@@ -100,7 +100,7 @@ def run_script(tmp_path_factory: pytest.TempPathFactory, issuer: str) -> Callabl
     run(folder, sys.executable, "-W", "error", "-m", "compileall", "-q", str(client))
 
     def run_checked(name: str, given: Mapping[str, str]) -> str:
-        script = str(ROOT / "tests" / name)
+        script = str(ROOT / "tests/harness" / name)
         checked = ("--strict", "--follow-imports=silent", "--config-file=", "--cache-dir=mypy")
         run(folder, sys.executable, "-m", "mypy", *checked, script, MYPYPATH=path)
         return run(folder, sys.executable, script, json.dumps(given), PYTHONPATH=path)

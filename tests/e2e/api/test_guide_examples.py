@@ -17,12 +17,12 @@ import pytest
 from cli.local.health_check import accepts
 from cli.local.platform import Platform
 from cli.local.state import ROOT
+from tests.harness.variants import long
 from tests.support.factories.demo_users import department
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.command_line import run_command
 from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import SLOW, kill, wait_until
-from tests.variants import long
 
 BASE_URL_LINE = "HALL=http://127.0.0.1:8000"
 """How an example says where the platform is. The platform of the tests has another port."""

@@ -15,6 +15,7 @@ from pypdf import PdfReader
 
 from services.cases.catalogue import yaml_loader
 from services.cases.documents.results.domain import last_day
+from tests.harness.variants import browser_variants, long, with_scripts
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.catalogue import wait_for_item
 from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
@@ -32,7 +33,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
     visiting,
 )
 from tests.support.factories.sample_files import PDF, picture
-from tests.variants import browser_variants, long, with_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import browser_variants, long
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
-from tests.variants import browser_variants, long
 
 pytestmark = pytest.mark.slow
 

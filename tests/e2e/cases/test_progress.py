@@ -8,12 +8,12 @@ import pytest
 from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import languages, variants_without_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.checks.sent_mails import mails
 from tests.support.e2e.pages import base, browser, open_signed_in, visiting  # noqa: F401
 from tests.support.servers.processes import wait_until
-from tests.variants import languages, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 

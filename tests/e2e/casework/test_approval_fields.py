@@ -10,10 +10,10 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import browser_variants
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - fixtures
-from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 

@@ -8,12 +8,12 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.harness.variants import browser_variants, long, variants_without_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import DOCUMENTS, OFFICER, clear, decide, file_case
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.worklist import working
-from tests.variants import browser_variants, long, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 

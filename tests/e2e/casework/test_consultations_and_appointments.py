@@ -6,10 +6,10 @@ from playwright.sync_api import expect
 
 from chassis.domain.working_days import day_of
 from chassis.util import clock
+from tests.harness.variants import browser_variants
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
-from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 

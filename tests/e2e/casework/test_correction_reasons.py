@@ -9,12 +9,12 @@ import pytest
 from playwright.sync_api import expect
 
 from onehall.contracts.correction_reasons import INCOMPLETE, WORDS
+from tests.harness.variants import with_scripts
 from tests.support.checks.sent_mails import mails
 from tests.support.e2e.casework import decide
 from tests.support.e2e.pages import base, browser, open_signed_in, visiting  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import wait_until
-from tests.variants import with_scripts
 
 pytestmark = pytest.mark.slow
 

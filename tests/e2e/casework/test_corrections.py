@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, Route, expect
 
+from tests.harness.variants import long, with_scripts, without_scripts
 from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     base,
     browser,
@@ -18,7 +19,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
 )
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
-from tests.variants import long, with_scripts, without_scripts
 
 ITEM = "residence-permit"
 CARD = "#document-identity-card"

@@ -7,11 +7,11 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.harness.variants import browser_variants, with_scripts
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import DOCUMENTS, OFFICER, clear, decide, file_case
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.id_numbers import new_credit_code
-from tests.variants import browser_variants, with_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.harness.variants import browser_variants
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, press, read_draft, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.id_numbers import new_id_number
-from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 

@@ -7,12 +7,12 @@ import pytest
 from playwright.sync_api import expect
 
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import browser_variants, variants_without_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.page_client import browsing
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.worklist import officers, working  # noqa: F401 - a fixture
-from tests.variants import browser_variants, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -11,11 +11,11 @@ from playwright.sync_api import expect
 from cli.demo.mailbox import Mailbox
 from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import browser_variants
 from tests.support.browsers.page_client import browsing
 from tests.support.e2e.pages import base, browser, follow, sign_in, visiting  # noqa: F401 - fixtures
 from tests.support.servers.command_line import standard_input
 from tests.support.servers.processes import wait_until
-from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 

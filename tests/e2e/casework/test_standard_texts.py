@@ -7,10 +7,10 @@ import uuid
 import pytest
 from playwright.sync_api import expect
 
+from tests.harness.variants import languages, with_scripts, without_scripts
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, speak  # noqa: F401 - fixtures
 from tests.support.e2e.worklist import working
-from tests.variants import languages, with_scripts, without_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -11,6 +11,7 @@ from cli.demo.oidc_client import Client, exchange
 from cli.demo.oidc_client import sign_in as sign_in_client
 from cli.demo.stories import SECRET
 from services.identity.demo import ACCOUNTS, PARTICULARS
+from tests.harness.variants import browser_variants, languages
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.counter import CARD, HOME, at_counter, history
 from tests.support.e2e.pages import (  # noqa: F401 - fixtures
@@ -26,7 +27,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
 )
 from tests.support.e2e.registration import new_number
 from tests.support.servers.processes import SLOW
-from tests.variants import browser_variants, languages
 
 pytestmark = pytest.mark.slow
 

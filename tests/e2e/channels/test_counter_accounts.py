@@ -14,10 +14,10 @@ from playwright.sync_api import expect
 from cli.demo import oidc_client
 from cli.demo.stories import ITEM, PASSWORD, SECRET
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import long
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in, translate, visiting  # noqa: F401 - fixtures
 from tests.support.e2e.registration import begin, give_codes, give_details, new_number, skip_identity_check
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 pytestmark = pytest.mark.slow
 

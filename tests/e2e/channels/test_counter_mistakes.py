@@ -7,13 +7,13 @@ import pytest
 from playwright.sync_api import expect
 
 from onehall.contracts.id_numbers import as_typed
+from tests.harness.variants import browser_variants, variants_without_scripts
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.counter import CARD, at_counter, history
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.registration import new_number
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
-from tests.variants import browser_variants, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 

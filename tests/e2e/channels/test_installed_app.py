@@ -9,6 +9,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.harness.variants import long
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.installed_app import CACHED_FORMS, ITEM, TYPED_HERE, come_online, drafts_of, open_item, phone
 from tests.support.e2e.pages import (
@@ -23,7 +24,6 @@ from tests.support.e2e.pages import (
     visiting,
 )
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 __all__ = ("base", "browser", "phone")
 

@@ -14,12 +14,12 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, ViewportSize, expect
 
+from tests.harness.variants import languages, long, with_and_without_scripts, with_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.kiosks import UPRIGHT, WIDE, require_accessible
 from tests.support.e2e.kiosk import Person, person
 from tests.support.e2e.pages import QUICK, base, browser, follow, press, speak, translate  # noqa: F401 (two are fixtures)
 from tests.support.servers.processes import SLOW, wait_until
-from tests.variants import languages, long, with_and_without_scripts, with_scripts
 
 __all__ = ("person",)
 

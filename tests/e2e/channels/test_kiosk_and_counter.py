@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 
 from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import languages
 from tests.support.browsers.page_client import browsing, send_password
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import (  # noqa: F401 (two are fixtures)
@@ -23,7 +24,6 @@ from tests.support.e2e.pages import (  # noqa: F401 (two are fixtures)
     visiting,
 )
 from tests.support.servers.processes import wait_until
-from tests.variants import languages
 
 pytestmark = pytest.mark.slow
 

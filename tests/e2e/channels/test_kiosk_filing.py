@@ -10,6 +10,7 @@ from pypdf import PdfReader
 
 from gateway.i18n import CATALOGUES
 from services.cases.filing.drafts.domain import MAX_DRAFTS
+from tests.harness.variants import languages, variants_with_and_without_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.kiosks import UPRIGHT, WIDE, at_kiosk, require_accessible
 from tests.support.checks import accessibility
@@ -28,7 +29,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     words_of,
 )
 from tests.support.factories.sample_files import PDF
-from tests.variants import languages, variants_with_and_without_scripts
 
 __all__ = ("draft", "paper")
 

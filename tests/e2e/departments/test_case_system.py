@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from cli.local.platform import Platform
+from tests.harness.variants import long
 from tests.support.factories.demo_users import People
 from tests.support.fakes.sample_case_system import ITEM, assign, working
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_retry]
 

@@ -10,9 +10,9 @@ from cli.local.state import ROOT
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.filters import TYPES
 from onehall.departments import Api, ClientCredentials, Subscriber, dead, triggering
+from tests.harness.variants import long
 from tests.installed.environments import Environment
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 COMMANDS = {"onehall-dead": dead.main, "onehall-trigger": triggering.main}
 

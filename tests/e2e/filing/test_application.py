@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from cli.demo.stories import ITEM
 from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import browser_variants, long, without_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.filing import photo_of
@@ -34,7 +35,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     visiting,
 )
 from tests.support.servers.processes import SLOW
-from tests.variants import browser_variants, long, without_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -10,6 +10,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import Browser, Page, Route, expect
 
+from tests.harness.variants import long
 from tests.support.browsers.kiosks import at_kiosk
 from tests.support.e2e.filing import expect_draft_status
 from tests.support.e2e.installed_app import TYPED_HERE, come_online, drafts_of, open_item, phone
@@ -18,7 +19,6 @@ from tests.support.e2e.pages import base, browser, expect_history, follow, open_
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 __all__ = ("base", "browser", "draft", "paper", "phone")
 

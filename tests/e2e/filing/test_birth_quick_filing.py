@@ -9,11 +9,11 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from cli.local.fakes.evidence_registries import BIRTHS
+from tests.harness.variants import browser_variants, without_scripts
 from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting, words_of  # noqa: F401 (two are fixtures)
 from tests.support.e2e.registration import begin, give_codes, give_details, new_number, skip_identity_check
-from tests.variants import browser_variants, without_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -4,11 +4,11 @@ import pytest
 from playwright.sync_api import expect
 
 from cli.demo.stories import ITEM
+from tests.harness.variants import also_in_full
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, translate, visiting  # noqa: F401 - fixtures
 from tests.support.factories.fresh_accounts import CITIZENS, replace_citizens
 from tests.support.factories.id_numbers import new_id_number
-from tests.variants import also_in_full
 
 pytestmark = pytest.mark.slow
 

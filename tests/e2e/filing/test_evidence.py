@@ -5,10 +5,10 @@ from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import also_in_full, languages
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in_unseen, translate, visiting  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
-from tests.variants import also_in_full, languages
 
 pytestmark = pytest.mark.slow
 

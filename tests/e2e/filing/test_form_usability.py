@@ -7,6 +7,7 @@ import secrets
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.harness.variants import browser_variants
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     answer,
@@ -23,7 +24,6 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
 )
 from tests.support.e2e.registration import begin as begin_registration
 from tests.support.e2e.registration import give_codes, new_number
-from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 

@@ -6,9 +6,9 @@ from playwright.sync_api import expect
 
 from cli.local.fakes.evidence_registries import BIRTHS
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import languages
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting  # noqa: F401 - fixtures
-from tests.variants import languages
 
 pytestmark = pytest.mark.slow
 

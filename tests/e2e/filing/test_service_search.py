@@ -10,10 +10,10 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from gateway.i18n import CATALOGUES
+from tests.harness.variants import long, with_scripts
 from tests.support.browsers.click_counter import Cost, InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, sign_in_unseen, visiting  # noqa: F401
-from tests.variants import long, with_scripts
 
 translate = CATALOGUES["zh-Hans"]
 

@@ -9,12 +9,12 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Page, Route, expect
 
+from tests.harness.variants import languages, long, with_scripts
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.filing import ITEM, draft
 from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, translate, visiting  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
-from tests.variants import languages, long, with_scripts
 
 __all__ = ("draft",)
 

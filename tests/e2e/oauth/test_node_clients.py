@@ -19,12 +19,12 @@ from cli.demo.stories import PASSWORD, SECRET
 from gateway.styles.node import node
 from services.identity.core.clients.domain import SIGNING_ALGORITHMS
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import long
 from tests.node import MODULES
 from tests.support.repository import ROOT
 from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import SLOW
 from tests.support.servers.third_party_clients import REDIRECT_URI, Person, play
-from tests.variants import long
 
 GUIDE = ROOT / "docs/integrate/sign-in.md"
 

@@ -23,10 +23,10 @@ from playwright.sync_api import Page, expect
 from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
 from services.identity.oauth.clients.client_assertion import TYPE
+from tests.harness.variants import languages, with_and_without_scripts
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import browser, visiting  # noqa: F401 - a fixture
 from tests.support.servers.processes import wait_until
-from tests.variants import languages, with_and_without_scripts
 
 
 class Callback:

@@ -6,10 +6,10 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
+from tests.harness.variants import long, with_and_without_scripts
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import base, begin, browser, press, sign_in_unseen, translate, visiting  # noqa: F401 - fixtures
-from tests.variants import long, with_and_without_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -11,6 +11,7 @@ from pypdf import PdfReader
 
 from cli.demo.stories import ITEM
 from gateway.i18n import CATALOGUES, LANGUAGES
+from tests.harness.variants import also_in_full, languages, long, with_and_without_scripts, with_scripts
 from tests.support.browsers.page_client import browsing, send_password, text_of
 from tests.support.checks import accessibility
 from tests.support.checks.accessibility import NARROW, PHONE, WIDE, require_fitting, require_for_everybody  # noqa: F401 (for others)
@@ -35,7 +36,6 @@ from tests.support.e2e.pages import (
 )
 from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import wait_until
-from tests.variants import also_in_full, languages, long, with_and_without_scripts, with_scripts
 
 __all__ = ("base", "browser")
 

@@ -2,9 +2,9 @@
 
 from playwright.sync_api import expect
 
+from tests.harness.variants import also_in_full
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, visiting
-from tests.variants import also_in_full
 
 __all__ = ("base", "browser")
 

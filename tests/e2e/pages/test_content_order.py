@@ -7,11 +7,11 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.harness.variants import browser_variants, variants_without_scripts
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, fill_in, press, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.registration import new_number
 from tests.support.servers.processes import wait_until
-from tests.variants import browser_variants, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 

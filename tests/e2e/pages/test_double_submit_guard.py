@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from gateway.web.form_recovery import SEEN_AT
+from tests.harness.variants import browser_variants, with_scripts
 from tests.support.browsers.kiosks import at_kiosk
 from tests.support.e2e.casework import OFFICER, clear, file_case
 from tests.support.e2e.counter import CARD, at_counter
@@ -19,7 +20,6 @@ from tests.support.e2e.pages import base, browser, choose_myself, follow, open_s
 from tests.support.e2e.pages import visiting as visiting_pages
 from tests.support.factories.demo_users import People
 from tests.support.factories.id_numbers import new_credit_code
-from tests.variants import browser_variants, with_scripts
 
 pytestmark = pytest.mark.slow
 

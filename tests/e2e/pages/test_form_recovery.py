@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 
 from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
+from tests.harness.variants import with_scripts
 from tests.support.e2e.pages import base, browser, follow, open_answers, press, sign_in, translate, visiting  # noqa: F401 (two are fixtures)
-from tests.variants import with_scripts
 
 pytestmark = pytest.mark.slow
 

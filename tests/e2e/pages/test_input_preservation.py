@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from gateway.i18n import LANGUAGES
+from tests.harness.variants import with_and_without_scripts, with_scripts
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in, translate, visiting  # noqa: F401 (two are fixtures)
 from tests.support.factories.sample_files import picture
-from tests.variants import with_and_without_scripts, with_scripts
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
+from tests.harness.variants import long, with_scripts
 from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, translate, visiting, words_of  # noqa: F401 (two are fixtures)
-from tests.variants import long, with_scripts
 
 pytestmark = pytest.mark.slow
 

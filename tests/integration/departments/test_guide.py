@@ -13,11 +13,11 @@ from urllib.parse import urlsplit
 import pytest
 
 from cli.local.state import ROOT
+from tests.harness.variants import long
 from tests.installed.environments import Environment
 from tests.support.fakes.oauth_provider import Provider
 from tests.support.messaging.department_broker import Command, Queue, event
 from tests.support.servers.processes import wait_until
-from tests.variants import long
 
 pytestmark = pytest.mark.slow
 

@@ -9,11 +9,11 @@ import pytest
 from playwright.sync_api import expect
 
 from onehall.contracts.errors import Fault, InvalidInput
+from tests.harness.variants import long
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import browser, follow, read_draft, visiting  # noqa: F401 - fixtures
 from tests.support.gateway.fakes import BASE, CASE, ITEM, NAME, documents_of
 from tests.support.gateway.staff_case import PAGE, staff, with_worklist
-from tests.variants import long
 
 pytestmark = pytest.mark.slow
 

@@ -22,10 +22,10 @@ from services.rating.feedback_tickets.domain import RECTIFICATION, Ticket
 from services.rating.rating_record import Opinion
 from services.rating.statistics import counters
 from services.rating.statistics.counters import FACTS, SCORES
+from tests.harness.variants import long
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
 from tests.support.servers.old_schemas import stored_before
-from tests.variants import long
 
 NOW = datetime(2026, 3, 31, 16, 30, tzinfo=UTC)
 """The time of these tests. In China it is already April, while it is still March in UTC."""

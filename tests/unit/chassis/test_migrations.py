@@ -5,7 +5,7 @@ import re
 import pytest
 from alembic.script import ScriptDirectory
 
-from tests.schema_snapshots import as_statements
+from tests.harness.schema_snapshots import as_statements
 from tests.support.repository import ROOT
 
 SERVICES = ROOT / "services"
@@ -27,7 +27,9 @@ def test_migration_history_is_linear_and_numbered_without_gaps(folder):
 def test_schema_snapshot_has_the_newest_migration(folder):
     newest = max(path.name[:4] for path in (folder / "versions").glob("*.py"))
     made = (folder / "newest.sql").read_text(encoding="utf-8")
-    assert re.findall(r"alembic_version VALUES \('(\d+)'\)", made) == [newest], "run `python -m tests.schema_snapshots`"
+    assert re.findall(r"alembic_version VALUES \('(\d+)'\)", made) == [newest], (
+        "run `python -m tests.harness.schema_snapshots`"
+    )
 
 
 def test_schema_snapshot_does_not_depend_on_the_postgresql_version():

@@ -13,7 +13,7 @@ PAGE = ROOT / "docs/develop/events.md"
 def published() -> set[tuple[str, str]]:
     """Return the sources and event types of the table. After `draft.expiring`, it writes `draft.expired` as `.expired`,
     and `case.…` stands for all types that begin so."""
-    table = PAGE.read_text().split("### Who publishes what\n")[1].split("\n## ")[0]
+    table = PAGE.read_text()
     named = set()
     for who, what in re.findall(r"^\| (`.*?) \| (.*?) \|", table, re.MULTILINE):
         first = ""

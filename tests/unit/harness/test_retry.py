@@ -7,10 +7,10 @@ import sys
 import pytest
 
 from cli.local.state import ROOT
-from tests.retry import MAX_FLAKY, Failure, Run, refusal
+from tests.harness.retry import MAX_FLAKY, Failure, Run, refusal
 from tests.support.browsers import shared_browser
 
-SETTINGS = "[pytest]\naddopts = -p tests.retry -p xdist.plugin\nmarkers =\n  no_retry\n  attack\n"
+SETTINGS = "[pytest]\naddopts = -p tests.harness.retry -p xdist.plugin\nmarkers =\n  no_retry\n  attack\n"
 FLAKY = """
 import pathlib, pytest
 
@@ -37,7 +37,7 @@ class Project:
         self.first = Run.read(folder / "first.json")
 
     def retry(self):
-        return self._run("tests.retry", "first.json")
+        return self._run("tests.harness.retry", "first.json")
 
     def _run(self, *arguments):
         own = {"PYTHONPATH": str(ROOT), "PYTEST_ADDOPTS": "", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}

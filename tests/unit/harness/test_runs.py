@@ -9,13 +9,15 @@ from pathlib import Path
 
 import pytest
 
-from tests import checkout
+from tests.harness import checkout
 from tests.support.repository import ROOT
 
-SETTINGS = "[pytest]\naddopts = -p xdist.plugin -p tests.suites -p tests.resume -p tests.failure_report\n"
+SETTINGS = """[pytest]
+addopts = -p xdist.plugin -p tests.harness.suites -p tests.harness.resume -p tests.harness.failure_report
+"""
 CONFTEST = """
 import pytest
-from tests.sharding import ShardScheduling
+from tests.harness.sharding import ShardScheduling
 
 def pytest_xdist_make_scheduler(config, log):
     return ShardScheduling(config, log)

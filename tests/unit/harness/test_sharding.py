@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from tests import durations
-from tests.durations import Duration
-from tests.sharding import ALERTS, CHAOS, JOURNEYS, OWN_PLATFORM, divide, find_suspects, get_group, plan
+from tests.harness import durations
+from tests.harness.durations import Duration
+from tests.harness.sharding import ALERTS, CHAOS, JOURNEYS, OWN_PLATFORM, divide, find_suspects, get_group, plan
 from tests.support.repository import ROOT, find_files
 
 SECONDS = {

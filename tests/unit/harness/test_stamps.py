@@ -8,10 +8,10 @@ import sys
 
 import pytest
 
-from tests.stamps import ROOT, STAMPS, Stamp
+from tests.harness.stamps import ROOT, STAMPS, Stamp
 
 CONFTEST = """
-from tests.stamps import Stamp, Stamping
+from tests.harness.stamps import Stamp, Stamping
 
 def pytest_configure(config):
     stamp = Stamp("passed.stamp", ("test_a.py", "test_b.py"), ("inputs/*",), config.rootpath)

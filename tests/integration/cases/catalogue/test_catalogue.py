@@ -32,10 +32,10 @@ from services.cases.filing.application_payload import Application
 from services.cases.filing.drafts import commands as draft_commands
 from services.cases.filing.drafts import queries as draft_queries
 from services.cases.lists import queries as list_queries
+from tests.harness.variants import long
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.official_lists import as_csv, rows
 from tests.support.servers.command_line import call_command
-from tests.variants import long
 
 NOW = datetime(2026, 11, 24, 8, 0, tzinfo=UTC)
 REAL_LIST = Path("../shared/data/service-items-guangan.csv")

@@ -29,13 +29,13 @@ from services.cases.filing.application_payload import Application
 from services.cases.lists import export
 from services.cases.lists import queries as lists
 from services.cases.reports.findings import aggregation, documents, queries, totals
+from tests.harness.variants import long
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
 from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.repository import ROOT
 from tests.support.servers.old_schemas import allow_encrypted_forms, stored_before
-from tests.variants import long
 
 PLACES = read_places()
 ITEM = "residence-permit"

@@ -15,9 +15,9 @@ from chassis import tables
 from chassis.migrate import migrate
 from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
-from tests.schema_snapshots import dump_schema
+from tests.harness.schema_snapshots import dump_schema
+from tests.harness.variants import long
 from tests.support.servers.old_schemas import empty_database
-from tests.variants import long
 
 Empty = Callable[[str], str]
 
@@ -59,7 +59,7 @@ def test_the_schema_snapshot_matches_the_migrations(
     migrating.create(service)
     monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", migrated)
     migrating.upgrade(service)
-    assert dump_schema(new) == dump_schema(migrated), "run `python -m tests.schema_snapshots`"
+    assert dump_schema(new) == dump_schema(migrated), "run `python -m tests.harness.schema_snapshots`"
 
 
 def test_a_database_whose_first_migration_was_interrupted_is_created(empty: Empty) -> None:

@@ -16,9 +16,9 @@ from onehall.contracts.envelope import REPLAY_HEADER, Envelope
 from onehall.contracts.errors import NotFound, NotPermitted
 from onehall.contracts.events import CaseAccepted
 from services.cases.service import CasesService
+from tests.harness.variants import long
 from tests.support.messaging.subscriptions import Subscription, messages
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
-from tests.variants import long
 
 RELAY = ["chassis.relay", "cases"]
 OPERATOR = Actor("olga", "web", roles=("operator",))

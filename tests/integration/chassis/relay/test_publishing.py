@@ -14,9 +14,9 @@ from onehall.contracts import topology
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import RatingInvited
+from tests.harness.variants import long
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 from tests.support.servers.read_only_database import all_sessions_read_only
-from tests.variants import long
 
 pytestmark = pytest.mark.no_retry
 

@@ -15,9 +15,9 @@ from chassis.relay.management_api import Management
 from chassis.relay.replayer import BATCH, NEAR
 from onehall.contracts import topology
 from onehall.contracts.filters import EventFilter
+from tests.harness.variants import long
 from tests.support.messaging.subscriptions import Subscription, Writer, messages
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
-from tests.variants import long
 
 pytestmark = pytest.mark.no_retry
 

@@ -6,12 +6,12 @@ from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
 from tests.e2e.conftest import accessibility_check  # noqa: F401
+from tests.harness.variants import languages
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import browser, press, sign_in, translate, visiting  # noqa: F401
 from tests.support.identity.in_process_gateway import running_gateway
 from tests.support.identity.oauth_driver import PASSWORD
 from tests.support.identity.two_factor import Owner
-from tests.variants import languages
 
 pytestmark = pytest.mark.slow
 

@@ -24,11 +24,11 @@ from services.notify.domain import MAIL
 from services.notify.gateway_api_client import ApiUnavailable
 from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
+from tests.harness.variants import long
 from tests.support.factories.bounces import ADDRESS, complaint, report
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.servers import dovecot
 from tests.support.servers.dovecot import PASSWORD, USER, Dovecot
-from tests.variants import long
 
 LARGE = b"Subject: holidays\r\n\r\n" + (b"A" * 76 + b"\r\n") * 270_000
 STRANGE = (

@@ -14,7 +14,7 @@ from services.cases.catalogue.publishing import require_valid
 from services.cases.catalogue.templates import Copier, Named
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents.evidence.source_lookup import sources_of
-from tests.variants import long
+from tests.harness.variants import long
 
 
 def named(name):

@@ -20,12 +20,12 @@ from gateway.printing import pdf
 from gateway.printing.certificates import download
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import UNSEALED, ActionNotAllowed, NotFound
+from tests.harness.variants import long
 from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.kiosk import PAGE as KIOSK_HEADERS
 from tests.support.gateway.kiosk import signed_in as signed_in_at_kiosk
 from tests.support.gateway.results import PRINTED, REFUSED, RESULT, made, name_of
 from tests.support.gateway.sessions import signed_in
-from tests.variants import long
 
 SEALED = b"%PDF-1.7 with a seal"
 PDF = "application/pdf"

@@ -21,12 +21,12 @@ from services.identity.login import by_upstream
 from services.identity.login.browser_session import Browser
 from services.identity.notices import staff_sync_scheduler
 from services.identity.people.staff import commands as staff
+from tests.harness.variants import long
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.external_login import changes_of
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.identity.offices import OFFICER, RULES, office
 from tests.support.servers.command_line import call_command
-from tests.variants import long
 
 __all__ = ("office",)
 

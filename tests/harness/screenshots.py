@@ -1,4 +1,4 @@
-"""Retakes the pictures that the READMEs and the docs link: `.venv/bin/python -m tests.screenshots`.
+"""Retakes the pictures that the READMEs and the docs link: `.venv/bin/python -m tests.harness.screenshots`.
 
 Each language gets a new platform, so that its sample data is in that language, too.
 """

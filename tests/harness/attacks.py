@@ -1,4 +1,4 @@
-"""Lists which tests send an attack or a wrong input: `python -m tests.attacks WORD …` shows the rows with these words.
+"""`python -m tests.harness.attacks WORD …` lists the attacks and wrong inputs with these words, and their tests.
 
 The tests are marked with their rows in docs/develop/threats.md (`attack`) and docs/integrate/api/errors.md
 (`bad_input`).

@@ -1,6 +1,6 @@
 """CI's one retry. As a pytest plugin, this module writes the failures of a run into the file that `--failures` names.
-`python -m tests.retry FILE` then runs these tests again, in a new process and so on fresh servers. If all of them pass,
-it ends with 0, and writes `FLAKY <id>` for each into `flaky.txt` beside that file, which `.ci/run` prints.
+`python -m tests.harness.retry FILE` then runs these tests again, in a new process and so on fresh servers. If all of
+them pass, it ends with 0, and writes `FLAKY <id>` for each into `flaky.txt` beside that file, which `.ci/run` prints.
 
 pytest-rerunfailures would repeat a test on the same servers, with the leftovers that are the most common cause.
 """
@@ -58,7 +58,9 @@ class Run:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--failures", type=Path, metavar="FILE", help="record the failures for `python -m tests.retry`")
+    parser.addoption(
+        "--failures", type=Path, metavar="FILE", help="record the failures for `python -m tests.harness.retry`"
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:

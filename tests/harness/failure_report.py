@@ -7,8 +7,8 @@ from collections import defaultdict
 
 import pytest
 
-from tests.retry import first_error
-from tests.sharding import SHARED_SERVERS
+from tests.harness.retry import first_error
+from tests.harness.sharding import SHARED_SERVERS
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -1,5 +1,5 @@
-"""`python -m tests.long_timeouts <module>` runs a process of the platform that waits for external logins and the
-population register for as long as a test lets them hang. So the test need not be faster than the timeouts of
+"""`python -m tests.harness.long_timeouts <module>` runs a process of the platform that waits for external logins and
+the population register for as long as a test lets them hang. So the test need not be faster than the timeouts of
 production."""
 
 import runpy

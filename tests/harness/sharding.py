@@ -14,7 +14,7 @@ from typing import Any
 
 from xdist.scheduler import LoadScopeScheduling
 
-from tests import checkout, durations
+from tests.harness import checkout, durations
 
 SHARED_SERVERS = ("tests/integration/", "tests/e2e/")
 """The folders whose files share servers, in the order in which they are divided."""

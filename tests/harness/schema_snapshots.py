@@ -1,5 +1,5 @@
 """Writes each service's schema snapshot, from which a new database is created, by running its migrations: `python -m
-tests.schema_snapshots`.
+tests.harness.schema_snapshots`.
 
 The files are `services/<service>/migrations/newest.sql`. Run this after each change of a migration.
 """

@@ -10,9 +10,9 @@ import pytest
 # This plugin is loaded first, before anything has imported the package
 pytest.register_assert_rewrite("tests.support")
 
-QUICK = [Path(__file__).parents[1] / path for path in ("tests/unit", "tests/contract", "tests/e2e/test_story.py")]
+QUICK = [Path(__file__).parents[2] / path for path in ("tests/unit", "tests/contract", "tests/e2e/test_story.py")]
 """Where the quick tests are. The story files, corrects, decides, notifies and rates on a whole platform."""
-NOT_QUICK = [Path(__file__).parent / path for path in ("unit/gateway/pages", "unit/cases/catalogue")]
+NOT_QUICK = [Path(__file__).parents[1] / path for path in ("unit/gateway/pages", "unit/cases/catalogue")]
 """These take as long as all other unit tests together, so they run in CI's second stage."""
 
 LONG_TIMEOUT = 1_800

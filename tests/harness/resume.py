@@ -14,8 +14,8 @@ from typing import Any
 
 import pytest
 
-from tests.checkout import get_clean_commit
-from tests.sharding import get_group
+from tests.harness.checkout import get_clean_commit
+from tests.harness.sharding import get_group
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

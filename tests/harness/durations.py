@@ -15,7 +15,7 @@ from xml.etree import ElementTree
 
 from tests.support.repository import ROOT
 
-FILE = ROOT / "tests/durations.json"
+FILE = ROOT / "tests/harness/durations.json"
 
 SECONDS_PER_TEST = {"tests/integration/": 0.28, "tests/e2e/": 2.8, "tests/chaos/": 30.0, "tests/released/": 10.0}
 """The folders that are measured, with the estimate for a file that has no measurement yet."""
