@@ -37,7 +37,7 @@ MAKEFLAGS += --no-print-directory
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: setup-run ## start the platform in the foreground; Ctrl-C stops it (OBSERVE=1: with Prometheus and Alertmanager beside it)
+run: setup-run ## start the platform in the foreground; Ctrl-C stops it (OBSERVE=1: with alerts)
 	@$(LOCAL) run
 
 up: setup ## start the platform in the background; returns when it is healthy
@@ -46,25 +46,25 @@ up: setup ## start the platform in the background; returns when it is healthy
 down: ## stop the platform; no process is left behind
 	@test ! -d .venv || { $(REQUIRE_SETUP) && $(LOCAL) down; }
 
-status: ## show every process, its port and its health, what has ended by itself and what waits; in a terminal also URLs, folders and settings
+status: ## show each process and its health; in a terminal also URLs and settings
 	@$(REQUIRE_SETUP) && $(LOCAL) status
 
-demo: setup ## play a story over the four channels, a joint case, a cross-region one, a bad rating and sign-ins with external logins, and print them
+demo: setup ## play the demo's stories over all four channels, and print what happened
 	@$(LOCAL) demo
 
-test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS passes to pytest (ARGS=tests: all that CI runs)
+test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS passes to pytest (ARGS=tests: those of CI)
 	@$(PYTEST) $(WORKERS) $(or $(ARGS),--quick)
 
-test-long: setup-long ## run the variants that CI leaves out: other languages and widths, large sizes, alert rules, upgrades from older releases (ARGS: folders or files instead of all)
+test-long: setup-long ## run the variants that CI leaves out (ARGS: folders or files)
 	@$(PYTEST) $(WORKERS) --durations=30 -rfEs --replicas=2 -m long $(or $(ARGS),$(PARALLEL))
 
-chaos: setup-chaos ## run the chaos and deployment tests: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes (ARGS goes to pytest, which then runs in one process)
+chaos: setup-chaos ## run the chaos and deployment tests (ARGS goes to pytest, in one process)
 	@$(PYTEST) $(SERIAL) --durations=30 -rfEs -m "long or not long" -v $(or $(ARGS),$(WORKERS))
 
-fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files instead of all)
+fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files)
 	@$(PYTEST) $(WORKERS) -m "hypothesis and not long" --hypothesis-profile=search $(or $(ARGS),tests)
 
-test-release: ## run CI, the long tests and the chaos tests on one commit; a second call resumes where the first stopped
+test-release: ## run CI, the long tests and the chaos tests; a second call resumes
 	@test -z "$(ARGS)" || { echo "error: a release runs all tests, so it takes no ARGS" >&2; exit 1; }
 	@set -e; commit=$$(git rev-parse HEAD); export RESUME=1; \
 	test -z "$$(git status --porcelain)" || { echo "error: commit your changes first" >&2; exit 1; }; \
@@ -72,10 +72,10 @@ test-release: ## run CI, the long tests and the chaos tests on one commit; a sec
 	test "$$(git rev-parse HEAD)" = "$$commit" || { echo "error: the commit has changed during the run" >&2; exit 1; }; \
 	echo "== no test has failed on $$commit. Those listed above as SKIPPED have not run"
 
-durations: setup ## update tests/harness/durations.json, by which test files are sharded, from the last .ci/run (ARGS: another JUnit file)
+durations: setup ## update the durations that balance the test shards, from the last .ci/run
 	@$(BIN)/python -m tests.harness.durations $(or $(ARGS),$(or $(ONEHALL_STATE),var)/ci/other.xml)
 
-check: setup-check ## format, lint, types, import contracts, undeclared imports, stale names, version skew, templates, deployment files
+check: setup-check ## check format, lint, types, imports, stale names, templates and deployment files
 	@$(BIN)/ruff format --check .
 	@$(BIN)/ruff check .
 	@$(BIN)/python -m tests.node.lint
@@ -87,10 +87,10 @@ check: setup-check ## format, lint, types, import contracts, undeclared imports,
 	@$(BIN)/python -m deploy.check.templates
 	@$(BIN)/python -m deploy.check
 
-docs: setup-docs ## build the manual as a site with search, into build/docs/site; fails on a broken link
+docs: setup-docs ## build the manual as a site into build/docs/site; fails on a broken link
 	@$(BIN)/python -m deploy.docs_site
 
-bench: setup ## measure, and print a table of ratios (ARGS=figures: those of the README; start: the start and the idle platform over those of the previous release; rules, platform, scale, guides, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the previous release)
+bench: setup ## measure speed and cost (ARGS=--help lists the benchmarks)
 	@$(BIN)/python -m bench $(ARGS)
 
 lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer versions)
@@ -103,7 +103,7 @@ lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/docs.lock deploy/setup/docs.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/sms-sdks.lock deploy/setup/sms-sdks.in
 
-pin: setup ## pin the images of others by their present digests; needs docker and a way to the registries
+pin: setup ## pin third-party images by digest; needs docker and access to the registries
 	@$(BIN)/python -m deploy.pin_images
 
 setup:

@@ -34,6 +34,8 @@ TASKS = {
         "up": Entry(LOCAL, "Start the platform in the background."),
         "run": Entry(LOCAL, "Start the platform in this terminal."),
         "status": Entry(LOCAL, "Show each process, its port and its health."),
+        "env": Entry(LOCAL, "Print the settings for clients, as `export` lines."),
+        "logs": Entry(LOCAL, "Show or follow the log of PROCESS, or all logs."),
         "restart": Entry(LOCAL, "Restart the process NAME with all its replicas."),
         "stop": Entry(LOCAL, "Stop the process NAME, to try an outage."),
         "start": Entry(LOCAL, "Start the stopped process NAME."),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 
 import click
@@ -10,18 +10,20 @@ import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.diagnostics.next_steps import pasteable, start
-from cli.demo.oidc_client import Client, SignInFailed, sign_in
-from services.identity.demo import ACCOUNTS, CLIENT_SECRET, PASSWORD
+from chassis.net.ca_bundle import authorities
+from cli.demo.oidc_client import Client, SignInFailed, exchange, sign_in, sign_in_device
+from services.identity.demo import ACCOUNTS, CLIENT_SECRET, PARTICULARS, PASSWORD
 
 ITEM = "residence-permit"
 _AT_THE_COUNTER = {account.username for account in ACCOUNTS if "clerk" in account.roles}
+_STAFF = {account.username for account in ACCOUNTS if account.roles}
 _SCOPE = "openid profile cases"
 """What the token allows. It has no refresh token, because nobody would use it."""
 
 
-def get_token(base: str, username: str) -> str:
-    """Sign a demo account in as the platform's own pages do, and return its access token."""
-    with _signed_in(base, username) as person:
+def get_token(base: str, username: str, channel: str | None = None) -> str:
+    """Sign a demo account in with the client of a channel, and return its access token."""
+    with _signed_in(base, username, channel) as person:
         return str(person.token["access_token"])
 
 
@@ -39,14 +41,45 @@ def file_case(base: str, *, closed: bool) -> str:
     return number
 
 
+def _sign_in_on_web(base: str, username: str) -> OAuth2Client:
+    return sign_in(base, Client("web", f"{base}/callback", CLIENT_SECRET, _SCOPE), username, PASSWORD)
+
+
+def _sign_in_to_app(base: str, username: str, phone: httpx2.Client | None = None) -> OAuth2Client:
+    return sign_in(base, Client("app", "http://127.0.0.1/callback", scope=_SCOPE), username, PASSWORD, phone)
+
+
+def _sign_in_at_kiosk(base: str, username: str) -> OAuth2Client:
+    with httpx2.Client(timeout=30, trust_env=False, verify=authorities()) as phone:
+        _sign_in_to_app(base, username, phone).close()
+        return sign_in_device(base, Client("kiosk", scope=_SCOPE), "Demo kiosk", phone)
+
+
+def _sign_in_at_counter(base: str, username: str) -> OAuth2Client:
+    """Only staff sign in at a counter. For a citizen, the clerk reads their card and acts for them."""
+    client = Client("hall", f"{base}/hall/callback", CLIENT_SECRET, _SCOPE)
+    if username in _STAFF:
+        return sign_in(base, client, username, PASSWORD)
+    with closing(sign_in(base, client, "clerk", PASSWORD)) as clerk:
+        card = {"id_number": PARTICULARS[username].id_number}
+        proof = clerk.post("/api/v1/presence", json=card).raise_for_status().json()
+        return exchange(base, client, clerk, proof["presence_token"])
+
+
+_SIGN_INS: dict[str, Callable[[str, str], OAuth2Client]] = {
+    "web": _sign_in_on_web,
+    "app": _sign_in_to_app,
+    "kiosk": _sign_in_at_kiosk,
+    "hall": _sign_in_at_counter,
+}
+
+
 @contextmanager
-def _signed_in(base: str, username: str) -> Iterator[OAuth2Client]:
-    at_counter = username in _AT_THE_COUNTER
-    client_id, redirect_uri = ("hall", f"{base}/hall/callback") if at_counter else ("web", f"{base}/callback")
+def _signed_in(base: str, username: str, channel: str | None = None) -> Iterator[OAuth2Client]:
+    if channel is None:
+        channel = "hall" if username in _AT_THE_COUNTER else "web"
     try:
-        with closing(
-            sign_in(base, Client(client_id, redirect_uri, CLIENT_SECRET, _SCOPE), username, PASSWORD)
-        ) as person:
+        with closing(_SIGN_INS[channel](base, username)) as person:
             yield person
     except SignInFailed as error:
         raise click.ClickException(f"{username} cannot sign in with the password of the demo: {error}") from error

@@ -84,15 +84,22 @@ def year(is_meant: bool, is_first_run: bool) -> None:
 
 @demo.command()
 @click.argument("username", type=Choice([account.username for account in ACCOUNTS]), metavar="ACCOUNT")
-def token(username: str) -> None:
+@click.option(
+    "--channel",
+    type=Choice(["web", "app", "hall", "kiosk"]),
+    show_default="hall for clerks, else web",
+    help="The channel that the history names for this token's actions.",
+)
+def token(username: str, channel: str | None) -> None:
     """Print an access token of a demo account, such as `citizen` or `officer`, to try the API with.
 
-    Use it within ten minutes: TOKEN=$(onehall demo token officer). It does not work in production.
+    Use it within ten minutes: TOKEN=$(onehall demo token officer). In the hall, a citizen's token is that of `clerk`
+    acting for them. It does not work in production.
     """
     base = _local_base()
     from cli.demo import api_helpers  # this loads slowly, too
 
-    click.echo(api_helpers.get_token(base, username))
+    click.echo(api_helpers.get_token(base, username, channel))
 
 
 @demo.command()

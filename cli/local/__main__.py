@@ -11,7 +11,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from types import FrameType
 from typing import Any, NoReturn
@@ -32,7 +32,7 @@ from cli.local.crash_watch import watch
 from cli.local.font_download import fetch_fonts_afterwards
 from cli.local.platform import Platform
 from cli.local.state import ROOT, State, replicas_in
-from cli.local.status import describe_details, notes, print_processes, run_summary, startup_summary
+from cli.local.status import describe_details, list_exports, notes, print_processes, run_summary, startup_summary
 from onehall.contracts.topology import process_of
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -159,7 +159,52 @@ def status(platform: Platform, as_json: bool) -> None:
     if wants_table(as_json):
         # print this only for people at a terminal, because scripts read the table
         print_line(f"\n{describe_details(platform)}")
+    elif not as_json:
+        click.echo(translate("`onehall env` prints the URL and the settings, and `onehall logs` the logs."), err=True)
     sys.exit(0 if healthy else 1)
+
+
+@_of_platform
+def env(platform: Platform) -> None:
+    """Print the settings for clients, as `export` lines.
+
+    They are the URLs of the platform and its broker. The demo adds the client of Civil Affairs and its secret. To set
+    them in your shell:
+
+    eval "$(onehall env)"
+    """
+    if not platform.is_running():
+        raise Failure("not running; `make up` or `onehall up` starts it")
+    for line in list_exports(platform):
+        click.echo(line)
+    if not platform.is_demo:
+        click.echo(translate("This platform has no demo client. `onehall client add` registers your own."), err=True)
+
+
+@_of_platform
+@click.argument("process", required=False)
+@click.option("-f", "--follow", is_flag=True, help="Keep printing new lines, until Ctrl-C.")
+@click.option("-n", "--lines", default=20, type=click.IntRange(0), show_default=True, help="Lines of each log.")
+def logs(platform: Platform, process: str | None, follow: bool, lines: int) -> None:
+    """Show or follow the log of PROCESS, or all logs.
+
+    `onehall status` shows the names. A service's name includes its replicas. The platform need not be running.
+    """
+    folder = platform.state.log
+    names = sorted(file.stem for file in folder.glob("*.log"))
+    if not names:
+        raise Failure("found no logs in {folder}; `make up` or `onehall up` starts the platform", folder=folder)
+    if process is not None:
+        if process not in names:
+            _refuse_process(process, names)
+        names = [name for name in names if process in (name, process_of(name))]
+    command = ["tail", "-n", str(lines)]
+    if follow:
+        # -F reopens a log after supervisor has rotated it
+        command.append("-F")
+    command += [f"{name}.log" for name in names]
+    with suppress(KeyboardInterrupt):
+        sys.exit(subprocess.run(command, cwd=folder, check=False).returncode)
 
 
 @_of_platform
@@ -205,6 +250,10 @@ def _require_process(platform: Platform, name: str) -> str:
     known = list(dict.fromkeys(program.process for program in platform.programs))
     if (process := process_of(name)) in known:
         return process
+    _refuse_process(name, known)
+
+
+def _refuse_process(name: str, known: list[str]) -> NoReturn:
     if meant := find_meant(name, known):
         raise Failure("there is no process {name}; did you mean {meant}?", name=name, meant=meant)
     raise Failure("there is no process {name}; choose one of: {known}", name=name, known=", ".join(known))
@@ -314,7 +363,8 @@ def restore(platform: Platform, directory: Path, keys: Path | None) -> None:
 
 
 main = click.Group(
-    "cli.local", {str(each.name): each for each in (run, up, down, status, restart, stop, start, demo, backup, restore)}
+    "cli.local",
+    {str(each.name): each for each in (run, up, down, status, env, logs, restart, stop, start, demo, backup, restore)},
 )
 
 if __name__ == "__main__":

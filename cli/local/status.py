@@ -1,4 +1,4 @@
-"""Makes the texts that `onehall status`, `up` and `run` print about a running platform."""
+"""Makes the texts that `onehall status`, `env`, `up` and `run` print about a running platform."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from cli.local.platform import Platform
 from services.identity.demo import CASE_SYSTEM, CLIENT_SECRET, PARTICULARS
 
 DEPARTMENT = "civil-affairs"
-"""The department for whose client `for_departments` returns the settings."""
+"""The department for whose client `list_exports` returns the settings."""
 
 DEMO = """\
 Demo accounts (local runs only), password onehall-demo:
@@ -116,21 +116,26 @@ def _describe_first_step(platform: Platform) -> str:
     return f"{use}\n  {link}"
 
 
-def for_departments(platform: Platform) -> str:
-    """Return lines to paste into a shell, to try a department's client. They set the variables that
-    `departments.options` reads."""
+def list_exports(platform: Platform) -> list[str]:
+    """Return `export` lines for the variables that `departments.options` reads. Only the demo has a known client."""
     broker = urlsplit(platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
-    account, _, server = broker.netloc.rpartition("@")
+    _, _, server = broker.netloc.rpartition("@")
     values = {
         "ONEHALL_ISSUER": platform.environment["ONEHALL_BASE_URL"],
         "ONEHALL_AMQP_URI": broker._replace(netloc=server).geturl(),
-        "ONEHALL_CLIENT_ID": f"dept-{DEPARTMENT}",
-        "ONEHALL_CLIENT_SECRET": CLIENT_SECRET,
     }
-    lines = [f"export {name}={shlex.quote(value)}" for name, value in values.items()]
+    if platform.is_demo:
+        values["ONEHALL_CLIENT_ID"] = f"dept-{DEPARTMENT}"
+        values["ONEHALL_CLIENT_SECRET"] = CLIENT_SECRET
+    return [f"export {name}={shlex.quote(value)}" for name, value in values.items()]
+
+
+def for_departments(platform: Platform) -> str:
+    """Return lines to paste into a shell, to try a department's client."""
+    lines = list_exports(platform)
     lines.append(f"{command_here('onehall-trigger')} case.submitted")
     lines.append(f"{command_here('onehall-subscribe')} --department {DEPARTMENT}")
-    if account:
+    if urlsplit(platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"]).username:
         advice = translate(
             "# if your own broker refuses the platform's tokens, use ONEHALL_SUBSCRIBER_AMQP_URI from {file}, and unset"
             " the issuer and the client"
