@@ -44,6 +44,7 @@ from gateway.pages.forms.repeating_groups import group_of, row_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.page import Page, text_in
+from onehall.contracts.errors import Fault
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 from onehall.contracts.questions import Document, Form
 from onehall.contracts.questions.arithmetic import Gap
@@ -87,36 +88,44 @@ class Row:
 def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: FormData) -> dict[str, Any]:
     """Return the data that the page of a case for staff needs and the applicant's page does not. `common` has what both
     pages need. `posted` is what somebody has typed, if the page is shown again."""
-    actions, decisions = file["actions"], file.get("decisions", ())
-    waiting = second_officer_panel.request_in(file, page.translate)
-    # while somebody waits for a colleague, the page offers to confirm that, and not to begin the same again
-    possible = (*actions, *second_officer_panel.needed_for(file)) if waiting is None else ()
-    correction = action_forms.correction_of(file, common["form"].definition, page.translate, posted)
-    documents = [_with_views(each, correction) for each in common["documents"] if each["files"]]
-    with_files = {each["code"] for each in documents}
-    waived = set(file["documents"].get("waived", ())) - with_files - set(action_forms.requested_documents(file))
-    photo = missing_certificate_photo.missing_in(file, page.translate)
-    # without the photo or an answer, the page offers to ask for it and not to approve the case
-    lost = _lost_basis(file)
-    unanswered = _unanswered(file, correction, page)
-    is_held_up = bool(photo or lost or unanswered or is_blocked_by_licence(file))
-    is_blocked = step_records.is_blocked(file)
-    hidden = [
-        name for name, form in FORMS.items() if (form.completes_step and is_blocked) or (form.approves and is_held_up)
-    ]
-    available = [name for name in (*actions, *decisions) if name not in hidden]
+    form = common["form"]
+    correction = action_forms.correction_of(file, form.definition, page.translate, posted)
+    available = _list_available_actions(page, file)
     may_approve = any(find_form(name).approves for name in available)
-    begins_with = _first_button(file, available)
-    is_at_work = bool(file["assigned"] or file.get("opinions"))
-    is_officer = page.channel is WEB_CHANNEL and page.actor.has_role("officer") and is_at_work
-    # the page says who has the case before it offers to return it, so it does not offer that twice
-    system = (file.get("system") or {}) | {"may_return": "release" in actions} if file.get("system") else None
-    unknown = _find_unknown(file, common["form"])
-    shown_elsewhere = (begins_with, *REASONED, *(["release"] if system else []))
     return {
-        "history": file["history"],
-        "list_offer": file.get("list_offer"),
-        "grounds": describe_for_staff(file, page),
+        **_describe_applicant(page, file),
+        **_describe_findings(page, file, form),
+        **_describe_application(page, file, common, correction),
+        **_describe_correction(page, file, correction),
+        **_describe_progress(page, file),
+        **_describe_colleagues(file),
+        **_describe_actions(page, file, posted, available),
+        **_describe_second_officer(page, file),
+        **_describe_obstacles(page, file, correction),
+        **_describe_approval(page, file, posted, common["faults"], may_approve=may_approve),
+        **_describe_typed(file, posted, may_approve=may_approve),
+        **_worklist(page, file, posted),
+    }
+
+
+def _list_available_actions(page: Page, file: CaseFile) -> list[str]:
+    """Without the photo or an answer, the page offers to ask for it, and not to approve the case."""
+    photo = missing_certificate_photo.missing_in(file, page.translate)
+    is_held_up = bool(photo or _lost_basis(file) or file.get("unanswered") or is_blocked_by_licence(file))
+    is_step_blocked = step_records.is_blocked(file)
+    available = []
+    for name in (*file["actions"], *file.get("decisions", ())):
+        form = find_form(name)
+        if form.completes_step and is_step_blocked:
+            continue
+        if form.approves and is_held_up:
+            continue
+        available.append(name)
+    return available
+
+
+def _describe_applicant(page: Page, file: CaseFile) -> dict[str, Any]:
+    return {
         "filed_by": file.get("filed_by"),
         "company": filed_by.find_company(file),
         "has_member_left": filed_by.has_member_left(file),
@@ -127,76 +136,155 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
         "for_callers": status_text.for_callers(file, page.translate),
-        "waived": _explain_waivers(file, waived, page),
-        "rows": (rows := _rows(common["form"], documents, file, correction, unknown)),
-        "has_papers": bool(documents or common["step_records"]),
-        "row_documents": {each.row_title: each.papers[0]["code"] for each in rows if each.row_title},
-        "tables": _tables(common["form"], rows, correction, unknown),
-        "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
-        "absent": _list_absent(file, common),
-        "unanswered": unanswered,
-        "others": _others(file, common, correction, with_files)
-        + _list_left_out(file, common["form"], correction, page),
-        "correction": correction,
-        "answered": action_forms.answered_of(file, page.translate),
+        "call": file.get("call"),
+    }
+
+
+def _describe_findings(page: Page, file: CaseFile, form: FilledForm) -> dict[str, Any]:
+    return {
+        "list_offer": file.get("list_offer"),
         "differing": action_forms.differing_of(file, page.translate),
         "doubts": filed_by.list_other_names(file, page.translate)
-        + _warnings(common["form"])
+        + _warnings(form)
         + describe_account_doubts(file, page.translate),
         "referral": describe_reasons(
             file.get("referral_reasons", ()), document_names(file["item"], page.translate), page.translate
         ),
         "repeats": file.get("repeats", ()),
         "earlier": _find_earlier(file),
-        "answers_in_words": make_title_formatter(file["item"], common["form"].content, page),
-        "begins_with": begins_with,
-        "refuses_by": next((form.name for form in list_forms(Layout.CUSTOM, available) if form.name in REASONED), ""),
-        "leads_on": is_officer,
-        "texts": file.get("texts", ()),
-        "forms": [form.fill(file, page.translate, posted) for form in list_forms(Layout.FIELDS, available)],
-        "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
-        "plain": [form.name for form in list_forms(Layout.BUTTON, available) if form.name not in shown_elsewhere],
-        "photo": photo,
-        "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
-        "asks_for_photo": missing_certificate_photo.ASK if photo and "approve" in actions else "",
-        "draft": describe_draft(file, posted, page.translate, common["faults"]) if may_approve else None,
-        "result_file": result_file.field_of(file) if may_approve else None,
-        "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
-        "confirmed_fields": approval_warnings.list_kept_fields(posted) if common["faults"] else (),
-        "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
-        "reasoned": [form.name for form in list_forms(Layout.BUTTON, possible) if form.name in REASONED],
-        "reasons": refusal_confirmation.reasons_in(posted),
+        "answers_in_words": make_title_formatter(file["item"], form.content, page),
+    }
+
+
+def _describe_application(
+    page: Page, file: CaseFile, common: Mapping[str, Any], correction: Correction | None
+) -> dict[str, Any]:
+    form = common["form"]
+    documents = [_with_views(document, correction) for document in common["documents"] if document["files"]]
+    with_files = {document["code"] for document in documents}
+    waived = set(file["documents"].get("waived", ())) - with_files - set(action_forms.requested_documents(file))
+    unknown = _find_unknown(file, form)
+    rows = _rows(form, documents, file, correction, unknown)
+    return {
+        "waived": _explain_waivers(file, waived, page),
+        "rows": rows,
+        "has_papers": bool(documents or common["step_records"]),
+        "row_documents": {row.row_title: row.papers[0]["code"] for row in rows if row.row_title},
+        "tables": _tables(form, rows, correction, unknown),
+        "lacking": [document for document in _lacking(file, common) if document["code"] not in with_files],
+        "absent": _list_absent(file, common),
+        "others": _others(file, common, correction, with_files) + _list_left_out(file, form, correction, page),
+        # A file can move to these documents.
+        "slots": [*action_forms.documents_of(file, page.translate)] if file.get("moves_files") else [],
+    }
+
+
+def _describe_correction(page: Page, file: CaseFile, correction: Correction | None) -> dict[str, Any]:
+    return {
+        "correction": correction,
+        "answered": action_forms.answered_of(file, page.translate),
         "missing": action_forms.missing_of(file, page.translate),
         "note_asked": action_forms.request_note(file),
+        "changes": answer_changes.describe_changes(file, page.translate),
+    }
+
+
+def _describe_progress(page: Page, file: CaseFile) -> dict[str, Any]:
+    return {
+        "history": file["history"],
         "steps": workflow_steps.steps_of(file, page.translate),
         "current_step": workflow_steps.current_of(file, page.translate),
         "finished_in": partial(workflow_steps.finished_in, file, page.translate),
         "returned_to": partial(workflow_steps.returned_to, file, page.translate),
         "skipped_in": partial(workflow_steps.list_skipped, file, page.translate),
         "step_return": workflow_steps.find_return(file),
-        "changes": answer_changes.describe_changes(file, page.translate),
-        "notes": file["notes"],
         "result": file["result"],
+        "grounds": describe_for_staff(file, page),
+        "undoable": file.get("undoable"),
+        "may_export": file.get("may_export", False),
+        "just_acted": "acted" in page.request.query_params,
+    }
+
+
+def _describe_colleagues(file: CaseFile) -> dict[str, Any]:
+    return {
+        "notes": file["notes"],
         "assigned": file["assigned"],
         "assigned_name": file["assigned_name"],
-        "system": system,
-        "undoable": file.get("undoable"),
-        "call": file.get("call"),
-        "call_note": text_in(posted, "call_note"),
-        # the documents to which a file can move
-        "may_export": file.get("may_export", False),
-        "slots": [*action_forms.documents_of(file, page.translate)] if file.get("moves_files") else [],
-        "second_officer": waiting,
         "opinions": file.get("opinions", ()),
         "may_ask_for_opinion": file.get("may_ask_for_opinion", False),
-        "opinion_typed": text_in(posted, "answer"),
         "looked_at_by": file.get("looked_at_by"),
+    }
+
+
+def _describe_actions(page: Page, file: CaseFile, posted: FormData, available: list[str]) -> dict[str, Any]:
+    begins_with = _first_button(file, available)
+    shown_elsewhere = [begins_with, *REASONED]
+    system = None
+    if working_system := file.get("system"):
+        system = working_system | {"may_return": "release" in file["actions"]}
+        # The page offers to return the case where it says who has it.
+        shown_elsewhere.append("release")
+    return {
+        "begins_with": begins_with,
+        "refuses_by": next((form.name for form in list_forms(Layout.CUSTOM, available) if form.name in REASONED), ""),
+        "texts": file.get("texts", ()),
+        "forms": [form.fill(file, page.translate, posted) for form in list_forms(Layout.FIELDS, available)],
+        "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
+        "plain": [form.name for form in list_forms(Layout.BUTTON, available) if form.name not in shown_elsewhere],
+        "system": system,
+    }
+
+
+def _describe_second_officer(page: Page, file: CaseFile) -> dict[str, Any]:
+    """While somebody waits for a colleague, the page offers to confirm that, and not to begin the same again."""
+    waiting = second_officer_panel.request_in(file, page.translate)
+    possible = []
+    if waiting is None:
+        possible = [*file["actions"], *second_officer_panel.needed_for(file)]
+    return {
+        "second_officer": waiting,
+        "reasoned": [form.name for form in list_forms(Layout.BUTTON, possible) if form.name in REASONED],
+    }
+
+
+def _describe_obstacles(page: Page, file: CaseFile, correction: Correction | None) -> dict[str, Any]:
+    photo = missing_certificate_photo.missing_in(file, page.translate)
+    lost_parts = [page.translate.pick(part["item_name"]) for part in _lost_basis(file)]
+    return {
+        "photo": photo,
+        "asks_for_photo": missing_certificate_photo.ASK if photo and "approve" in file["actions"] else "",
+        "unanswered": _unanswered(file, correction, page),
+        "lost_basis": page.translate("list.comma").join(lost_parts),
+    }
+
+
+def _describe_approval(
+    page: Page, file: CaseFile, posted: FormData, errors: Sequence[Fault], *, may_approve: bool
+) -> dict[str, Any]:
+    draft = None
+    file_field = None
+    if may_approve:
+        draft = describe_draft(file, posted, page.translate, errors)
+        file_field = result_file.field_of(file)
+    return {
+        "draft": draft,
+        "result_file": file_field,
+        "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
+        "confirmed_fields": approval_warnings.list_kept_fields(posted) if errors else (),
+        "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
+    }
+
+
+def _describe_typed(file: CaseFile, posted: FormData, *, may_approve: bool) -> dict[str, Any]:
+    return {
+        "reasons": refusal_confirmation.reasons_in(posted),
         "note": refusal_confirmation.note_of_page(posted),
+        "call_note": text_in(posted, "call_note"),
+        "opinion_typed": text_in(posted, "answer"),
         "check_note": text_in(posted, "check_note"),
         "internal_note": text_in(posted, "text"),
-        "just_acted": "acted" in page.request.query_params,
         "left": _typed_in_vain(file, posted, may_approve=may_approve),
-        **_worklist(page, posted, is_officer=is_officer),
     }
 
 
@@ -430,14 +518,16 @@ def _typed_in_vain(file: CaseFile, posted: FormData, *, may_approve: bool) -> li
     return [text for name in gone if (text := text_in(posted, name))]
 
 
-def _worklist(page: Page, posted: FormData, *, is_officer: bool) -> dict[str, Any]:
+def _worklist(page: Page, file: CaseFile, posted: FormData) -> dict[str, Any]:
     """Return data about the worklist from which an officer has opened the case: the link back to it, and the decision
     that they have just made on the previous case."""
-    if not is_officer:
-        return {"from_list": {}, "list_at": "", "done": None}
+    is_at_work = bool(file["assigned"] or file.get("opinions"))
+    if not (page.channel is WEB_CHANNEL and page.actor.has_role("officer") and is_at_work):
+        return {"leads_on": False, "from_list": {}, "list_at": "", "done": None}
     params = page.request.query_params
     from_list = worklist.list_in(params) or worklist.list_in(posted)
     return {
+        "leads_on": True,
         "section": "/work",
         "from_list": from_list,
         "list_at": worklist.url_of(from_list),
