@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Final
 
 from onehall.contracts.errors import ActionNotAllowed, Fault
@@ -25,6 +26,7 @@ from services.cases.documents.declarations import verification
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import issuance, succession
 from services.cases.documents.results import store as result_store
+from services.cases.documents.results.client import Client, identify_client
 from services.cases.documents.results.collection import add_collection
 from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.domain import REVOKED
@@ -50,6 +52,10 @@ class Handler:
     rule: Action
     details: Details
     note: str | None
+
+    @cached_property
+    def client(self) -> Client:
+        return identify_client(self.tx.actor, self.details)
 
     @staticmethod
     def is_offered(tx: Transaction, case: Case) -> bool:
@@ -103,16 +109,19 @@ class Approve(Handler):
             raise ActionNotAllowed(self.rule.name, self.case.status)
 
     def prepare(self, change: Change) -> Change:
-        tx, case, sent = self.tx, self.case, self.details
-        person = read_edits(sent.result, Edits()).concerned if sent.result else None
+        tx = self.tx
+        case = self.case
+        sent = self.details
+        person = read_edits(sent.result or {}, Edits()).concerned
         earlier_cases.lock_for_approval(tx, case, person=person)
         found = _load_locked(tx, case)
-        approval = fit_to_holder(tx, require_approval(tx, self.item, case, sent), found)
+        approval = require_approval(tx, self.item, case, sent.granted or {}, self.client)
+        approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.item, case)
-        self._draft = complete(tx, load_basis(tx, found, approval), sent, self.note)
+        self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
         if particulars := self._draft.content.particulars:
             earlier_cases.index_approval(tx, found, particulars.concerned, pays=self._draft.pays)
-        change, self._grounds = require_confirmed(tx, self.item, change, self._draft, sent)
+        change, self._grounds = require_confirmed(tx, change, self._draft, sent, self.client)
         return add_collection(self.item, self._draft, change)
 
     def follow(self, change: Change) -> None:
@@ -122,12 +131,12 @@ class Approve(Handler):
 
 class NotAccept(Handler):
     def require_possible(self, change: Change) -> None:
-        require_refusal_confirmed(self.tx, self.case, self.details)
+        require_refusal_confirmed(self.tx, self.case, self.details, self.client)
 
 
 class Refuse(Handler):
     def require_possible(self, change: Change) -> None:
-        self._grounds = Grounds(warnings=require_refusal_confirmed(self.tx, self.case, self.details))
+        self._grounds = Grounds(warnings=require_refusal_confirmed(self.tx, self.case, self.details, self.client))
 
     def follow(self, change: Change) -> None:
         basis = load_basis(self.tx, _load_locked(self.tx, self.case), Approval(self.item), "refused")

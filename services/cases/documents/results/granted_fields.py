@@ -14,6 +14,7 @@ from services.cases.catalogue.result_fields import AT_MOST, granted_in
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import money_format, validity
+from services.cases.documents.results.client import Client
 from services.cases.documents.results.photos import photo_errors
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
@@ -23,15 +24,17 @@ from services.cases.rules.workflow.case import Case
 POINTER: Final = "/granted"
 
 
-def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Details) -> Mapping[str, Any]:
+def require_granted(
+    tx: Transaction, case: Case, item: ServiceItem, details: Details, client: Client
+) -> Mapping[str, Any]:
     """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
 
     Clients written for releases up to 0.3 approve without these values and without the photo. A caller that sends
     `granted`, even an empty one, must provide all required values and the photo. So must every caller if the item's
     result has to be `complete`. A department's own system always needs the values.
     """
-    is_by_system = tx.actor.program is not None
-    is_whole = details.granted is not None or bool(item.description.get("result", {}).get("complete"))
+    is_by_system = client.is_department_system
+    is_whole = client.knows_granted or bool(item.description.get("result", {}).get("complete"))
     errors = photo_errors(tx, case, item) if is_whole or details.with_photo else []
     granted: dict[str, Any] = {}
     validator = item.system_validator if is_by_system else item.granted_validator

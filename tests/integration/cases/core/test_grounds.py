@@ -332,7 +332,7 @@ def test_the_case_file_prints_a_failed_step_and_only_a_reason_that_was_written_f
 @pytest.mark.slow
 def test_only_internal_records_have_a_warning_that_is_not_on_the_allowlist(cases_database, monkeypatch):
     repeat = "repeat:202603020000017"
-    monkeypatch.setattr("services.cases.casework.approval_warnings._repeat_warnings", lambda *_: [repeat])
+    monkeypatch.setattr("services.cases.casework.approval_checks._repeat_warnings", lambda *_: [repeat])
     office = ServedCase(cases_database, steps=["审批"])
     office.act("accept_and_approve", confirmed=["unverified", repeat])
     package = fetch_package(office)

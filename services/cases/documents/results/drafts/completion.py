@@ -13,6 +13,7 @@ from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import proposal, review, stated_values
 from services.cases.documents.results.drafts.licence_warnings import list_changed
@@ -21,18 +22,19 @@ from services.cases.documents.results.granted_fields import require_granted
 from services.cases.rules.workflow.action_context import Details
 
 
-def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> Draft:
-    """Return the result of an approval, or raise `InvalidInput`. Without `result`, nothing but `granted` is asked."""
-    if sent.result is None:
-        granted = require_granted(tx, basis.case, basis.item, sent)
-        return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis), note, sent.newer))
+def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note: str | None) -> Draft:
+    """Return the result of an approval, or raise `InvalidInput`. Without a draft, nothing but `granted` is asked."""
+    if not client.has_seen_draft:
+        granted = require_granted(tx, basis.case, basis.item, sent, client)
+        return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis, client), note, sent.newer))
     shown = proposal.propose(tx, basis)
-    if sent.result.get("digest") != proposal.make_digest(shown):
+    entered = sent.result or {}
+    if entered.get("digest") != proposal.make_digest(shown):
         raise InvalidInput([make_fault("digest", "draftChanged")])
-    edits = _read_valid(tx, shown, sent.result)
+    edits = _read_valid(tx, shown, entered)
     faults = list(_list_entry_faults(tx, shown, edits))
     try:
-        granted = require_granted(tx, basis.case, basis.item, sent)
+        granted = require_granted(tx, basis.case, basis.item, sent, client)
     except InvalidInput as error:
         raise InvalidInput([*error.faults, *faults]) from error
     if VALID_UNTIL in granted:
@@ -43,14 +45,14 @@ def complete(tx: Transaction, basis: Basis, sent: Details, note: str | None) -> 
     return draft
 
 
-def _keep_restrictions(tx: Transaction, basis: Basis) -> Edits | None:
+def _keep_restrictions(tx: Transaction, basis: Basis, client: Client) -> Edits | None:
     """A client that knows no drafts must not widen what an officer has granted before the case was reopened."""
     if basis.last_approval is None:
         return None
     shown = proposal.propose(tx, basis)
     last = shown.entries.edits or Edits()
     # a department's system can send a last day, so it also decides that there is none
-    keeps_day = tx.actor.program is None and proposal.list_asked(tx, shown)["valid_until"] != "no"
+    keeps_day = not client.is_department_system and proposal.list_asked(tx, shown)["valid_until"] != "no"
     # the amount may be the very error, and such a client could not correct it
     return replace(last, payment=None, valid_until=last.valid_until if keeps_day else None)
 

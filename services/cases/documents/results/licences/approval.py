@@ -30,6 +30,7 @@ from services.cases.core import store as cases
 from services.cases.core.origins import Origins
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, holder, succession_store
+from services.cases.documents.results.client import Client
 from services.cases.documents.results.domain import Content, HoldingCompany, Licence, Result
 from services.cases.documents.results.licences import choices, on_paper, values
 from services.cases.documents.results.licences import store as licence_store
@@ -38,7 +39,6 @@ from services.cases.documents.results.licences.pending_renewals import is_case_d
 from services.cases.documents.results.licences.removals import Removals, find_removals
 from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.stated_details import update_annex
-from services.cases.rules.workflow.action_context import Details
 from services.cases.rules.workflow.case import Case
 
 _OF_DOCUMENT: Final = ("photo", "valid_months", "validity", "annex", "replaces_by")
@@ -70,7 +70,9 @@ class Approval:
         return self.licence.content.line or self.licence.result.id
 
 
-def require_approval(tx: Transaction, item: ServiceItem, case: Case, sent: Details) -> Approval:
+def require_approval(
+    tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any], client: Client
+) -> Approval:
     """Lock and check the chosen licence. Raise `InvalidInput` if the case can no longer act on it."""
     if item.result is None or not (item.result.effect or on_paper.may_be_on_paper(tx, item)):
         return Approval(item)
@@ -79,11 +81,11 @@ def require_approval(tx: Transaction, item: ServiceItem, case: Case, sent: Detai
     licence = choices.require_choice(tx, item, case, answers)
     approval = plan(tx, item, answers, licence, origins.load(tx.session, case.number) if licence else {})
     approval = replace(approval, is_deemed_granted=is_case_deemed_granted(tx, case))
-    if paper := on_paper.load_paper_case(tx, item, case, answers, sent.granted or {}):
-        if faults := on_paper.list_faults(tx, paper, sent.granted or {}):
+    if paper := on_paper.load_paper_case(tx, item, case, answers, granted):
+        if faults := on_paper.list_faults(tx, paper, granted):
             raise InvalidInput(faults)
-        approval = add_paper(approval, paper, is_asked=sent.confirmed is not None and choices.is_page(tx.actor))
-    return _fit_to_program(approval, sent) if approval.effect else approval
+        approval = add_paper(approval, paper, is_asked=client.asks_for_warnings and client.is_page)
+    return _fit_to_program(approval, granted, client) if approval.effect else approval
 
 
 def add_paper(approval: Approval, paper: PaperCase, *, is_asked: bool) -> Approval:
@@ -108,14 +110,13 @@ def list_own_schemas(approval: Approval, stated: Mapping[str, Any]) -> Fields:
     return {name: schema for name, schema in values.list_fields(approval.item).items() if name in stated}
 
 
-def _fit_to_program(approval: Approval, sent: Details) -> Approval:
+def _fit_to_program(approval: Approval, given: Mapping[str, Any], client: Client) -> Approval:
     """A program that was written before the service joined a family sends no number, and perhaps no last day. It goes
-    on issuing decisions, because a certificate without these would be valid for ever. Pages send `confirmed`."""
+    on issuing decisions, because a certificate without these would be valid for ever."""
     declared = approval.item.description["result"]
-    given = sent.granted or {}
     required = declared.get("granted", {}).get("required", ())
     lacking = {LICENCE_NUMBER, VALID_UNTIL}.intersection(required).difference(given)
-    if not lacking or LICENCE_NUMBER in given or sent.confirmed is not None or declared.get("complete"):
+    if not lacking or LICENCE_NUMBER in given or client.asks_for_warnings or declared.get("complete"):
         return approval
     granted = declared["granted"] | {"required": [name for name in required if name not in lacking]}
     decision = declared | {"granted": granted, "electronic": False}

@@ -1,0 +1,37 @@
+"""The kind of client that has sent a decision.
+
+Releases have added members to the request of an approval, and the API clients of every release keep working. So a
+member that is left out shows that the client does not know it, and must not be refused over it. Only this module draws
+that conclusion.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from onehall.contracts.actors import Actor
+from services.cases.documents.results.licences.choices import is_page
+from services.cases.rules.workflow.action_context import Details
+
+
+@dataclass(frozen=True, slots=True)
+class Client:
+    is_page: bool
+    is_department_system: bool
+    """It may send the number and the last day that the item leaves to the platform."""
+    knows_granted: bool
+    """It has sent `granted`, even an empty one, so it can be asked for the required values and the photo."""
+    asks_for_warnings: bool
+    """It has sent `confirmed`, even an empty one, so a warning that is not in this list stops the decision."""
+    has_seen_draft: bool
+    """It has sent `result`, so somebody has read the draft with its notes, and could edit it."""
+
+
+def identify_client(actor: Actor, sent: Details) -> Client:
+    return Client(
+        is_page=is_page(actor),
+        is_department_system=actor.program is not None,
+        knows_granted=sent.granted is not None,
+        asks_for_warnings=sent.confirmed is not None,
+        has_seen_draft=sent.result is not None,
+    )
