@@ -6,3 +6,4 @@ from __future__ import annotations
 TEXT, LONG, COUNT, NUMBER, SHARE, DAY, TIME = "text", "long", "count", "number", "share", "day", "time"
 PRECISE_SHARE = "precise-share"
 AMOUNT = "amount"
+QUANTITY = "quantity"

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple, cast
 
 from chassis.formats import temp_dirs
-from chassis.formats.xlsx.cell_types import AMOUNT, DAY, PRECISE_SHARE, SHARE, TIME
+from chassis.formats.xlsx.cell_types import AMOUNT, DAY, PRECISE_SHARE, QUANTITY, SHARE, TIME
 
 
 class Share(float):
@@ -25,6 +25,10 @@ class Share(float):
 
 class Amount(float):
     """A sum of money. The workbook shows at least two decimals."""
+
+
+class Quantity(float):
+    """A number that somebody has entered. The workbook shows its decimals, and no comma, since it may be a year."""
 
 
 Cell = str | int | float | date | datetime | None
@@ -141,6 +145,8 @@ def _sent(cell: Cell) -> Any:
         return [DAY, cell.toordinal() - _BEFORE_THE_FIRST_DAY]
     if isinstance(cell, Amount):
         return [AMOUNT, cell]
+    if isinstance(cell, Quantity):
+        return [QUANTITY, cell]
     if isinstance(cell, Share):
         # one late case among thousands must not read as none
         is_near_end = 0 < cell < 0.001 or 0.999 < cell < 1

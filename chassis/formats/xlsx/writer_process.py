@@ -20,7 +20,7 @@ from typing import IO, Any, Final
 import xlsxwriter
 from xlsxwriter.format import Format
 
-from chassis.formats.xlsx.cell_types import AMOUNT, COUNT, DAY, LONG, NUMBER, PRECISE_SHARE, SHARE, TEXT, TIME
+from chassis.formats.xlsx.cell_types import AMOUNT, COUNT, DAY, LONG, NUMBER, PRECISE_SHARE, QUANTITY, SHARE, TEXT, TIME
 
 _FORMATS: Final[dict[str, dict[str, Any]]] = {
     # marked as text, so that a spreadsheet does not compute a cell that somebody has opened and closed again
@@ -29,12 +29,13 @@ _FORMATS: Final[dict[str, dict[str, Any]]] = {
     COUNT: {"num_format": "#,##0"},
     NUMBER: {"num_format": "#,##0.0"},
     AMOUNT: {"num_format": "#,##0.00####"},
+    QUANTITY: {"num_format": "General"},
     SHARE: {"num_format": "0.0%"},
     PRECISE_SHARE: {"num_format": "0.00%"},
     DAY: {"num_format": "yyyy-mm-dd", "align": "left"},
     TIME: {"num_format": "yyyy-mm-dd hh:mm", "align": "left"},
 }
-_WIDTHS: Final = {AMOUNT: 14, COUNT: 8, NUMBER: 8, SHARE: 8, PRECISE_SHARE: 8, DAY: 11, TIME: 16}
+_WIDTHS: Final = {AMOUNT: 14, QUANTITY: 12, COUNT: 8, NUMBER: 8, SHARE: 8, PRECISE_SHARE: 8, DAY: 11, TIME: 16}
 _MAX_COLUMN_WIDTH: Final = 50
 """The width of the widest column, in digits. A longer text has several lines."""
 
