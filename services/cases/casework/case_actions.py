@@ -25,6 +25,7 @@ from services.cases.core.handling import (
     deadline_timers,
     staff_notifications,
 )
+from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.locking_and_history import as_platform
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
@@ -223,7 +224,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> 
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
     requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
     details = save_corrected(tx, case, form, requested)
-    if set(details[answer_changes.CHANGED]).intersection(payee.list_account_questions(item)):
+    if set(details[answer_changes.CHANGED]).intersection(list_account_questions(item)):
         payee.record_correction(tx, case.number)
     details |= confirmations.outdate_for_case(tx, case, CorrectedAnswers(filed, form))
     if has_licence:

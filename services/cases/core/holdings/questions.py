@@ -1,11 +1,12 @@
-"""Which questions of a form ask for the ID numbers and credit codes of holders."""
+"""Which questions of a form ask for the ID numbers and credit codes of holders, and for their bank accounts."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from services.cases.catalogue.applicant_facts import CREDIT_CODE, ID_NUMBER, MARK, NUMBER_FORMATS
+from chassis.domain.question_kinds import KINDS
+from services.cases.catalogue.applicant_facts import BANK_ACCOUNT, CREDIT_CODE, ID_NUMBER, MARK, NUMBER_FORMATS
 from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.in_memory import ServiceItem
 
@@ -49,3 +50,14 @@ def names_employee(item: ServiceItem, differing: Collection[str]) -> bool:
     if known and known.held_by == "person":
         return True
     return not set(list_own_questions(item)).isdisjoint(differing)
+
+
+def list_account_questions(item: ServiceItem) -> list[str]:
+    return [name for name, question in item.form.questions.items() if is_account(question.schema)]
+
+
+def is_account(schema: Mapping[str, Any]) -> bool:
+    """Of a source's kind `bank-account`, only the pattern is left in the compiled item."""
+    if schema.get(MARK) == BANK_ACCOUNT or schema.get("format") == "bank-card":
+        return True
+    return bool(schema.get("pattern") == KINDS["bank-account"].schema["pattern"])

@@ -1,4 +1,4 @@
-"""Whom an application is about. People also apply for a parent, for each of their children, or for two companies.
+"""Whom an application is about, and where its money goes. People also apply for a parent, or for each child.
 
 Every reader asks this module. It combines what the applicant has said with what the form shows, and without a stored
 choice it has only the form. Nothing here proves who somebody is.
@@ -17,7 +17,7 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store
-from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
+from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson, ForWhom, Relation
 from services.cases.core.holdings import questions
 from services.cases.core.transaction import Transaction
 
@@ -49,6 +49,46 @@ class Subject:
         return self.for_whom.officers_person or self.for_whom.person
 
     @property
+    def person(self) -> ConcernedPerson | None:
+        """The newest statement by officer or applicant wins, then the item's `named_by`, then the form's applicant."""
+        if self.concerned:
+            return self.concerned
+        applicant = self.form_applicant
+        if applicant and self.has_other_in_form:
+            return applicant
+        named = self.answers.get(self.item.named_by or "")
+        if not isinstance(named, str) or (applicant and named == applicant.name):
+            return applicant
+        return ConcernedPerson(named)
+
+    @property
+    def form_applicant(self) -> ConcernedPerson | None:
+        name = self._find_answer(facts.NAME)
+        if name is None:
+            return None
+        return ConcernedPerson(name, self._find_answer(facts.ID_NUMBER))
+
+    def find_name(self, applicant: str, company: str | None) -> str | None:
+        """Return the name for titles. A company's own case has its name, because the member who filed may have left."""
+        person = self.person
+        if is_company(applicant) and not self.is_for_other and person == self.form_applicant:
+            # companies from release 0.5 have no copy until an upgrade is finished
+            company = company or self._find_answer(facts.COMPANY_NAME)
+            if company:
+                return company
+        return person.name if person else None
+
+    @property
+    def account(self) -> BankAccount | None:
+        """Of several unmarked accounts in a form, such as an old and a new one, nobody has said which is paid."""
+        numbers = self._read(questions.list_account_questions(self.item)) - {""}
+        if marked := self._find_answer(facts.BANK_ACCOUNT):
+            numbers = {marked}
+        if len(numbers) != 1:
+            return self.for_whom.account
+        return BankAccount(numbers.pop(), bank=self._find_answer(facts.BANK))
+
+    @property
     def has_other_in_form(self) -> bool:
         return self.for_whom.has_other_in_form
 
@@ -65,12 +105,10 @@ class Subject:
     def list_named(self, applicant: str) -> list[ConcernedPerson]:
         """Return everybody for whom it is said to be. An officer's correction hides nobody from a check."""
         people = [self.for_whom.person, self.for_whom.officers_person]
-        schema = self.item.description.get("form", {})
-        number = facts.find_answer(schema, self.answers, facts.ID_NUMBER) if self.relation else None
         # without a number, all namesakes who apply for themselves would match each other
-        is_own = self.relation is Relation.SELF and number and not is_company(applicant)
-        if (self.has_other_in_form or is_own) and (name := facts.find_answer(schema, self.answers, facts.NAME)):
-            people.append(ConcernedPerson(name, number))
+        is_own = self.relation is Relation.SELF and self._find_answer(facts.ID_NUMBER) and not is_company(applicant)
+        if self.has_other_in_form or is_own:
+            people.append(self.form_applicant)
         return list(filter(None, people))
 
     def shares(self, document: Document, other: Subject) -> bool:
@@ -118,6 +156,9 @@ class Subject:
                 if question.schema.get(facts.MARK) == facts.SOMEBODY_ELSE and question.kind == "text"
             ]
         )
+
+    def _find_answer(self, fact: str) -> str | None:
+        return facts.find_answer(self.item.description.get("form", {}), self.answers, fact)
 
     def _read(self, names: Collection[str]) -> set[str]:
         return {str(self.answers[name]) for name in names if name in self.answers}

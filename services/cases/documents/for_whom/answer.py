@@ -121,6 +121,9 @@ def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> boo
     after = replace(before, relation=given.relation, person=given.person, account=given.account)
     if after == before:
         return False
+    if after.person != before.person or before.relation not in (None, after.relation):
+        # the newest statement wins
+        after = replace(after, officers_person=None)
     store.save(tx.session, tx.ciphers.for_whom, case.number, after)
     index_holder(tx, case, form, after, is_forced=True)
     if after.person != before.person:

@@ -10,12 +10,12 @@ from chassis.domain.responses.for_whom import ForWhomQuestion
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.holdings.scope import may_pay
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.beneficiary import asks_for_handler
 from services.cases.documents.results import holder
 from services.cases.documents.results.licences import choices as licence_choices
-from services.cases.documents.results.payee import list_account_questions
 
 
 def find_for_page(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Any, Literal
+from typing import Literal
 
-from chassis.domain.question_kinds import KINDS
 from onehall.contracts.identity_verification import Route
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import BankAccount, ForWhom
+from services.cases.core.holdings.subject import Subject
 from services.cases.core.origins import Origins, State
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
@@ -29,22 +28,11 @@ class Payee:
     """Of bank and number, one is still prefilled from an earlier case, and the other is not."""
 
 
-def list_account_questions(item: ServiceItem) -> list[str]:
-    return [name for name, question in item.form.questions.items() if is_account(question.schema)]
-
-
-def is_account(schema: Mapping[str, Any]) -> bool:
-    """Of a source's kind `bank-account`, only the pattern is left in the compiled item."""
-    if schema.get(facts.MARK) == facts.BANK_ACCOUNT or schema.get("format") == "bank-card":
-        return True
-    return bool(schema.get("pattern") == KINDS["bank-account"].schema["pattern"])
-
-
 def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee | None:
     """This costs no statement. `core.store.load_many_to_show` loads a batch of cases for it."""
     case = found.case
     stored = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom)
-    account = _read_form(item, found) or stored.account
+    account = Subject(item, found.form, stored).account
     if account is None:
         return None
     return Payee(account, _find_author(tx, found, stored), is_half_replaced(item, found.prefilled))
@@ -70,18 +58,6 @@ def _find_author(tx: Transaction, found: LoadedCase, stored: ForWhom) -> Route |
         return None
     record = filers.decrypt(tx, case.joint or case.number, found.filer)
     return record["filer"]["route"] if record else None
-
-
-def _read_form(item: ServiceItem, found: LoadedCase) -> BankAccount | None:
-    """Of several unmarked accounts, such as an old and a new one, nobody has said which is paid."""
-    schema = item.description.get("form", {})
-    marked = facts.find_answer(schema, found.form, facts.BANK_ACCOUNT)
-    numbers = (
-        {marked} if marked else {found.form[name] for name in list_account_questions(item) if found.form.get(name)}
-    )
-    if len(numbers) != 1:
-        return None
-    return BankAccount(numbers.pop(), bank=facts.find_answer(schema, found.form, facts.BANK))
 
 
 def is_half_replaced(item: ServiceItem, prefilled: Origins) -> bool:

@@ -14,6 +14,7 @@ from sqlalchemy import text
 from chassis.domain import for_whom as for_whom_fields
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.store import load_readable_forms
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import payee
@@ -87,4 +88,4 @@ def _read_accounts(item: ServiceItem, draft: Draft) -> dict[str, Any]:
 
 
 def _list_fields(item: ServiceItem) -> list[str]:
-    return [*payee.list_account_questions(item), for_whom_fields.ACCOUNT]
+    return [*list_account_questions(item), for_whom_fields.ACCOUNT]

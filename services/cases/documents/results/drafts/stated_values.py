@@ -23,6 +23,7 @@ from services.cases.catalogue.result_fields import (
     known_in,
     list_inputs,
 )
+from services.cases.core.holdings.questions import is_account
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import Draft, without_edits
 from services.cases.documents.results.edits import POINTER, make_fault
@@ -30,7 +31,6 @@ from services.cases.documents.results.granted_fields import restrictions
 from services.cases.documents.results.holder import NAME_OF_PERSON, is_own_question
 from services.cases.documents.results.licences import removals, values
 from services.cases.documents.results.licences.values import Stated
-from services.cases.documents.results.payee import is_account
 from services.cases.documents.results.views import describe_values
 from services.cases.rules import validation
 from services.cases.rules.answer_validation import standalone
