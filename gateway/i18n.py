@@ -251,6 +251,26 @@ class Catalogue:
 CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 
 
+class ApiCatalogue(Catalogue):
+    """The catalogue for API clients, whose programmers have no page to reload and no box to tick. The text with the key
+    `api.KEY` replaces that of `KEY`."""
+
+    @cached_property
+    def _messages(self) -> dict[str, str]:
+        return CATALOGUES[self.language]._messages
+
+    def __call__(self, key: str, **values: Any) -> str:
+        if f"api.{key}" in self._messages:
+            key = f"api.{key}"
+        return super().__call__(key, **values)
+
+    def __contains__(self, key: str) -> bool:
+        return key in self._messages or f"api.{key}" in self._messages
+
+
+API_CATALOGUES = {language: ApiCatalogue(language) for language in LANGUAGES}
+
+
 def choose_language(texts: dict[str, Any], translate: Catalogue) -> str:
     """Return the reader's language if there is a text in it, or else the first of our languages that has one."""
     return next((language for language in (translate.language, *LANGUAGES) if language in texts), translate.language)

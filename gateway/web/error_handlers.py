@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Sequence
+from json import JSONDecodeError
 from typing import Any
 from urllib.parse import quote
 
@@ -19,7 +20,7 @@ from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WE
 from gateway.auth.sessions import ACTING_COOKIES, CHOSE_COMPANY
 from gateway.files.multipart import EmptyForm
 from gateway.rpc.calls import InternalError
-from gateway.web import form_recovery, problems
+from gateway.web import api_reference_links, form_recovery, problems
 from gateway.web.input_limits import MAX_DEPTH
 from gateway.web.kiosk_redirects import sign_in_for
 from gateway.web.layout.navigation import PLATFORM
@@ -51,16 +52,6 @@ from onehall.contracts.errors import (
 
 log = logging.getLogger(__name__)
 
-API_PREFIXES = (
-    "/api/",
-    "/callbacks/",
-    "/oauth/token",
-    "/oauth/revoke",
-    "/oauth/userinfo",
-    "/oauth/jwks",
-    "/.well-known/",
-)
-
 _MAX_ERRORS = 100
 """The maximum number of validation errors that a response lists. A body can have a hundred thousand, and nobody reads
 more than these."""
@@ -86,7 +77,7 @@ def loggable_path(scope: Scope) -> str:
 
 
 def wants_page(request: Request) -> bool:
-    return not request.url.path.startswith(API_PREFIXES) and "text/html" in request.headers.get("accept", "")
+    return not problems.is_api_request(request) and "text/html" in request.headers.get("accept", "")
 
 
 def error_response(
@@ -238,15 +229,22 @@ async def on_invalid_request(request: Request, error: Exception) -> Response:
     if isinstance(error.body, bytes):
         # FastAPI leaves the body as bytes if the request did not say that it is JSON
         return error_response(request, UNSUPPORTED, {"Accept": "application/json"})
-    validation_errors = error.errors()
-    if any(validation_error["type"] == "json_invalid" for validation_error in validation_errors):
-        return error_response(request, problems.BROKEN_JSON)
+    if isinstance(error.__cause__, JSONDecodeError):
+        return _refuse_broken_json(request, error.__cause__)
     translate = catalogue_for(request)
     translated = [
         problems.translate_pydantic_error(validation_error, translate)
-        for validation_error in validation_errors[:_MAX_ERRORS]
+        for validation_error in error.errors()[:_MAX_ERRORS]
     ]
     return error_response(request, PROBLEM_OF_ERROR[InvalidInput], errors=translated)
+
+
+def _refuse_broken_json(request: Request, error: JSONDecodeError) -> Response:
+    if not problems.is_api_request(request):
+        return error_response(request, problems.BROKEN_JSON)
+    # the response quotes nothing of the body, which may have personal data
+    detail = catalogue_for(request)("api.json-position", line=error.lineno, column=error.colno)
+    return error_response(request, problems.BROKEN_JSON, detail=detail, line=error.lineno, column=error.colno)
 
 
 async def on_http_error(request: Request, error: Exception) -> Response:
@@ -264,20 +262,17 @@ async def on_http_error(request: Request, error: Exception) -> Response:
     if isinstance(error, EmptyForm) and wants_page(request):
         problem = EMPTY_FORM
     headers = dict(error.headers or {})
-    if error.status_code == 404 and _is_browser_at_api_root(request):
-        return RedirectResponse("/developers", 302)
+    if error.status_code == 404 and (redirect := api_reference_links.find_redirect(request)):
+        return redirect
     if error.status_code == 404 and (url := _corrected_url(request)):
         return RedirectResponse(url, 301, headers)
+    if error.status_code == 404 and problems.is_api_request(request) and "endpoint" not in request.scope:
+        return error_response(request, problem, headers, detail=api_reference_links.describe_unknown_path(request))
     if error.status_code == 405 and (methods := get_state(request).route_index.methods_at(request.url.path)):
         # Starlette names only the methods of the first route that matches the path
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
     return error_response(request, problem, headers, page, await list_principals(page))
-
-
-def _is_browser_at_api_root(request: Request) -> bool:
-    is_root = request.url.path.rstrip("/") in ("/api", "/api/v1")
-    return is_root and request.method == "GET" and "text/html" in request.headers.get("accept", "")
 
 
 def _corrected_url(request: Request) -> str | None:

@@ -16,12 +16,22 @@ from starlette.responses import Response
 
 from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused
 from gateway.files.store import FileMissing
-from gateway.i18n import CATALOGUES, Catalogue, preferred
+from gateway.i18n import API_CATALOGUES, CATALOGUES, ApiCatalogue, Catalogue, preferred
 from gateway.rpc.calls import InternalError
 from onehall.contracts import errors
 from onehall.contracts.errors import Fault, InvalidInput, ServiceError
 
 RETRY_AFTER = "5"
+
+_API_PREFIXES = (
+    "/api/",
+    "/callbacks/",
+    "/oauth/token",
+    "/oauth/revoke",
+    "/oauth/userinfo",
+    "/oauth/jwks",
+    "/.well-known/",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,6 +162,21 @@ _RULES = {
     "parameter_not_utf_8": ("parameter.not-utf-8", None),
 }
 
+# pydantic's name of a type error -> the JSON type that it expects
+_JSON_TYPES = {
+    "string_type": "string",
+    "int_type": "integer",
+    "int_parsing": "integer",
+    "float_type": "number",
+    "float_parsing": "number",
+    "bool_type": "boolean",
+    "bool_parsing": "boolean",
+    "list_type": "array",
+    "dict_type": "object",
+    "model_type": "object",
+    "model_attributes_type": "object",
+}
+
 
 def problem_of(error: Exception) -> Problem:
     """Return the kind of problem for an exception. If its class is not in the table, use the nearest parent class that
@@ -174,8 +199,16 @@ def problem_of(error: Exception) -> Problem:
     return next((PROBLEM_OF_ERROR[kind] for kind in type(error).__mro__ if kind in PROBLEM_OF_ERROR), INTERNAL)
 
 
+def is_api_request(request: Request) -> bool:
+    """The path decides, and not `Accept`: the scripts of pages ask for JSON too, and show its texts to citizens."""
+    return request.url.path == "/api" or request.url.path.startswith(_API_PREFIXES)
+
+
 def catalogue_for(request: Request) -> Catalogue:
-    return CATALOGUES[preferred(request.headers.get("accept-language", ""))]
+    language = preferred(request.headers.get("accept-language", ""))
+    if is_api_request(request):
+        return API_CATALOGUES[language]
+    return CATALOGUES[language]
 
 
 def detail_of(problem: Problem, translate: Catalogue, extensions: Mapping[str, Any]) -> str:
@@ -278,12 +311,28 @@ def extensions_of(error: Exception, translate: Catalogue) -> dict[str, Any]:
         extensions["detail"] = translate("result.unsealed")
     if isinstance(error, errors.ActionNotAllowed) and extensions.get("action") == "export_case":
         extensions["detail"] = translate("archive.case-open")
+    if isinstance(translate, ApiCatalogue) and (cause := _describe_cause(error, translate)):
+        extensions["detail"] = cause
     if "actions" in extensions:
         detail, actions = translate(f"problem.{problem_of(error).name}.detail"), ", ".join(extensions["actions"])
         extensions["detail"] = translate(
             "problem.actions" if actions else "problem.no-actions", detail=detail, actions=actions
         )
     return extensions
+
+
+def _describe_cause(error: Exception, translate: ApiCatalogue) -> str | None:
+    """Return a `detail` that is more exact than the text of the error's problem, if there is one."""
+    # Only the catalogue is public. Naming any other kind of missing thing could reveal that its parent exists.
+    if isinstance(error, errors.NotFound) and error.args[:1] == ("item",):
+        return translate("api.unknown-item")
+    if isinstance(error, errors.NotFound) and error.args[:1] == ("joint item",):
+        return translate("api.unknown-joint-item")
+    if isinstance(error, InsufficientScope):
+        return translate("api.missing-scope", scope=error.args[0])
+    if isinstance(error, TokenRefused) and error.args:
+        return translate("api.invalid-token", reason=error.args[0])
+    return None
 
 
 def translate_errors(field_errors: list[Fault], translate: Catalogue) -> list[dict[str, str]]:
@@ -321,6 +370,8 @@ def translate_pydantic_error(field_error: dict[str, Any], translate: Catalogue) 
         kind = f"string_{kind}"
     rule, value_name = _RULES.get(kind, ("type", None))
     value = field_error.get("ctx", {}).get(value_name) if value_name else None
+    if kind in _JSON_TYPES and isinstance(translate, ApiCatalogue):
+        value = _JSON_TYPES[kind]
     detail = _describe_for_api({"pointer": "", "rule": rule, "value": value}, translate)
     if location == "body":
         # if the body may have one of several shapes, pydantic adds the name of the shape to the path

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 import yaml
 
-from gateway.i18n import CATALOGUES
+from gateway.i18n import API_CATALOGUES
 from gateway.rpc.calls import InternalError
 from gateway.web import problems
 from onehall.contracts.errors import NotFound, ServiceUnavailable
@@ -70,7 +70,7 @@ def _restore_nulls(example: Any, schema: Json, schemas: Json) -> None:
 
 
 def _describe_error(error: type[Exception]) -> Json:
-    response = problems.respond(problems.PROBLEM_OF_ERROR[error], CATALOGUES["en"])
+    response = problems.respond(problems.PROBLEM_OF_ERROR[error], API_CATALOGUES["en"])
     return {"value": json.loads(bytes(response.body))}
 
 

@@ -131,7 +131,7 @@ KEY_PREFIXES = (
     "staff-case.reason-",
     "task.", "answer-source.", "answer-source-theirs.", "office.",
     "refusal.sure-", "refusal.told-", "refusal.ends-", "refusal.yes-", "second-officer.act-", "second-officer.confirm-",
-    "api-section.", "api-task.", "demo-program.", "developers.way-",
+    "api.problem.", "api.rule.", "api-section.", "api-task.", "demo-program.", "developers.way-",
     "handover.", "demo-role.", "demo-does.", "tour-do.", "tour-open.", "tour-step.", "tour-why.",
     "tour-done.", "tour-site.",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",

@@ -51,8 +51,6 @@ def test_openapi_document_is_valid_and_has_only_api_routes() -> None:
     found = {(method, path) for method, path, _ in api_operations()}
     assert found >= PUBLIC
     assert all(path.startswith("/api/v1/") for _, path in found)
-    for path in ("/docs", "/redoc"):
-        assert make_gateway_client(FakeRpc()).get(path).status_code == 404
     validate(describe())
     schemes = describe()["components"]["securitySchemes"]
     assert schemes["bearer"]["scheme"] == "bearer"

@@ -44,7 +44,7 @@ def test_the_pages_are_public_and_make_no_rpc(path, language):
 @pytest.mark.parametrize("path", ["/api/v1/", "/api/v1", "/api/"])
 def test_the_root_of_the_api_leads_a_browser_to_the_page_and_stays_an_error_for_clients(path):
     gateway = make_gateway_client(FakeRpc())
-    assert gateway.get(path, headers={"Accept": "text/html"}).headers["location"] == "/developers"
+    assert gateway.get(path, headers={"Accept": "text/html"}).headers["location"] == "/developers/api"
     assert gateway.get(path, headers={"Accept": "*/*"}).json()["status"] == 404
 
 
