@@ -2,7 +2,8 @@
 files of one release, and `test_from_<release>.py` says what is in them.
 
 They come from a local run with invented people: `pg_dump --no-owner --no-acl` of each database, the folder `files`, and
-those secrets whose names end in `-key`.
+those secrets whose names end in `-key`. From 0.8 on, forms and files are encrypted, so `forms.json` and
+`file_digests.json` (SHA-256) record what that release itself has decrypted.
 """
 
 from __future__ import annotations
@@ -60,6 +61,28 @@ _CITY = f"""
 """  # noqa: S608 - the names are our own
 """Publishes service items as a city does: it has changed the region of a shipped one, has closed another, and has one
 that no release knows."""
+
+_LATER = "UPDATE schedule SET due_at = now() + interval '1 month', next_at = now() + interval '1 month'"
+POSTPONE_EXPIRY = {
+    "identity": "; ".join(
+        (
+            _LATER,
+            "UPDATE companies SET checked_at = now()",
+            "UPDATE mandates SET ends_at = now() + interval '1 month'",
+            "UPDATE refresh_tokens SET expires_at = now() + interval '1 month'",
+        )
+    ),
+    "cases": "; ".join(
+        (
+            _LATER,
+            "UPDATE offer_lists SET last_day = current_date + 30",
+            "UPDATE drafts SET expires_at = now() + interval '1 month'",
+            "UPDATE cases SET answer_by = current_date + 10 WHERE answer_by IS NOT NULL",
+        )
+    ),
+    "rating": _LATER,
+}
+"""SQL statements that keep the data of 0.7 and later from expiring, however long after the release the tests run."""
 
 
 @contextmanager
@@ -139,7 +162,7 @@ def require_same_places(people: People, platform: Platform, folder: Path) -> Non
 
 def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[str] = ()) -> None:
     """Finish the upgrade. Check that only these feature gates were open before, and that all are open afterwards."""
-    gates = {"0.5", "0.6", "0.7", VERSION}
+    gates = {"0.5", "0.6", "0.7", "0.8", VERSION}
 
     def require_open(expected: Collection[str]) -> None:
         for service in GATED_SERVICES:

@@ -2,8 +2,6 @@
 that wait for somebody, a sealed result, a licence, a form with rows, a draft, a message, a mandate, a session, and
 events that were queued or not sent yet. It also has a form that was filled in online with its blank, the grounds of
 decisions, a named list of guides, and a paused webhook.
-
-This is the only upgrade in CI, so it starts only the processes that it needs.
 """
 
 from __future__ import annotations
@@ -24,10 +22,10 @@ from standardwebhooks import Webhook
 
 from cli.local.platform import Platform
 from onehall.contracts import topology
-from onehall.contracts.release import VERSION, commit
 from tests.released.converted_files import require_files_converted
 from tests.released.converted_forms import require_forms_converted
 from tests.released.release_data import (
+    POSTPONE_EXPIRY,
     require_case_files,
     require_gates_open_at_finish,
     require_own_services,
@@ -40,7 +38,7 @@ from tests.support.fakes.webhook_endpoint import listening
 from tests.support.servers.command_line import call_command, run_command
 from tests.support.servers.processes import wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 ASKED = "202701010000000094"
 APPROVED = "202701010000000102"
@@ -66,34 +64,13 @@ WEBHOOK = "/api/v1/subscriptions/paused"
 WEBHOOK_SECRET = "whsec_cXXDnw3ae32LDaXjuy93GR7rV3QuVLZ4bpa3fSzIT4Y="
 
 PROCESSES = (*topology.SERVICES, *(f"relay-{name}" for name in topology.publishers()), "webhooks-cases", "gateway")
-LATER = "UPDATE schedule SET due_at = now() + interval '1 month', next_at = now() + interval '1 month'"
-SINCE_THEN = {
-    "identity": "; ".join(
-        (
-            LATER,
-            "UPDATE companies SET checked_at = now()",
-            "UPDATE mandates SET ends_at = now() + interval '1 month'",
-            "UPDATE refresh_tokens SET expires_at = now() + interval '1 month'",
-        )
-    ),
-    "cases": "; ".join(
-        (
-            LATER,
-            "UPDATE offer_lists SET last_day = current_date + 30",
-            "UPDATE drafts SET expires_at = now() + interval '1 month'",
-            "UPDATE cases SET answer_by = current_date + 10 WHERE answer_by IS NOT NULL",
-        )
-    ),
-    "rating": LATER,
-}
-"""SQL statements that keep the data from expiring, however long after the release the tests run."""
 
 
 @pytest.fixture(scope="module")
 def platform(webhook_ca_file: Path) -> Iterator[Platform]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("ONEHALL_WEBHOOK_CA_FILE", str(webhook_ca_file))
-        with upgraded("0.7", SINCE_THEN, only=PROCESSES) as started:
+        with upgraded("0.7", POSTPONE_EXPIRY, only=PROCESSES) as started:
             yield started
 
 
@@ -264,17 +241,6 @@ def test_work_goes_on_and_each_event_has_one_effect(people: People, platform: Pl
     inbox = people.sign_in("citizen").get("/api/v1/inbox?limit=100").raise_for_status().json()["items"]
     events = [message["event"] for message in inbox if message["number"] == APPROVED]
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
-
-
-def test_the_operator_sees_which_release_runs(platform: Platform) -> None:
-    lines = json.loads(call_command(platform.environment, "doctor", "--json")[1])["lines"]
-    running = {line["what"]: (line["version"], line["commit"]) for line in lines if line["code"] == "process-runs"}
-    assert running == dict.fromkeys(PROCESSES, (VERSION, commit()))
-    (reminder,) = (line for line in lines if line["code"] == "upgrade-unfinished")
-    assert reminder["next"].endswith("onehall upgrade finish")
-    assert f"version {VERSION}, commit {commit()}" in next(
-        line["says"] for line in lines if line["what"] == "this command"
-    )
 
 
 def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform: Platform) -> None:
