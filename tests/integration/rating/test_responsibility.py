@@ -251,7 +251,8 @@ def test_a_department_in_several_other_townships_reads_in_each_and_no_other_depa
         city.add_hall(seat, city.successor)
     complaint = city.complain(Case(city.database, department=city.former, region=TOWNSHIP))
     own = city.officer(city.former, region=COUNTY, township=TOWNSHIP)
-    city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", {"to": {"department": city.successor}})
+    details = {"to": {"department": city.successor}, "township": COUNTY}
+    city.call(own, actions.act_on_message, complaint, "hand_on", "Yours.", details)
     for seat in seats:
         officer, other = (city.officer(code, region=COUNTY, township=seat) for code in (city.successor, city.former))
         assert "answer" in city.call(officer, messages.get_message, complaint)["actions"]
