@@ -94,7 +94,7 @@ def token(username: str, channel: str | None) -> None:
     """Print an access token of a demo account, such as `citizen` or `officer`, to try the API with.
 
     Use it within ten minutes: TOKEN=$(onehall demo token officer). In the hall, a citizen's token is that of `clerk`
-    acting for them. It does not work in production.
+    acting for them, and lasts five minutes. It does not work in production.
     """
     base = _local_base()
     from cli.demo import api_helpers  # this loads slowly, too

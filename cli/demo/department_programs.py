@@ -1,16 +1,17 @@
 """Stands in for the programs of the demo's departments, which read the events of their cases.
 
 Each department has the subscription `cases` for developers to try. Nothing reads it all the time, because that would
-take the events away from a developer's own subscriber. The demo's commands read their own events.
+take the events away from a developer's own subscriber. Only the events of the invented year are removed from it.
 """
 
 from __future__ import annotations
 
 import os
+import secrets
 import threading
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
@@ -45,6 +46,18 @@ class Program:
         Api(self._credentials).create_subscription({"name": name})
         queue = subscription_queue(self.department, name).name
         return Subscriber(self.amqp_uri, queue, credentials=self._broker_credentials)
+
+    @contextmanager
+    def subscribe_temporarily(self) -> Iterator[str]:
+        """Create a subscription to the department's events, yield its name, and end it afterwards."""
+        # the name of an ended subscription is not free again at once
+        name = f"story-{secrets.token_hex(4)}"
+        api = Api(self._credentials)
+        api.create_subscription({"name": name})
+        try:
+            yield name
+        finally:
+            api.end_subscription(name)
 
     def read_events(self, is_wanted: Callable[[Delivery], bool]) -> int:
         """Read the wanted events of the subscription `cases`, and return how many. The others return to the queue.
@@ -82,11 +95,6 @@ class Program:
         return None if urlsplit(self.amqp_uri).username else self._credentials
 
 
-def read_waiting_events(base: str, secret: str) -> dict[str, int]:
-    """Read the subscription of each department until it is empty. Return how many events each has received."""
-    return _read_all(base, secret, lambda _: True)
-
-
 def read_events_about(base: str, secret: str, applicants: Collection[str]) -> None:
     """Read the events of these people's cases, so that a developer's subscriber does not begin with a thousand."""
 
@@ -94,18 +102,10 @@ def read_events_about(base: str, secret: str, applicants: Collection[str]) -> No
         return getattr(Envelope.from_json(delivery.body).data, "applicant", None) in applicants
 
     # only a platform on this machine has the variable
-    if BROKER_VARIABLE in os.environ:
-        _read_all(base, secret, is_theirs)
-
-
-def _read_all(base: str, secret: str, is_wanted: Callable[[Delivery], bool]) -> dict[str, int]:
+    if BROKER_VARIABLE not in os.environ:
+        return
     programs = [Program(department, base, os.environ[BROKER_VARIABLE], secret) for department in DEPARTMENTS]
     with ThreadPoolExecutor(len(programs)) as pool:
-        readers = {program.department: pool.submit(program.read_events, is_wanted) for program in programs}
-        return {department: reader.result() for department, reader in readers.items()}
-
-
-def print_story(received: dict[str, int]) -> None:
-    print("\nFurther events that the departments' programs received\n")
-    for department, count in received.items():
-        print(f"  {department:<20}{count}")
+        readers = [pool.submit(program.read_events, is_theirs) for program in programs]
+        for reader in readers:
+            reader.result()

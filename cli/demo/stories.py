@@ -30,7 +30,6 @@ from chassis.net.ca_bundle import authorities
 from chassis.util.state_folder import state_folder
 from cli.demo import (
     cross_region_story,
-    department_programs,
     external_login_story,
     hall_story,
     joint_case_story,
@@ -38,6 +37,7 @@ from cli.demo import (
     texts,
 )
 from cli.demo.cross_region_story import CrossRegionStory
+from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.joint_case_story import JointStory
 from cli.demo.mailbox import Mailbox
 from cli.demo.oidc_client import Client, SignInFailed, exchange, introspect, sign_in, sign_in_device
@@ -109,7 +109,6 @@ def play() -> None:
         rated = play_bad_rating(base)
         visit = hall_story.play(base)
         signed_in = external_login_story.play(base)
-        received = department_programs.read_waiting_events(base, SECRET)
     except (StoryBroken, BusError, SignInFailed, LookupError, httpx2.HTTPError) as error:
         sys.exit(f"the demo has failed: {error}")
     print_story(story)
@@ -117,22 +116,36 @@ def play() -> None:
     cross_region_story.print_story(abroad)
     rating_story.print_story(rated)
     hall_story.print_story(visit)
-    department_programs.print_story(received)
     external_login_story.print_story(signed_in)
+    _print_summary(story)
+
+
+def _print_summary(story: Story) -> None:
+    print("\nThe demo is complete. All its stories ran as expected:\n")
+    print(f"  Case {story.number} went through the counter, the web, the app and a kiosk.")
+    print(f"  Its department received all {len(story.received)} events, in order.")
+    print("  Three departments decided one joint application.")
+    print("  A case was filed in one region, and decided in another.")
+    print("  A department followed up a bad rating.")
+    print("  A visitor was called to a counter.")
+    print("  Two people signed in with external logins.")
+    print("\nTo send such requests yourself, follow docs/quick-start.md.")
 
 
 def play_story(base: str) -> Story:
     web = Client("web", f"{base}/callback", SECRET)
     hall = Client("hall", f"{base}/hall/callback", SECRET)
     app = Client("app", "http://127.0.0.1:9777/callback")
+    program = Program(DEPARTMENT, base, os.environ[BROKER_VARIABLE], SECRET)
     with (
+        program.subscribe_temporarily() as subscription,
         httpx2.Client(trust_env=False, verify=authorities()) as phone,
         closing(sign_in(base, hall, "clerk", PASSWORD)) as clerk,
         closing(sign_in(base, web, "officer", PASSWORD)) as officer,
         closing(sign_in(base, web, "citizen", PASSWORD)) as at_home,
         closing(sign_in(base, app, "citizen", PASSWORD, phone)) as on_the_phone,
     ):
-        return _play_with(Cast(base, hall, clerk, officer, at_home, on_the_phone, phone))
+        return _play_with(Cast(base, hall, clerk, officer, at_home, on_the_phone, phone), subscription)
 
 
 def play_departments(base: str) -> tuple[JointStory, CrossRegionStory]:
@@ -153,7 +166,7 @@ def play_bad_rating(base: str) -> RatingStory:
         return rating_story.play(base, web, officer, PASSWORD, _wait)
 
 
-def _play_with(cast: Cast) -> Story:
+def _play_with(cast: Cast, subscription: str) -> Story:
     """Play the demo's first story, from the filing at the counter to the rating at a kiosk, and return what
     happened."""
     mails = Mailbox(state_folder() / "mail", only_new=True)
@@ -176,7 +189,7 @@ def _play_with(cast: Cast) -> Story:
         history=_wait("the whole history", lambda: _whole_history(cast.app, number)),
         inbox=_wait("the messages in the inbox", lambda: _inbox_of(cast.app, number)),
         mails=_wait("the emails", lambda: _subjects(mails, number, 5)),
-        received=list(_received_by_department(cast.base, number)),
+        received=list(_received_by_department(cast.base, subscription, number)),
         accesses=_wait("the access log", lambda: _access_log_of(cast.at_home)),
     )
 
@@ -240,11 +253,11 @@ def _subjects(mails: Mailbox, number: str, count: int) -> list[str] | None:
     return mine if len(mine) >= count else None
 
 
-def _received_by_department(base: str, number: str) -> Iterator[dict[str, Any]]:
+def _received_by_department(base: str, subscription: str, number: str) -> Iterator[dict[str, Any]]:
     """Run the department's own subscriber and yield the events of this case that it receives, until the last one has
     arrived. The subscriber signs in as the department's own client."""
-    uri = os.environ["ONEHALL_SUBSCRIBER_AMQP_URI"]
-    command = [sys.executable, "-m", "onehall.departments", "--department", DEPARTMENT]
+    uri = os.environ[BROKER_VARIABLE]
+    command = [sys.executable, "-m", "onehall.departments", "--department", DEPARTMENT, "--subscription", subscription]
     client = {"ISSUER": base, "CLIENT_ID": f"dept-{DEPARTMENT}", "CLIENT_SECRET": SECRET}
     # with an account in the URL, no token is used: the developer's own broker may have one account for all clients, and
     # may not accept tokens

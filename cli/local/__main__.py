@@ -248,9 +248,10 @@ def _require_process(platform: Platform, name: str) -> str:
     if not platform.is_running():
         raise Failure("not running; `make up` or `onehall up` starts it")
     known = list(dict.fromkeys(program.process for program in platform.programs))
-    if (process := process_of(name)) in known:
-        return process
-    _refuse_process(name, known)
+    process = process_of(name)
+    if process not in known:
+        _refuse_process(name, known)
+    return process
 
 
 def _refuse_process(name: str, known: list[str]) -> NoReturn:

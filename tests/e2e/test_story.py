@@ -5,9 +5,11 @@ import json
 
 import pytest
 
-from cli.demo import department_programs, rating_story, texts
+from cli.demo import rating_story, texts
+from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.joint_case_story import CARD, INSURANCE, REGISTRATION
 from cli.demo.stories import EXPECTED, EXPECTED_ACCESSES, SECRET, play_bad_rating, play_departments, play_story
+from tests.support.factories.demo_users import department
 from tests.support.rating.nightly_jobs import let_night_come
 from tests.support.servers.processes import wait_until
 
@@ -62,12 +64,26 @@ def test_a_bad_rating_is_verified_answered_and_rectified_and_the_citizen_confirm
 
 
 @pytest.mark.slow
-def test_the_departments_programs_leave_no_event_in_their_queues(platform, departments, monkeypatch):
-    monkeypatch.setenv("ONEHALL_SUBSCRIBER_AMQP_URI", platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
-    base = platform.environment["ONEHALL_BASE_URL"]
-    assert department_programs.read_waiting_events(base, SECRET)["medical-insurance"] >= 4
-    monkeypatch.setattr(department_programs, "_IDLE_SECONDS", 0.5)
-    assert department_programs.read_waiting_events(base, SECRET)["medical-insurance"] == 0
+def test_the_story_leaves_its_events_for_the_users_subscriber(platform, story):
+    base, broker = platform.environment["ONEHALL_BASE_URL"], platform.environment[BROKER_VARIABLE]
+    left = []
+
+    def collect(delivery):
+        event = json.loads(delivery.body)
+        if event["subject"] == story.number:
+            left.append(event["type"])
+        return True
+
+    Program("civil-affairs", base, broker, SECRET).read_events(collect)
+    assert left == [event for event, _, _ in EXPECTED]
+
+
+def test_the_story_ends_its_own_subscription(platform, story):
+    with department(platform, "civil-affairs") as client:
+        listed = client.get("/api/v1/subscriptions?limit=100").raise_for_status().json()["items"]
+    running = [subscription["name"] for subscription in listed if subscription["status"] != "ended"]
+    assert "cases" in running
+    assert not [name for name in running if name.startswith("story-")]
 
 
 def test_one_history_over_every_channel(story):

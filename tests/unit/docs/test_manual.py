@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
+import subprocess
 import textwrap
 from pathlib import Path
 
@@ -55,6 +56,12 @@ def test_a_command_of_the_manual_exists_with_its_options(command_line):
 def test_a_target_of_the_manual_is_in_the_makefile():
     assert len(TARGETS) > 5
     assert set(TARGETS) <= set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
+
+
+def test_each_line_of_make_help_fits_100_columns():
+    lines = subprocess.check_output(["make", "help"], cwd=ROOT, text=True).splitlines()
+    assert len(lines) > 5
+    assert [line for line in lines if len(line) > 100] == []
 
 
 def test_the_examples_in_yaml_can_be_read():
