@@ -54,6 +54,8 @@ TOOLS = (
     ),
     Tool(FOR_TESTS, ("dovecot-imapd",), ("/usr/sbin/dovecot",)),
     Tool(FOR_TESTS, ("pgbouncer",), ("/usr/sbin/pgbouncer",)),
+    # the examples of the manual use them
+    Tool(FOR_TESTS, ("curl", "jq"), ("curl", "jq")),
     # they verify the electronic seals on documents
     Tool(FOR_TESTS, ("poppler-utils", "libnss3-tools"), ("pdfsig", "certutil")),
     Tool(FOR_TESTS, MONITORING, ("prometheus", "prometheus-alertmanager")),

@@ -1,7 +1,8 @@
-"""The first example of a guide works as it stands there: somebody pastes it into a shell beside a local run."""
+"""The examples of the guides work as written: somebody pastes them into a shell beside a local run."""
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import re
@@ -17,11 +18,13 @@ import pytest
 from cli.local.health_check import accepts
 from cli.local.platform import Platform
 from cli.local.state import ROOT
+from services.identity.demo import CASE_SYSTEM
 from tests.harness.variants import long
+from tests.support.browsers.page_client import browsing
 from tests.support.factories.demo_users import department
 from tests.support.factories.sample_files import PDF
-from tests.support.servers.command_line import run_command
-from tests.support.servers.debian_servers import free_port
+from tests.support.servers.command_line import call_command, run_command
+from tests.support.servers.debian_servers import free_port, require_command
 from tests.support.servers.processes import SLOW, kill, wait_until
 
 BASE_URL_LINE = "HALL=http://127.0.0.1:8000"
@@ -103,30 +106,122 @@ def test_whoever_follows_the_guide_to_webhooks_receives_an_event(platform: Platf
             client.delete(f"/api/v1/subscriptions/{made['name']}").raise_for_status()
 
 
+@pytest.fixture
+def checkout(tmp_path: Path) -> Path:
+    """A folder in which `. .venv/bin/activate` works, and in which examples may leave files."""
+    require_command("jq", "jq")
+    (tmp_path / ".venv").symlink_to(sys.prefix)
+    return tmp_path
+
+
+def test_the_quick_start_prints_what_it_shows_twice_in_a_row(platform: Platform, checkout: Path) -> None:
+    steps = read_blocks("docs/quick-start.md", "sh")
+    outputs = read_blocks("docs/quick-start.md", "text")
+    assert len(steps) == len(outputs) <= 12
+
+    first = run_shell(platform, "".join(steps), checkout)
+    second = run_shell(platform, "".join(steps), checkout)
+
+    for printed in (first, second):
+        # these warnings name earlier cases, and the page shows the output of a new demo
+        without_repeats = re.sub(r'"[a-z-]+:\d[\d-]*",?', "", printed)
+        assert mask_numbers(without_repeats) == mask_numbers("".join(outputs))
+        (number,) = re.findall(r'"number":"(\d+)"', printed)
+        assert f'"subject":"{number}"' in printed
+    assert "warnings: []" not in second
+    assert (checkout / "card.pdf").read_bytes().startswith(b"%PDF-")
+    counter = re.compile(r"^onehall_acts_total\S+ (\d+)", re.MULTILINE)
+    for before, after in zip(counter.findall(first), counter.findall(second), strict=True):
+        assert int(after) == int(before) + 1
+
+
+def test_the_request_in_the_readme_prints_what_it_shows(platform: Platform, checkout: Path) -> None:
+    (example,) = [block for block in read_blocks("README.md", "sh") if "curl" in block]
+    (output,) = read_blocks("README.md", "text")
+    assert mask_numbers(run_shell(platform, example, checkout)) == mask_numbers(output)
+
+
+def test_the_readmes_example_list_only_adds_services(platform: Platform) -> None:
+    (name,) = re.findall(r"`(\S+\.csv)`", (ROOT / "README.md").read_text())
+    code, output, errors = call_command(platform.environment, "catalogue", "import", str(ROOT / name), "--dry-run")
+    assert code == 0, errors
+    assert "3 new, 0 changed" in output
+    assert "No longer listed" not in output + errors
+
+
+def test_the_integration_guide_works_as_written(platform: Platform, checkout: Path, issuer: str) -> None:
+    blocks = read_blocks("docs/integrate/guide.md", "sh")
+    # the supervisor can choose the system only after its first request, in the third block
+    (listed,) = responses(run_shell(platform, "".join(blocks[:3]), checkout))
+    assert "items" in listed
+    with browsing(issuer, "supervisor") as supervisor:
+        supervisor.post("/work/systems", data={"item": "residence-permit", "system": CASE_SYSTEM}).raise_for_status()
+        try:
+            printed = run_shell(platform, "".join(blocks), checkout)
+        finally:
+            supervisor.post("/work/systems/taking-back", data={"system": CASE_SYSTEM, "sure": "yes"}).raise_for_status()
+
+    (number,) = re.findall(r"^\d+$", printed, re.MULTILINE)
+    assert '"queue":"dept.civil-affairs.guide"' in printed
+    assert f'"subject":"{number}"' in printed
+    assert "identity-card" in printed
+    assert printed.split()[-1] == "correction_requested"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "channel", "is_by_clerk"),
+    [
+        ("citizen", "web", False),
+        ("citizen --channel hall", "hall", True),
+        ("clerk", "hall", False),
+        ("officer --channel app", "app", False),
+    ],
+)
+def test_a_demo_token_has_its_channel(platform: Platform, arguments: str, channel: str, is_by_clerk: bool) -> None:
+    token = run_command(platform.environment, "demo", "token", *arguments.split())
+    claims = json.loads(base64.urlsafe_b64decode(token.split(".")[1] + "=="))
+    assert (claims["channel"], "act" in claims) == (channel, is_by_clerk)
+
+
+def mask_numbers(output: str) -> str:
+    return re.sub(r"\d+", "0", output)
+
+
 def run_example(platform: Platform, example: str, folder: Path) -> str:
-    """Run an example in this folder, in a shell that knows nothing but where the local run keeps its state. Return what
-    it prints."""
+    """Run an example that names the platform's URL itself."""
     assert BASE_URL_LINE in example
+    script = example.replace(BASE_URL_LINE, f"HALL={platform.environment['ONEHALL_BASE_URL']}")
+    return run_shell(platform, script, folder, stderr=subprocess.PIPE)
+
+
+def run_shell(platform: Platform, script: str, folder: Path, stderr: int = subprocess.STDOUT) -> str:
+    """Run a script in this folder, in a shell that has no terminal and knows only where the local run keeps its state.
+    Return what it prints. If standard error has a pipe of its own, it must stay empty."""
     own = {name: value for name, value in os.environ.items() if not name.startswith("ONEHALL_")}
     own["ONEHALL_STATE"] = str(platform.state.folder.absolute())
     own["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     done = subprocess.run(
-        ["sh", "-ec", example.replace(BASE_URL_LINE, f"HALL={platform.environment['ONEHALL_BASE_URL']}")],
+        ["sh", "-ec", script],
         env=own,
         cwd=folder,
-        capture_output=True,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=stderr,
         text=True,
         timeout=SLOW,
         check=False,
     )
-    assert (done.returncode, done.stderr) == (0, "")
+    assert (done.returncode, done.stderr or "") == (0, ""), done.stdout
     return done.stdout
 
 
 def examples(page: str) -> list[str]:
     """Return the examples of a guide that somebody can paste into a shell or save as a program."""
-    text = (ROOT / f"docs/integrate/{page}.md").read_text()
-    return re.findall(r"^```(?:sh|python)\n(.*?)^```", text, re.DOTALL | re.MULTILINE)
+    return read_blocks(f"docs/integrate/{page}.md", "sh|python")
+
+
+def read_blocks(page: str, languages: str) -> list[str]:
+    return re.findall(rf"^```(?:{languages})\n(.*?)^```", (ROOT / page).read_text(), re.DOTALL | re.MULTILINE)
 
 
 def responses(printed: str) -> list[dict[str, Any]]:
