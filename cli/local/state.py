@@ -10,6 +10,7 @@ import stat
 from dataclasses import dataclass
 from pathlib import Path
 
+from chassis.util import durable_files
 from cli.local.console import Failure
 from onehall.contracts.topology import SERVICES, processes
 from onehall.contracts.topology import port as port_of_slot
@@ -167,11 +168,7 @@ class State:
 
     def write_private(self, path: Path, text: str) -> None:
         """Write a file that only its owner may read. If writing fails, the old file stays unchanged."""
-        new = path.with_name(f".{path.name}.new")
-        new.unlink(missing_ok=True)
-        new.touch(mode=0o600)
-        new.write_text(text)
-        new.rename(path)
+        durable_files.write_atomically(path, text.encode())
 
     def read_ports(self) -> dict[str, int]:
         return dict(json.loads(self.ports.read_text())) if self.ports.exists() else {}

@@ -3,7 +3,6 @@ otherwise replace an upload in progress by its beginning."""
 
 from __future__ import annotations
 
-import os
 import secrets
 from contextlib import suppress
 from pathlib import Path
@@ -12,6 +11,8 @@ from typing import Any, Final
 from cryptography.cobblestone import Cobblestone256Encryptor
 from fsspec.implementations.local import LocalFileSystem
 from fsspec.spec import AbstractBufferedFile
+
+from chassis.util import durable_files
 
 BLOCK: Final = 5 * 1024 * 1024
 """How much memory an object may use while it is written. S3 accepts no smaller part of an object."""
@@ -26,7 +27,7 @@ class ObjectWriter:
         self._path = self._open_path = path
         # a bucket has no folders, and shows no object before its end
         if isinstance(system, LocalFileSystem):
-            Path(path).parent.mkdir(parents=True, exist_ok=True)
+            durable_files.make_folder(Path(path).parent)
             self._open_path = f"{path}.{secrets.token_hex(4)}{UNFINISHED}"
         self._file = system.open(self._open_path, "wb", block_size=BLOCK)
 
@@ -34,11 +35,12 @@ class ObjectWriter:
         self._file.write(self._encryptor.update(content) if self._encryptor else content)
 
     def close(self) -> None:
+        """Return when the object survives a power failure, so that a database may name it."""
         if self._encryptor:
             self._file.write(self._encryptor.finalize())
         self._file.close()
         if self._open_path != self._path:
-            Path(self._open_path).replace(self._path)
+            durable_files.rename(Path(self._open_path), Path(self._path))
 
     def abort(self, *, is_unavailable: bool) -> None:
         """Discard what was written. With `is_unavailable`, the store has just failed."""
@@ -53,12 +55,3 @@ class ObjectWriter:
         finally:
             with suppress(FileNotFoundError):
                 self._system.rm_file(self._open_path)
-
-
-def flush_to_disk(file: Path) -> None:
-    for path in (file, file.parent):
-        descriptor = os.open(path, os.O_RDONLY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)

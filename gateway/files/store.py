@@ -32,9 +32,9 @@ from botocore.exceptions import BotoCoreError
 from fsspec.implementations.local import LocalFileSystem
 
 from chassis.observability import dependency_health
-from chassis.util import clock
+from chassis.util import clock, durable_files
 from gateway.files.encryption import DecryptingReader, FileKeys, ObjectDamaged, StoredObject
-from gateway.files.object_writer import BLOCK, UNFINISHED, ObjectWriter, flush_to_disk
+from gateway.files.object_writer import BLOCK, UNFINISHED, ObjectWriter
 from gateway.files.settings import FileSettings
 from onehall.contracts.errors import ServiceError, ServiceUnavailable
 from onehall.contracts.files import MAX_BYTES
@@ -275,7 +275,8 @@ class FileStore:
             self._system.pipe_file(probe, b"ok")
             self._system.rm_file(probe)
             return
-        self._system.makedirs(self._root, exist_ok=True)
+        if not Path(self._root).is_dir():
+            durable_files.make_folder(Path(self._root))
         if not os.access(self._root, os.W_OK):
             raise PermissionError(errno.EACCES, "the folder cannot be written to")
         if shutil.disk_usage(self._root).free < MAX_BYTES:
@@ -312,9 +313,11 @@ class FileStore:
             raise
 
     def make_durable(self, stored: StoredObject) -> None:
-        """Return when the object survives a power failure. A bucket has promised that already."""
+        """Sync an object whose writer may have been killed before it did. A bucket needs no sync."""
         if self._is_local:
-            flush_to_disk(Path(self._path(stored)))
+            file = Path(self._path(stored))
+            durable_files.sync(file)
+            durable_files.sync(file.parent)
 
     def remove_object(self, stored: StoredObject) -> None:
         with suppress(FileNotFoundError):
