@@ -1,7 +1,8 @@
 """Gapless numbering of results, without duplicates.
 
 The last number of a series is a row. The transaction of a decision keeps it locked until its end, so that a number of a
-decision that fails is given to the next one. A sequence of the database would leave a gap.
+decision that fails is given to the next one. A sequence of the database would leave a gap. Only a restore does so on
+purpose (`services.cases.rules.series_floor`).
 """
 
 from __future__ import annotations
@@ -23,14 +24,17 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, number_blind_index, store, uniqueness
 from services.cases.documents.results.domain import Result
 from services.cases.documents.results.granted_fields import POINTER
+from services.cases.rules.series_floor import floor_name
 
 _COUNT: Final = re.compile(r"\{count(?::([1-9]))?\}")
 _NEXT: Final = text(
-    "INSERT INTO result_numbers AS known (series, last) VALUES (:series, 1)"
+    "INSERT INTO result_numbers AS known (series, last)"
+    " VALUES (:series, coalesce((SELECT last FROM result_numbers WHERE series = :floor), 0) + 1)"
     " ON CONFLICT (series) DO UPDATE SET last = known.last + 1 RETURNING last"
 )
 _ADVANCE: Final = text(
-    "INSERT INTO result_numbers AS known (series, last) VALUES (:series, :last)"
+    "INSERT INTO result_numbers AS known (series, last)"
+    " VALUES (:series, greatest((SELECT last FROM result_numbers WHERE series = :floor), :last))"
     " ON CONFLICT (series) DO UPDATE SET last = greatest(known.last, excluded.last)"
 )
 _DIGITS: Final = re.compile("0*[1-9][0-9]{0,8}")
@@ -124,7 +128,9 @@ def _previous_fields(tx: Transaction, number: str) -> dict[str, Any]:
 def _next(tx: Transaction, pattern: str, day: date) -> str:
     """Return the next number of a series. Fields and items with the same pattern share a series, and each year begins a
     new one if the pattern has the year."""
-    return spell(pattern, day, tx.session.execute(_NEXT, {"series": _series(pattern, day)[1]}).scalar_one())
+    _, series = _series(pattern, day)
+    count = tx.session.execute(_NEXT, {"series": series, "floor": _floor(pattern, day)}).scalar_one()
+    return spell(pattern, day, count)
 
 
 def spell(pattern: str, day: date, count: int) -> str:
@@ -137,7 +143,11 @@ def _advance_past(tx: Transaction, pattern: str, day: date, given: str) -> None:
     before, _, after = series.partition("{count}")
     count = given.removeprefix(before).removesuffix(after)
     if f"{before}{count}{after}" == given and _DIGITS.fullmatch(count):
-        tx.session.execute(_ADVANCE, {"series": series, "last": int(count)})
+        tx.session.execute(_ADVANCE, {"series": series, "floor": _floor(pattern, day), "last": int(count)})
+
+
+def _floor(pattern: str, day: date) -> str:
+    return floor_name(day.year if "{year}" in pattern else None)
 
 
 def _series(pattern: str, day: date) -> tuple[str, str]:

@@ -1,0 +1,114 @@
+"""After a restore, no case number and no result number is issued a second time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import date
+
+import psycopg2
+import pytest
+
+from chassis.db.database import Database
+from chassis.util import clock
+from cli.common.number_series import MAX_SKIP, HighWaterMarks, skip_numbers
+from cli.local.platform import Platform
+from services.cases.documents.results import numbering
+from services.cases.rules.case_number import filing_day, parts_of
+from tests.support.cases.transactions import transaction
+from tests.support.servers.old_schemas import empty_database, new_database
+
+OLD, NEW, YEARLESS = "A{year}-{count:6}", "B{year}-{count:6}", "C-{count}"
+
+
+class Series:
+    def __init__(self, url: str) -> None:
+        self.database = Database(url, pool_size=1)
+
+    def load_backup(self) -> None:
+        """The backup has seven cases, and one result of the series `OLD`."""
+        with self.database.transaction() as session:
+            session.exec_driver_sql("DELETE FROM result_numbers; SELECT setval('case_serial', 7)")
+        self.next_result(OLD)
+
+    def skip(self, count: int, *earlier: HighWaterMarks) -> HighWaterMarks:
+        with closing(psycopg2.connect(self.database.url)) as connection:
+            return HighWaterMarks.from_json(skip_numbers(connection, count, earlier).to_json())
+
+    def next_result(self, pattern: str, years_later: int = 0) -> int:
+        day = date(filing_day(clock.now()).year + years_later, 6, 1)
+        with self.database.transaction() as session:
+            number = numbering.numbers_of(transaction(session), {"number": pattern}, day)["number"]
+        return int(number.partition("-")[2])
+
+    def next_of_all(self) -> list[int]:
+        with self.database.transaction() as session:
+            _, case = parts_of(session.exec_driver_sql("SELECT next_case_number(current_date)").scalar_one())
+        return [case, *map(self.next_result, (OLD, NEW, YEARLESS))]
+
+
+@pytest.fixture(scope="module")
+def url(servers: Platform) -> Iterator[str]:
+    with new_database(servers, "cases") as created:
+        yield created
+
+
+@pytest.fixture
+def series(url: str) -> Iterator[Series]:
+    restored = Series(url)
+    restored.load_backup()
+    yield restored
+    restored.database.dispose()
+
+
+def test_every_series_skips_also_one_that_began_after_the_backup(series: Series) -> None:
+    assert series.next_of_all() == [8, 2, 1, 1]
+    series.load_backup()
+    series.skip(500)
+    assert series.next_of_all() == [508, 502, 501, 501]
+    assert series.next_of_all() == [509, 503, 502, 502]
+    assert series.next_result(OLD, years_later=1) == 1
+
+
+def test_a_second_restore_of_the_same_backup_skips_further(series: Series) -> None:
+    first = series.skip(500)
+    series.load_backup()
+    series.skip(100, first)
+    assert series.next_of_all() == [608, 602, 601, 601]
+
+
+def test_a_backup_from_after_a_restore_needs_no_marks(series: Series) -> None:
+    series.skip(500)
+    series.skip(100)
+    assert series.next_of_all() == [608, 602, 601, 601]
+
+
+def test_a_series_that_only_one_of_two_backups_knows_skips_further(series: Series) -> None:
+    series.next_result(NEW)
+    first = series.skip(500)
+    series.load_backup()
+    series.next_result(YEARLESS)
+    series.skip(100, first)
+    assert series.next_of_all() == [608, 602, 602, 601]
+
+
+def test_a_number_from_a_department_does_not_start_a_series_in_the_gap(series: Series) -> None:
+    series.skip(500)
+    with series.database.transaction() as session:
+        numbering.numbers_of(transaction(session), {"number": YEARLESS}, date(2027, 1, 1), {"number": "C-3"})
+    assert series.next_result(YEARLESS) == 501
+
+
+@pytest.mark.parametrize("count", [-1, 0, MAX_SKIP + 1])
+def test_a_count_out_of_range_changes_nothing(series: Series, count: int) -> None:
+    with pytest.raises(ValueError, match="between"):
+        series.skip(count)
+    assert series.next_of_all() == [8, 2, 1, 1]
+
+
+def test_a_schema_without_result_numbers_skips_case_numbers(servers: Platform) -> None:
+    with empty_database(servers) as url, closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
+        cursor.execute("CREATE SEQUENCE case_serial")
+        assert not skip_numbers(connection, 500).has_result_series
+        cursor.execute("SELECT nextval('case_serial')")
+        assert cursor.fetchone() == (502,)
