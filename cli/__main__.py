@@ -46,6 +46,7 @@ TASKS = {
     },
     "Find and fix problems": {
         "doctor": Entry("cli.doctor.command", "Show what is wrong with the platform, and what to do."),
+        "report-backup": Entry("cli.commands.report_backup", "Record that your own backup job has succeeded."),
         "changes": Entry("cli.commands.change_log", "List recent changes, newest first."),
         "case": Entry("cli.commands.cases", "One case: its events and its messages."),
         "events": Entry("cli.commands.events", "Events that wait or failed, and sending events again."),
@@ -98,7 +99,7 @@ class Commands(click.Group):
             raise click.ClickException(
                 f"`{cmd_name}` is for a platform on this machine, and needs more packages: pip install 'onehall[local]'"
             )
-        command: click.Command = getattr(import_module(module), cmd_name)
+        command: click.Command = getattr(import_module(module), cmd_name.replace("-", "_"))
         _keep_summaries_whole(command)
         return command
 

@@ -425,6 +425,15 @@ groups:
           summary: "Scheduled events {{ $labels.name }} of {{ $labels.service }} fail at each attempt ({{ $value }})"
           runbook: docs/operate/run/runbook.md#scheduledeventsfailing
 
+      # The metric is missing in the demo, and until the first backup is reported
+      - alert: BackupTooOld
+        expr: min(onehall:known{metric="onehall_backup_age_seconds"}) > 48 * 3600
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The last good backup is {{ $value | humanizeDuration }} old"
+          runbook: docs/operate/run/runbook.md#backuptooold
+
       # The next year's days off are announced in autumn
       - alert: CalendarEnds
         expr: min by (country) (onehall:known{metric="onehall_calendar_known_days"}) < 31

@@ -231,6 +231,7 @@ TABLES: Final[Tables] = {
     "published_items": NotPersonal(),
     "registries": NotPersonal(),
     "document_type_sources": NotPersonal(),
+    "last_backup": NotPersonal(),
     "result_numbers": NotPersonal(),
     "shared_lists": NotPersonal(),
     "source_agreements": NotPersonal(),

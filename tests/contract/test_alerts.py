@@ -140,6 +140,7 @@ INCIDENTS: Mapping[str, Incident] = {
     "ScheduledEventsFailing": Incident(
         gauge("cases", "onehall_schedule_failing", 1, service="cases", name="reminder"), 17, "cases"
     ),
+    "BackupTooOld": Incident(gauge("cases", "onehall_backup_age_seconds", 49 * 3600, service="cases"), 7),
     "CalendarEnds": Incident(
         {series("cases", "onehall_calendar_known_days", country="CN"): since(BEGIN, 30, before=31)}, 1
     ),

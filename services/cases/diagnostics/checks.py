@@ -16,6 +16,7 @@ from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import Ciphers
 from services.cases.diagnostics import (
     agreement_expiries,
+    backup_age,
     blocked_automatic_services,
     city_settings,
     derived_issuers,
@@ -54,6 +55,7 @@ def list_checks(sources: Sources) -> list[Check]:
         Check(agreement_expiries.find, Finding(State.UNSEEN, "agreements-unseen")),
         Check(partial(city_settings.check_places_file, sources.rating_has_places_file)),
         Check(partial(city_settings.check_verified_identity, sources.can_verify_online)),
+        Check(backup_age.find),
         Check(initial_setup.find),
         Check(partial(_find_unstaffed, sources)),
         Check(partial(_find_doubtful_items, sources)),

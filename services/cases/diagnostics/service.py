@@ -1,10 +1,11 @@
-"""The RPC by which the Platform page asks `cases` what its checks find."""
+"""The RPC by which the Platform page asks `cases` what its checks find, and the metric of the last backup."""
 
 from __future__ import annotations
 
 from functools import partial
 from typing import TypeVar
 
+from chassis.db.database import Session
 from chassis.diagnostics.table_checks import Inspection
 from chassis.domain.responses.diagnostics import FindingList
 from chassis.runtime.rpc import rpc
@@ -12,12 +13,16 @@ from onehall.contracts.city import PostCount
 from onehall.contracts.errors import ServiceUnavailable
 from services.cases.core.base import CasesBase
 from services.cases.core.encryption import ciphers_of
-from services.cases.diagnostics import checks
+from services.cases.diagnostics import backup_age, checks
 
 T = TypeVar("T")
 
 
 class DiagnosticEntrypoints(CasesBase):
+    def measure_waiting(self, session: Session) -> None:
+        super().measure_waiting(session)
+        backup_age.measure(session)
+
     @rpc
     def list_findings(
         self, posts: list[PostCount] | None, can_verify_online: bool | None, rating_has_places_file: bool | None

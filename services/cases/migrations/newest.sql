@@ -1048,6 +1048,12 @@ CREATE TABLE kiosks (
     revoked_at timestamp with time zone
 );
 
+CREATE TABLE last_backup (
+    id boolean DEFAULT true NOT NULL,
+    taken_at timestamp with time zone NOT NULL,
+    CONSTRAINT last_backup_id_check CHECK (id)
+);
+
 CREATE TABLE listed_items (
     code text NOT NULL,
     list_name text NOT NULL
@@ -1573,7 +1579,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0147');
+INSERT INTO alembic_version VALUES ('0148');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1878,6 +1884,9 @@ ALTER TABLE ONLY joint_parts
 
 ALTER TABLE ONLY kiosks
     ADD CONSTRAINT kiosks_pkey PRIMARY KEY (hall, device);
+
+ALTER TABLE ONLY last_backup
+    ADD CONSTRAINT last_backup_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY listed_items
     ADD CONSTRAINT listed_items_pkey PRIMARY KEY (code, list_name);

@@ -128,6 +128,7 @@ def ordinary() -> Night:
         series("notify", "onehall_deliveries_oldest_seconds"): waited,
         series("notify", "onehall_deliveries_given_up"): always(0),
         series("notify", "onehall_letters_late"): always(0),
+        series("cases", "onehall_backup_age_seconds", service="cases"): always(47 * 3600),
         series("cases", "onehall_calendar_known_days", country="CN"): always(31),
         series("notify", "onehall_escalations_untold_total"): always(0),
         series("sender-notify", "onehall_deliveries_total", channel="code-sms", outcome="text-refused"): always(0),

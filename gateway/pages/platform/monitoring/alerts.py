@@ -129,6 +129,7 @@ _SAME: Final = {
     "parked-late": _Same("EventsParked", {"service": "service"}),
     "services-unstaffed": _Same("ServiceWithoutOfficer", {"department": "department", "region": "region"}),
     "certificate-ended": _Same("CertificateEnds", {"name": "name"}),
+    "backup-old": _Same("BackupTooOld"),
     "calendar-ends": _Same("CalendarEnds"),
     "seals-refused": _Same("SealsLate"),
     "disk-full": _Same("DiskFilling"),

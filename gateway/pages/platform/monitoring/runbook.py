@@ -16,6 +16,8 @@ _FIRST_MINUTE: Final = "in-the-first-minute"
 _ENTRY_BY_CODE: Final = {
     "alerts-unseen": "AlertingWorks",
     "alerts-untold": "AlertingWorks",
+    "backup-old": "BackupTooOld",
+    "backup-unknown": "BackupTooOld",
     "calendar-ends": "CalendarEnds",
     "certificate-ended": "CertificateEnds",
     "certificate-ends": "CertificateEnds",
