@@ -54,17 +54,17 @@ def record(database: Database, hours_ago: int, options: str = "") -> bool:
 def test_the_age_is_that_of_the_newest_reported_backup(database: Database) -> None:
     assert inspect(database) == ([(State.NOTE, "the age of the last backup is unknown: none was reported")], None)
     assert record(database, 49)
-    assert inspect(database) == ([(State.WRONG, "the last good backup is 2 days old")], 49)
+    assert inspect(database) == ([(State.WRONG, "the last good backup is 2 d old")], 49)
     assert record(database, 47)
     assert record(database, 100)
-    assert inspect(database) == ([(State.WELL, "the last good backup is 47 hours old")], 47)
+    assert inspect(database) == ([(State.WELL, "the last good backup is 47 h old")], 47)
 
 
 def test_the_demo_has_neither_fault_nor_alert(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("ONEHALL_DEMO", "on")
     assert inspect(database) == ([], None)
     record(database, 100)
-    assert inspect(database) == ([(State.NOTE, "the last good backup is 4 days old")], None)
+    assert inspect(database) == ([(State.NOTE, "the last good backup is 4 d old")], None)
 
 
 def test_a_read_only_database_does_not_fail_the_backup(database: Database) -> None:

@@ -42,8 +42,9 @@ class Series:
         return int(number.partition("-")[2])
 
     def next_of_all(self) -> list[int]:
-        with self.database.transaction() as session:
-            _, case = parts_of(session.exec_driver_sql("SELECT next_case_number(current_date)").scalar_one())
+        with closing(psycopg2.connect(self.database.url)) as connection, connection.cursor() as cursor:
+            cursor.execute("SELECT next_case_number(current_date)")
+            _, case = parts_of(cursor.fetchall()[0][0])
         return [case, *map(self.next_result, (OLD, NEW, YEARLESS))]
 
 
