@@ -34,6 +34,7 @@ from services.cases.documents.results.drafts.completion import complete
 from services.cases.documents.results.edits import Edits, read_edits
 from services.cases.documents.results.holder_check import fit_to_holder
 from services.cases.documents.results.licences.approval import Approval, require_approval
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.workflow import actions, states, step_rules
 from services.cases.rules.workflow.action_context import Details, Missing
 from services.cases.rules.workflow.action_rules import ACTIONS
@@ -117,7 +118,7 @@ class Approve(Handler):
         found = _load_locked(tx, case)
         approval = require_approval(tx, self.item, case, sent.granted or {}, self.client)
         approval = fit_to_holder(tx, approval, found)
-        succession.lock(tx, approval.item, case)
+        succession.lock(tx, approval.plan, case)
         self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
         if particulars := self._draft.content.particulars:
             earlier_cases.index_approval(tx, found, particulars.concerned, pays=self._draft.pays)
@@ -139,7 +140,7 @@ class Refuse(Handler):
         self._grounds = Grounds(warnings=require_refusal_confirmed(self.tx, self.case, self.details, self.client))
 
     def follow(self, change: Change) -> None:
-        basis = load_basis(self.tx, _load_locked(self.tx, self.case), Approval(self.item), "refused")
+        basis = load_basis(self.tx, _load_locked(self.tx, self.case), Approval(ResultPlan.of(self.item)), "refused")
         issuance.save(self.tx, change, compose(self.tx, basis, Entries(note=self.note)), self._grounds)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Any, Final
 
 from chassis.domain.responses.case_file import CaseFile, LicenceRemovals
 from chassis.domain.responses.held_licences import HeldLicenceDetails, HeldLicenceView
@@ -17,15 +17,17 @@ from services.cases.core import store as cases
 from services.cases.core.holdings.domain import Holdings
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import Entries, compose, load_basis
-from services.cases.documents.results.domain import AT_REQUEST, RENEWED, VALID, Licence
+from services.cases.documents.results.domain import AT_REQUEST, DECISION, RENEWED, VALID, Licence
 from services.cases.documents.results.drafts.differences import find_changes
 from services.cases.documents.results.licences import approval, choices, on_paper
 from services.cases.documents.results.licences.held import HeldLicences, load_newest_held
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import stated_fields
 from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
 _MAX_SHOWN: Final = 5
+_OF_DOCUMENT: Final = ("photo", "validity", "annex", "replaces_by")
 
 
 def add_licence(
@@ -42,16 +44,16 @@ def add_licence(
         if paper:
             _add_held(tx, file, paper.held, paper.list_meant(paper.number))
         elif choices.find_effect(item, answers) == "issues" and (earlier is None or earlier.grants):
-            _add_held(tx, file, load_newest_held(tx, item, case, answers, earlier), [])
+            _add_held(tx, file, load_newest_held(tx, ResultPlan.of(item), case, answers, earlier), [])
     declared = item.result
     if declared is None or declared.effect is None:
-        return approval.Approval(item, paper=paper)
+        return approval.Approval(ResultPlan.of(item), paper=paper)
     licence = choices.load_chosen(tx, item, case.applicant, answers)
-    planned = approval.plan(tx, item, answers, licence, found.prefilled)
+    planned = approval.plan_approval(tx, item, answers, licence, found.prefilled)
     if paper:
         planned = approval.add_paper(planned, paper, is_asked=True)
         file["granted_before"] = dict(planned.kept)
-    file["item"] = file["item"] | {"result": planned.item.description["result"]}
+    file["item"] = file["item"] | {"result": _describe_result(planned.plan)}
     if held_licence.is_in(item.description):
         offered = [licence] if licence else []
         has_unlisted = False
@@ -86,6 +88,25 @@ def add_licence(
         file["granted_before"] = dict(planned.kept)
     file["licence"] = view
     return planned
+
+
+def _describe_result(plan: ResultPlan) -> dict[str, Any]:
+    """Return the item's `result` as it applies to this case. The page builds the officer's inputs from it."""
+    described = dict(plan.item.description["result"])
+    described.update(code=plan.document_type, form=plan.form, electronic=plan.is_electronic)
+    if plan.document_type == DECISION:
+        for key in _OF_DOCUMENT:
+            described.pop(key, None)
+    if plan.valid_months is None:
+        described.pop("valid_months", None)
+    described.pop("granted", None)
+    if plan.granted:
+        described["granted"] = {
+            "required": list(plan.required),
+            "properties": plan.granted,
+            "x-order": list(plan.granted),
+        }
+    return described
 
 
 def _add_held(tx: Transaction, file: CaseFile, held: HeldLicences, meant: list[Licence]) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from chassis.domain.question_kinds import get_field_kind
@@ -38,8 +38,12 @@ def granted_in(description: Mapping[str, Any]) -> Fields:
 
 def find_granted_days(description: Mapping[str, Any]) -> dict[str, str]:
     """Return the granted fields that are a result's first day (`from`) and its last one (`until`)."""
+    return select_days(granted_in(description))
+
+
+def select_days(granted: Fields) -> dict[str, str]:
     found: dict[str, str] = {}
-    for name, field in granted_in(description).items():
+    for name, field in granted.items():
         bound = find_bound(name, field["x-title"].get("zh-Hans", ""))
         if bound and kind_of(field) == "date" and found.get(bound) != VALID_UNTIL:
             found[bound] = name
@@ -105,9 +109,15 @@ def list_inputs(description: Mapping[str, Any], name: str) -> list[str]:
 def list_approval_inputs(description: Mapping[str, Any]) -> set[str]:
     """Return the fields that a result states or follows from, and those that reveal a second claim."""
     result = description.get("result", {})
-    names = [*result.get("fields", ()), *result.get("annex", ()), *result.get("validity", {}).values()]
+    printed = [*result.get("annex", ()), *result.get("validity", {}).values()]
+    return trace_inputs(description, printed, granted_in(description))
+
+
+def trace_inputs(description: Mapping[str, Any], printed: Iterable[str], granted: Fields) -> set[str]:
+    """Return the inputs of a result that has these fields besides the answers that its item states."""
+    names = [*description.get("result", {}).get("fields", ()), *printed]
     names += [name for counted in description.get("counts_once", ()) for name in counted["answers"]]
-    for name, field in granted_in(description).items():
+    for name, field in granted.items():
         names += [name, field.get(AT_MOST, name)]
     known = known_in(description)
     found: set[str] = set()
@@ -147,16 +157,13 @@ def schema_of_granted(description: Mapping[str, Any]) -> dict[str, Any]:
     """Return the JSON Schema for what an office sends with an approval. Numbers are not in it: the platform alone gives
     them."""
     granted = description.get("result", {}).get("granted", {})
+    return make_granted_schema(granted_in(description), granted.get("required", ()))
+
+
+def make_granted_schema(granted: Fields, required: Iterable[str]) -> dict[str, Any]:
     return {
         "type": "object",
         "additionalProperties": False,
-        "required": list(granted.get("required", ())),
-        "properties": {name: field for name, field in granted_in(description).items() if NUMBER not in field},
+        "required": list(required),
+        "properties": {name: field for name, field in granted.items() if NUMBER not in field},
     }
-
-
-def schema_of_system(description: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the JSON Schema for what a department's own system sends with an approval. It may have given the number
-    and the last day already, even if the item leaves them to the platform."""
-    day = {VALID_UNTIL: {"type": "string", "format": "date"}} if "result" in description else {}
-    return schema_of_granted(description) | {"properties": day | granted_in(description)}

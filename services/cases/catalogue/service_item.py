@@ -13,7 +13,7 @@ from onehall.contracts.questions import Document, Form
 from services.cases.catalogue.automatic_approval import Automatic
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.joint_parts import Part, parts_of
-from services.cases.catalogue.result_fields import list_approval_inputs, names_in, schema_of_granted, schema_of_system
+from services.cases.catalogue.result_fields import list_approval_inputs, names_in, schema_of_granted
 from services.cases.catalogue.rules_without_wording import rules_of
 from services.cases.catalogue.themes import themes_of
 from services.cases.rules import online_forms, validation
@@ -256,11 +256,6 @@ class ServiceItem:
     def _perhaps_required(self) -> frozenset[str]:
         """The names of all questions that the form requires, always or on some condition."""
         return frozenset(_required_in(self.description["form"]))
-
-    @cached_property
-    def system_validator(self) -> validation.FormValidator:
-        """The validator of what a department's own system sends with an approval."""
-        return validation.validator(schema_of_system(self.description))
 
     @cached_property
     def procedure(self) -> Procedure:

@@ -24,6 +24,7 @@ from services.cases.documents.results import domain, numbering, views
 from services.cases.documents.results.collection import find_collection
 from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.licences.approval import Approval
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.item_editing import access, queries, validation_errors
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
@@ -109,7 +110,7 @@ def _printed(tx: Transaction, item: ServiceItem, source: Source, answers: dict[s
     granted |= {name: numbering.spell(each[NUMBER], today, 1) for name, each in fields.items() if NUMBER in each}
     if last_day := find_granted_days(item.description).get("until"):
         granted[last_day] = str(domain.last_day(today, declared.get("valid_months", 12)))
-    draft = compose(tx, load_basis(tx, _make_case(tx, item, answers), Approval(item)), Entries(granted))
+    draft = compose(tx, load_basis(tx, _make_case(tx, item, answers), Approval(ResultPlan.of(item))), Entries(granted))
     # nobody knows whether a person or a company will apply
     content = replace(draft.content, code=_NUMBER, person=None, collection=find_collection(item, answers))
     issuer = Issuer(item.authority, name_on_results(tx.places, tx.catalogue, item, item.region, item.department))

@@ -12,7 +12,7 @@ from chassis.util import readable_codes
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
 from services.cases.catalogue.licence_change import WHAT_CHANGES
-from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.city.cross_region.issuing_authority import name_on_results
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store as for_whom_store
@@ -34,10 +34,11 @@ from services.cases.documents.results.domain import Content, HoldingCompany, Res
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.approval import Approval
-from services.cases.documents.results.money_format import list_amounts
+from services.cases.documents.results.money_format import select_amounts
 from services.cases.documents.results.particulars import Particulars
 from services.cases.documents.results.payee import Payee, find_payee
 from services.cases.documents.results.payments import may_have_paid, states_amount
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.value_grounds import Issued
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.case import Case
@@ -70,6 +71,10 @@ class Basis:
     @property
     def item(self) -> ServiceItem:
         return self.approval.item
+
+    @property
+    def plan(self) -> ResultPlan:
+        return self.approval.plan
 
     @property
     def last_approval(self) -> tuple[Result, Content] | None:
@@ -114,12 +119,12 @@ class Draft:
     def pays(self) -> bool:
         """Whether the officer has entered an amount to pay. A licence's amount, such as a capital, is none."""
         basis = self.basis
-        return (basis.may_pay or basis.compares_payments) and states_amount(basis.item, self.content)
+        return (basis.may_pay or basis.compares_payments) and states_amount(basis.plan, self.content)
 
 
 def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, decision: str = "approved") -> Basis:
     case, item = found.case, approval.item
-    company = holder.find_at_decision(tx, item, found, approval.licence)
+    company = holder.find_at_decision(tx, approval.plan, found, approval.licence)
     is_standalone = decision == "approved" and approval.licence is None
     answers = holder.restate(item, found.form, company) if company else found.form
     return Basis(
@@ -133,7 +138,7 @@ def load_basis(tx: Transaction, found: cases.LoadedCase, approval: Approval, dec
         may_pay=approval.effect == "pays" or (approval.effect is None and may_pay(tx.catalogue, item)),
         compares_payments=may_have_paid(tx, item),
         earlier=store.list_of_case(tx.session, tx.ciphers.results, case.number) if case.reopened_at else (),
-        held=succession.list_held(tx, item, case, answers, company) if is_standalone else (),
+        held=succession.list_held(tx, approval.plan, case, answers, company) if is_standalone else (),
     )
 
 
@@ -143,17 +148,17 @@ def compose(tx: Transaction, basis: Basis, entries: Entries) -> Draft:
     declared = item.description.get("result", {})
     edits = entries.edits or Edits()
     granted = validity.Period(last=edits.valid_until).add_to(entries.granted)
-    period = validity.find_period(item, answers, granted) if basis.decision == "approved" else validity.Period()
+    period = validity.find_period(basis.plan, answers, granted) if basis.decision == "approved" else validity.Period()
     granted = period.add_to(granted)
     result = _begin_result(tx, basis, granted, period)
     own = stated_details.add_other_texts(item.form.questions, domain.stated(declared, answers), answers)
-    own |= domain.in_order(granted_in(item.description), {**approval.kept, **granted})
+    own |= domain.in_order(basis.plan.granted, {**approval.kept, **granted})
     content = Content(
         readable_codes.new(store.CODE_LENGTH),
         own,
         entries.note,
         schemas=licences.list_own_schemas(approval, own),
-        annex=stated_details.select_annex(item, answers),
+        annex=stated_details.select_annex(item, answers) if basis.plan.annex else [],
         person=holder.find_person(item, basis.case, answers) if basis.decision == "approved" else None,
         situation=stated_details.name_effect(item, answers) if result.form == domain.DECISION else {},
         ended_licence=declared["name"] if approval.effect == "ends" else {},
@@ -165,7 +170,8 @@ def compose(tx: Transaction, basis: Basis, entries: Entries) -> Draft:
         issued = Issued(result, content, item)
         position = succession.find_position(tx, basis.case, issued, basis.held, entries.newer)
         if VALID_UNTIL not in granted:
-            result = replace(result, valid_until=succession.find_last_day(tx, issued, basis.held, position))
+            last_day = succession.find_last_day(tx, issued, basis.plan.valid_months, basis.held, position)
+            result = replace(result, valid_until=last_day)
     content = _apply_values(content, edits.values)
     if content.person and content.person == holder.find_beneficiary(content, item):
         content = replace(content, person="")
@@ -174,7 +180,8 @@ def compose(tx: Transaction, basis: Basis, entries: Entries) -> Draft:
 
 
 def _begin_result(tx: Transaction, basis: Basis, granted: Mapping[str, Any], period: validity.Period) -> Result:
-    case, declared = basis.case, basis.item.description.get("result", {})
+    case = basis.case
+    plan = basis.plan
     is_granted = basis.decision == "approved"
     issued_on = filing_day(tx.now)
     # a department to which the case was delegated decides in the name of the competent one (Administrative Licensing
@@ -184,8 +191,8 @@ def _begin_result(tx: Transaction, basis: Basis, granted: Mapping[str, Any], per
         id=str(uuid.uuid4()),
         number=case.number,
         serial=len(basis.earlier) + 1,
-        paper=declared.get("code", domain.DECISION) if is_granted else domain.REFUSAL,
-        form=domain.form_of(declared, basis.decision),
+        paper=plan.document_type if is_granted else domain.REFUSAL,
+        form=domain.CERTIFICATE if is_granted and plan.is_electronic else domain.DECISION,
         decision=basis.decision,
         holder=case.applicant,
         item=case.item,
@@ -193,7 +200,7 @@ def _begin_result(tx: Transaction, basis: Basis, granted: Mapping[str, Any], per
         department=department,
         issued_at=tx.now,
         issued_on=issued_on,
-        valid_until=domain.first_end(issued_on, declared, granted) if is_granted else None,
+        valid_until=domain.first_end(issued_on, plan.valid_months, granted) if is_granted else None,
         issuer_name=name_on_results(tx.places, tx.catalogue, basis.item, case.region, department),
         company=basis.company,
         valid_from=period.first,
@@ -235,7 +242,7 @@ def _select_particulars(basis: Basis, result: Result, edits: Edits | None) -> Pa
     particulars = Particulars(situation=situation, relation=relation, concerned=edits.concerned)
     if basis.decision != "approved":
         return particulars
-    is_paid = basis.may_pay or is_decision or bool(list_amounts(basis.item.description))
+    is_paid = basis.may_pay or is_decision or bool(select_amounts(basis.plan.granted))
     return replace(
         particulars,
         granted_line=edits.granted_line,
@@ -253,7 +260,7 @@ def _select_relation(basis: Basis, concerned: ConcernedPerson | None) -> Relatio
         return None
     is_replaced = concerned and for_whom.person and not is_same_name(concerned.name, for_whom.person.name)
     # without a relation, a certificate would count as the applicant's own (`holder.is_for_concerned`)
-    if is_replaced and not holder.gives_certificate(basis.item):
+    if is_replaced and basis.plan.form != domain.CERTIFICATE:
         return None
     return for_whom.relation or _get_inherited(basis).relation
 
@@ -266,4 +273,4 @@ def find_grounds(tx: Transaction, draft: Draft, grounds: Grounds) -> Grounds:
     if licence := basis.approval.licence:
         predecessor = Issued(licence.result, licence.content, tx.item(licence.result.item, licence.result.item_version))
     issued = Issued(draft.result, draft.content, basis.item)
-    return new_value_grounds.add_values(grounds, issued, {**own, **draft.granted}, predecessor)
+    return new_value_grounds.add_values(grounds, basis.plan, issued, {**own, **draft.granted}, predecessor)

@@ -200,24 +200,16 @@ def last_day(issued_on: date, months: int | None) -> date | None:
     return None if months is None else add_months(issued_on, months)
 
 
-def first_end(issued_on: date, declared: Mapping[str, Any], granted: Mapping[str, Any]) -> date | None:
-    """Return the last day that the office has granted, or else the one that follows from the item's `result`."""
+def first_end(issued_on: date, months: int | None, granted: Mapping[str, Any]) -> date | None:
+    """Return the last day that the office has granted, or else the end of these months."""
     if VALID_UNTIL in granted:
         return date.fromisoformat(granted[VALID_UNTIL])
-    return last_day(issued_on, declared.get("valid_months"))
+    return last_day(issued_on, months)
 
 
 def in_order(fields: Iterable[str], granted: Mapping[str, Any]) -> dict[str, Any]:
     """Return what is granted in the order of the item's `fields`, without the last day."""
     return {name: granted[name] for name in fields if name in granted and name != VALID_UNTIL}
-
-
-def form_of(declared: Mapping[str, Any], decision: str) -> str:
-    """Return whether the result is a `CERTIFICATE` or a `DECISION`. `declared` is the item's `result`.
-
-    If the item issues its result only on paper, the platform issues the decision and not a certificate.
-    """
-    return CERTIFICATE if decision == "approved" and declared.get("electronic") else DECISION
 
 
 def stated(declared: Mapping[str, Any], answers: Mapping[str, Any]) -> dict[str, Any]:

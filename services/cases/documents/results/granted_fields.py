@@ -16,6 +16,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results import money_format, validity
 from services.cases.documents.results.client import Client
 from services.cases.documents.results.photos import photo_errors
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules import validation
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.action_context import Details
@@ -25,7 +26,7 @@ POINTER: Final = "/granted"
 
 
 def require_granted(
-    tx: Transaction, case: Case, item: ServiceItem, details: Details, client: Client
+    tx: Transaction, case: Case, plan: ResultPlan, details: Details, client: Client
 ) -> Mapping[str, Any]:
     """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
 
@@ -33,11 +34,14 @@ def require_granted(
     `granted`, even an empty one, must provide all required values and the photo. So must every caller if the item's
     result has to be `complete`. A department's own system always needs the values.
     """
+    item = plan.item
     is_by_system = client.is_department_system
     is_whole = client.knows_granted or bool(item.description.get("result", {}).get("complete"))
-    errors = photo_errors(tx, case, item) if is_whole or details.with_photo else []
+    errors = []
+    if plan.is_electronic and (is_whole or details.with_photo):
+        errors = photo_errors(tx, case, item)
     granted: dict[str, Any] = {}
-    validator = item.system_validator if is_by_system else item.granted_validator
+    validator = plan.make_validator(is_for_system=is_by_system)
     if validator.computes:
         application = FiledApplication(item.form, cases.load_form(tx, case.number))
         validator = validation.FormValidator(validator.schema, application)
@@ -46,14 +50,14 @@ def require_granted(
         errors = [*validation.errors_in(granted, validator, POINTER), *errors]
     if not errors:
         errors = [
-            *validity.list_granted_errors(item, granted, filing_day(tx.now)),
+            *validity.list_granted_errors(plan, granted, filing_day(tx.now)),
             *_maximum_errors(tx, case, item, granted),
         ]
     if errors:
         raise InvalidInput(errors)
     if validator.computes and not (is_whole or is_by_system):
         granted = _compute_from_application(tx, case, item, validator)
-    fields = granted_in(item.description)
+    fields = plan.granted
     return {
         name: money_format.normalized(fields[name], value) if name in fields else value
         for name, value in granted.items()

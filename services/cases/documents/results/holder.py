@@ -22,6 +22,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import beneficiary
 from services.cases.documents.results import domain
 from services.cases.documents.results.domain import Content, HoldingCompany, Licence, Result
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.workflow.case import Case
 
 NAME_OF_PERSON: Final = re.compile("姓名")
@@ -90,15 +91,16 @@ def is_own_question(schema: Mapping[str, Any], title: re.Pattern[str]) -> bool:
 
 
 def find_at_decision(
-    tx: Transaction, item: ServiceItem, found: cases.LoadedCase, licence: Licence | None = None
+    tx: Transaction, plan: ResultPlan, found: cases.LoadedCase, licence: Licence | None = None
 ) -> HoldingCompany | None:
     """`licence` is the one that the case acts on."""
     if not is_company(found.case.applicant) or found.company is None:
         return None
+    item = plan.item
     company: HoldingCompany = {"name": found.company.name, "credit_code": found.company.credit_code}
     if beneficiary.has_beneficiary(tx, item, found):
         company["has_beneficiary"] = True
-    if find_held_by(tx.catalogue, item) == "person":
+    if plan.document_type != domain.DECISION and find_held_by(tx.catalogue, item) == "person":
         company["is_for_person"] = True
         # the member who renews an employee's licence must not become its holder
         is_named = licence is not None and has_beneficiary(licence.result.company)

@@ -13,7 +13,6 @@ from typing import Any
 from onehall.contracts.actors import is_company
 from onehall.contracts.approval_warnings import MEMBER_AS_HOLDER, NO_HOLDER
 from services.cases.catalogue import applicant_facts as facts
-from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.holdings.subject import find_subject
@@ -39,7 +38,7 @@ def fit_to_holder(tx: Transaction, approval: Approval, found: LoadedCase) -> App
 def _fit_to_concerned(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
     """A certificate for somebody who is named beside the form would name the applicant, and replace their own."""
     item = approval.item
-    if approval.licence or not holder.gives_certificate(item):
+    if approval.licence or approval.plan.form != domain.CERTIFICATE:
         return approval
     for_whom = find_subject(tx, found).for_whom
     # an heir or a survivor is the right holder
@@ -51,8 +50,7 @@ def _fit_to_concerned(tx: Transaction, approval: Approval, found: LoadedCase) ->
         return approval
     decided = _decide_only(approval)
     # with the licence's type, the decision would count as the applicant's licence on paper
-    untyped = decided.item.description["result"] | {"code": domain.DECISION}
-    return replace(decided, item=ServiceItem(item.description | {"result": untyped}))
+    return replace(decided, plan=replace(decided.plan, document_type=domain.DECISION))
 
 
 def _fit_to_person(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
@@ -71,7 +69,7 @@ def _fit_to_person(tx: Transaction, approval: Approval, found: LoadedCase) -> Ap
 
 def _fit_to_company(tx: Transaction, approval: Approval, found: LoadedCase) -> Approval:
     item = approval.item
-    if item.result is None or not item.result.is_electronic:
+    if not approval.plan.is_electronic:
         return approval
     answers = found.form
     if holder.states(item, answers, facts.COMPANY_NAME):
@@ -90,8 +88,6 @@ def _names_company(schema: Mapping[str, Any]) -> bool:
 
 
 def _decide_only(approval: Approval) -> Approval:
-    item = approval.item
-    if item.result is None or not item.result.is_electronic:
+    if not approval.plan.is_electronic:
         return approval
-    decision = item.description["result"] | {"electronic": False}
-    return replace(approval, item=ServiceItem(item.description | {"result": decision}), holder_warning=NO_HOLDER)
+    return replace(approval, plan=replace(approval.plan, is_electronic=False), holder_warning=NO_HOLDER)

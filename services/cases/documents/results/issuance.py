@@ -65,7 +65,7 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Non
     case, item, approval = change.case, draft.basis.item, draft.basis.approval
     is_granted = case.decision == "approved"
     store.supersede(tx.session, case.number, tx.now, is_approved=is_granted)
-    if is_granted and (unanswered := item.list_unanswered(draft.basis.found.form)):
+    if is_granted and (unanswered := approval.plan.list_unanswered(draft.basis.found.form)):
         raise InvalidInput(
             [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
@@ -106,7 +106,7 @@ def save(tx: Transaction, change: Change, draft: Draft, grounds: Grounds) -> Non
 def _add_numbers(tx: Transaction, draft: Draft) -> Draft:
     basis, entries = draft.basis, draft.entries
     granted = {**basis.approval.kept, **draft.granted}
-    stated = numbering.complete(tx, basis.item, draft.result, draft.own, granted, basis.approval.line)
+    stated = numbering.complete(tx, basis.plan, draft.result, draft.own, granted, basis.approval.line)
     numbers = {name: value for name, value in stated.items() if name not in draft.own}
     return compose(tx, basis, replace(entries, granted={**entries.granted, **numbers})) if numbers else draft
 

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from onehall.contracts import typed, typed_forms
-from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry
+from services.cases.catalogue.result_fields import NUMBER, UNIQUE, Fields, granted_in, is_free_entry
 
 _IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")
 _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
@@ -27,7 +27,10 @@ def is_amount(field: Mapping[str, Any]) -> bool:
 
 def list_amounts(description: Mapping[str, Any]) -> list[str]:
     """Return the granted amounts. One in the application is a claim, and not what is paid."""
-    fields = granted_in(description)
+    return select_amounts(granted_in(description))
+
+
+def select_amounts(fields: Fields) -> list[str]:
     return [name for name, field in fields.items() if field.get("x-kind") == "amount" or is_amount(field)]
 
 

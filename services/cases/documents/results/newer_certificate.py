@@ -23,6 +23,7 @@ from services.cases.documents.results import (
 from services.cases.documents.results.composition import compose, load_basis
 from services.cases.documents.results.drafts.proposal import propose
 from services.cases.documents.results.licences.approval import Approval
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.case_number import filing_day, is_case_number
 from services.cases.rules.workflow import renewal, roles, states
 
@@ -42,9 +43,10 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     declared = item.description.get("result", {})
     if not declared.get("replaces_by"):
         return None
-    company = holder.find_at_decision(tx, item, found)
+    plan = ResultPlan.of(item)
+    company = holder.find_at_decision(tx, plan, found)
     own_fields = domain.stated(declared, holder.to_compare(item, case.applicant, form, company))
-    held = succession.list_held(tx, item, case, form, company)
+    held = succession.list_held(tx, plan, case, form, company)
     same = [
         each
         for each in held
@@ -81,6 +83,6 @@ def _find_replacing_until(tx: Transaction, item: ServiceItem, found: cases.Loade
     """A certificate that replaces the later one takes over its days, which the draft has not shown."""
     if "until" in find_granted_days(item.description):
         return None
-    shown = propose(tx, load_basis(tx, found, Approval(item)))
+    shown = propose(tx, load_basis(tx, found, Approval(ResultPlan.of(item))))
     until = compose(tx, shown.basis, replace(shown.entries, newer=renewal.REPLACE)).result.valid_until
     return until.isoformat() if until and until != shown.result.valid_until else None

@@ -24,6 +24,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, number_blind_index, store, uniqueness
 from services.cases.documents.results.domain import Result
 from services.cases.documents.results.granted_fields import POINTER
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.series_floor import floor_name
 
 _COUNT: Final = re.compile(r"\{count(?::([1-9]))?\}")
@@ -42,7 +43,7 @@ _DIGITS: Final = re.compile("0*[1-9][0-9]{0,8}")
 
 def complete(
     tx: Transaction,
-    item: ServiceItem,
+    plan: ResultPlan,
     result: Result,
     answers: Mapping[str, Any],
     granted: Mapping[str, Any],
@@ -54,14 +55,14 @@ def complete(
     `granted` were given by the department's own system, and the platform gives none in their place. Raise
     `InvalidInput` if another result has a granted number, unless that is in the same `line` of licences.
     """
-    fields = granted_in(item.description)
+    fields = plan.granted
     patterns = {name: field[NUMBER] for name, field in fields.items() if NUMBER in field}
     previous = _previous_fields(tx, result.number) if result.serial > 1 and patterns else {}
     values = {name: previous[name] for name in patterns if name in previous} | dict(granted)
     while True:
         values |= numbers_of(tx, patterns, result.issued_on, values)
         stated = {**answers, **domain.in_order(fields, values)}
-        duplicates = _find_duplicates(tx, item, result, stated, previous, line)
+        duplicates = _find_duplicates(tx, plan.item, result, stated, previous, line)
         errors = [
             Fault(pointer=f"{POINTER}/{name}", rule=UNIQUE, value=other.number)
             for name, other in duplicates.items()

@@ -7,7 +7,8 @@ from services.cases.core.holdings.scope import find_scope
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.domain import Content
-from services.cases.documents.results.money_format import list_amounts, number_in
+from services.cases.documents.results.money_format import number_in, select_amounts
+from services.cases.documents.results.plan import ResultPlan
 
 
 def may_have_paid(tx: Transaction, item: ServiceItem) -> bool:
@@ -16,8 +17,8 @@ def may_have_paid(tx: Transaction, item: ServiceItem) -> bool:
     return scope.pays or scope.is_unknown or is_listed(tx.catalogue, item)
 
 
-def states_amount(item: ServiceItem, content: Content) -> bool:
+def states_amount(plan: ResultPlan, content: Content) -> bool:
     """It may be in the row that every draft has, or in a field of the item's own."""
     if content.particulars and content.particulars.payment:
         return True
-    return any(number_in(content.fields.get(name)) for name in list_amounts(item.description))
+    return any(number_in(content.fields.get(name)) for name in select_amounts(plan.granted))

@@ -12,8 +12,7 @@ from functools import cache
 from typing import Any, Final
 
 from onehall.contracts.errors import Fault, InvalidInput
-from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.core import store as cases
 from services.cases.core.renewal_period import find_max_days, is_renewable
 from services.cases.core.second_officer.requirement import may_displace
@@ -22,6 +21,7 @@ from services.cases.documents.results import certificate_replacement_rules as ru
 from services.cases.documents.results import domain, holder, outlines, store, succession_store, value_blind_index
 from services.cases.documents.results.certificate_replacement_rules import HeldCertificate
 from services.cases.documents.results.domain import Content, HoldingCompany, Result
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.value_grounds import Issued
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import renewal
@@ -44,26 +44,26 @@ class Position:
     does_later_stay: bool
 
 
-def lock(tx: Transaction, item: ServiceItem, case: Case) -> None:
-    declared = item.description.get("result", {})
-    if declared.get("electronic") and declared.get("replaces_by"):
-        succession_store.lock_certificates(tx.session, case.applicant, declared["code"])
+def lock(tx: Transaction, plan: ResultPlan, case: Case) -> None:
+    if plan.is_electronic and plan.item.description["result"].get("replaces_by"):
+        succession_store.lock_certificates(tx.session, case.applicant, plan.document_type)
 
 
 def list_held(
-    tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any], company: HoldingCompany | None
+    tx: Transaction, plan: ResultPlan, case: Case, answers: Mapping[str, Any], company: HoldingCompany | None
 ) -> list[HeldCertificate]:
     """Return at least the certificates that one with these answers may replace or renew, and their predecessors."""
+    item = plan.item
     declared = item.description.get("result", {})
-    if not declared.get("electronic") or not (declared.get("replaces_by") or declared.get("valid_months")):
+    if not plan.is_electronic or not (declared.get("replaces_by") or plan.valid_months):
         return []
-    paper = declared["code"]
+    paper = plan.document_type
     held = succession_store.list_succession(
         tx.session, tx.ciphers.results, case.applicant, paper, limit=MAX_UNFILTERED + 1
     )
     if len(held) <= MAX_UNFILTERED:
         return held
-    ignored = {*holder.to_compare(item, case.applicant, {}, company), *granted_in(item.description)}
+    ignored = {*holder.to_compare(item, case.applicant, {}, company), *plan.granted}
     stated = {name: value for name, value in domain.stated(declared, answers).items() if name not in ignored}
     if replaces_by := declared.get("replaces_by"):
         ids = _search_replaced(tx, case, paper, {name: stated[name] for name in replaces_by if name in stated})
@@ -130,10 +130,10 @@ def find_position(
 
 
 def find_last_day(
-    tx: Transaction, issued: Issued, held: Sequence[HeldCertificate], position: Position | None
+    tx: Transaction, issued: Issued, months: int | None, held: Sequence[HeldCertificate], position: Position | None
 ) -> date | None:
     """The last day of an earlier result of the same case counts too, but that result is not treated as renewed."""
-    months, today = issued.item.description["result"].get("valid_months"), issued.result.issued_on
+    today = issued.result.issued_on
     if position is None:
         return domain.last_day(_find_renewed_until(tx, issued, held) or today, months)
     last = max(position.previous, key=lambda each: each.order, default=None)

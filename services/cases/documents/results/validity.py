@@ -11,9 +11,10 @@ from typing import Any
 from onehall.contracts.errors import Fault
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT
-from services.cases.catalogue.result_fields import VALID_UNTIL, find_granted_days
+from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.case_number import filing_day
 
 
@@ -31,10 +32,10 @@ class Period:
         return self.last is not None and self.last < max(today, self.first or today)
 
 
-def find_period(item: ServiceItem, answers: Mapping[str, Any], granted: Mapping[str, Any]) -> Period:
-    if item.result is None or item.result.effect_for(answers) not in (None, *GIVES_DOCUMENT):
+def find_period(plan: ResultPlan, answers: Mapping[str, Any], granted: Mapping[str, Any]) -> Period:
+    if plan.item.result is None or plan.item.result.effect_for(answers) not in (None, *GIVES_DOCUMENT):
         return Period()
-    names = item.description["result"].get("validity") or find_granted_days(item.description)
+    names = plan.day_fields
     values = {**answers, **granted}
     first = values.get(names.get("from", ""))
     # a department's own system may always send a last day
@@ -45,11 +46,11 @@ def find_period(item: ServiceItem, answers: Mapping[str, Any], granted: Mapping[
 def is_over_at_approval(tx: Transaction, item: ServiceItem, number: str, granted: Mapping[str, Any]) -> bool:
     if "validity" not in item.description.get("result", {}):
         return False
-    return find_period(item, cases.load_form(tx, number), granted).is_over(filing_day(tx.now))
+    return find_period(ResultPlan.of(item), cases.load_form(tx, number), granted).is_over(filing_day(tx.now))
 
 
-def list_granted_errors(item: ServiceItem, granted: Mapping[str, Any], today: date) -> list[Fault]:
-    names = find_granted_days(item.description)
+def list_granted_errors(plan: ResultPlan, granted: Mapping[str, Any], today: date) -> list[Fault]:
+    names = plan.granted_days
     name = VALID_UNTIL if VALID_UNTIL in granted else names.get("until", "")
     earliest = max(today.isoformat(), granted.get(names.get("from", ""), ""))
     if granted.get(name, earliest) >= earliest:

@@ -16,6 +16,7 @@ from services.cases.documents.results.money_format import list_amounts, number_i
 from services.cases.documents.results.particulars import Particulars, Payment
 from services.cases.documents.results.payee import find_payee
 from services.cases.documents.results.payments import states_amount
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import fields_with_holder
 from services.cases.lists.granted_cases.domain import DayRange, Grant, find_corrected
 
@@ -68,7 +69,7 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
         return "unreadable"
     if find_corrected(grant, case.grants):
         return "correction"
-    has_amount = states_amount(case.item, grant.content)
+    has_amount = states_amount(ResultPlan.of(case.item), grant.content)
     has_account = grant.content.particulars and grant.content.particulars.account
     if not (has_amount or has_account or may_pay(tx.catalogue, case.item)):
         return "new"

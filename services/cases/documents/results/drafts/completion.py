@@ -8,7 +8,7 @@ from typing import Any
 
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries
 from onehall.contracts.errors import Fault, InvalidInput
-from services.cases.catalogue.result_fields import LICENCE_NUMBER, VALID_UNTIL, granted_in
+from services.cases.catalogue.result_fields import LICENCE_NUMBER, VALID_UNTIL
 from services.cases.core.second_officer.requirement import may_displace
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import result_file
@@ -25,7 +25,7 @@ from services.cases.rules.workflow.action_context import Details
 def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note: str | None) -> Draft:
     """Return the result of an approval, or raise `InvalidInput`. Without a draft, nothing but `granted` is asked."""
     if not client.has_seen_draft:
-        granted = require_granted(tx, basis.case, basis.item, sent, client)
+        granted = require_granted(tx, basis.case, basis.plan, sent, client)
         return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis, client), note, sent.newer))
     shown = proposal.propose(tx, basis)
     entered = sent.result or {}
@@ -34,7 +34,7 @@ def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note:
     edits = _read_valid(tx, shown, entered)
     faults = list(_list_entry_faults(tx, shown, edits))
     try:
-        granted = require_granted(tx, basis.case, basis.item, sent, client)
+        granted = require_granted(tx, basis.case, basis.plan, sent, client)
     except InvalidInput as error:
         raise InvalidInput([*error.faults, *faults]) from error
     if VALID_UNTIL in granted:
@@ -93,7 +93,7 @@ def _list_change_faults(tx: Transaction, draft: Draft, edits: Edits) -> Iterator
     if not basis.is_change:
         return
     if basis.describes_change and not _states_change(tx, draft, edits):
-        if LICENCE_PARTICULARS in granted_in(basis.item.description):
+        if LICENCE_PARTICULARS in basis.plan.granted:
             yield Fault(pointer=f"/granted/{LICENCE_PARTICULARS}", rule="statesChange", value=True)
         else:
             yield make_fault("granted_line", "statesChange")

@@ -30,7 +30,6 @@ from onehall.contracts.approval_warnings import (
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.licence_change import is_reissue
-from services.cases.catalogue.result_fields import known_in
 from services.cases.catalogue.stakes import Stake, find_stake
 from services.cases.core import store as cases
 from services.cases.core.holdings.domain import Holdings
@@ -52,6 +51,7 @@ from services.cases.documents.results.licences.changes import (
 from services.cases.documents.results.licences.held import Held, Search, list_stated_numbers, load_held
 from services.cases.documents.results.licences.on_paper import PaperCase, may_have_relatives_number
 from services.cases.documents.results.licences.sameness import find_doubles
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.case import Case
@@ -69,7 +69,7 @@ def list_licence_warnings(tx: Transaction, draft: Draft, holdings: Holdings | No
     if approval.licence:
         return list(_warn_of_successor(tx, draft, approval.licence))
     if approval.effect == "issues" or (approval.effect is None and find_stake(approval.item) is Stake.LICENSES):
-        return _warn_of_second(tx, approval.item, case, draft.granted, holdings)
+        return _warn_of_second(tx, approval.plan, case, draft.granted, holdings)
     return []
 
 
@@ -102,10 +102,10 @@ def _warn_of_cancelled(tx: Transaction, cancellations: list[str], since: datetim
 
 
 def _warn_of_second(
-    tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any], holdings: Holdings | None = None
+    tx: Transaction, plan: ResultPlan, case: Case, granted: Mapping[str, Any], holdings: Holdings | None = None
 ) -> list[str]:
-    warning = HOLDS_LICENCE if item.result and item.result.is_one_per_holder else SAME_LICENCE
-    doubles = find_doubles(tx, item, case, granted, holdings)
+    warning = HOLDS_LICENCE if plan.item.result and plan.item.result.is_one_per_holder else SAME_LICENCE
+    doubles = find_doubles(tx, plan, case, granted, holdings)
     return _name(warning, doubles.licences) if doubles.licences or doubles.is_complete else [HISTORY_UNKNOWN]
 
 
@@ -120,11 +120,11 @@ def _warn_of_cancellation(tx: Transaction, item: ServiceItem, licence: Licence, 
 def _warn_of_successor(tx: Transaction, draft: Draft, licence: Licence) -> Iterator[str]:
     approval, case, answers, granted = draft.basis.approval, draft.basis.case, draft.basis.found.form, draft.granted
     changes = find_changes(tx, draft, licence)
-    changed = _list_changed(tx, approval.item, licence, case, changes)
+    changed = _list_changed(tx, approval.plan, licence, case, changes)
     yield from (f"{PLACEHOLDER}:{name}" for name in list_placeholders(approval.item, answers, changes))
-    period = validity.find_period(approval.item, answers, granted)
+    period = validity.find_period(approval.plan, answers, granted)
     # an officer who enters a later day needs no warning of it
-    asked = validity.find_period(approval.item, answers, {}).last
+    asked = validity.find_period(approval.plan, answers, {}).last
     before = licence.result
     marks = {name: schema.get(facts.MARK) for name, schema in load_stated(tx, licence).schemas.items()}
     if facts.ID_NUMBER in map(marks.get, changed) or _names_other_holder(tx, approval.item, licence, answers):
@@ -147,11 +147,11 @@ def _warn_of_successor(tx: Transaction, draft: Draft, licence: Licence) -> Itera
     has_ended = before.status_on(filing_day(tx.now)) != VALID
     if has_ended:
         # its holder may have got a new one since it ended
-        stated = values.carry(values.Stated.of(draft.content, approval.item), values.list_fields(approval.item))
-        yield from _warn_of_second(tx, approval.item, case, {**approval.kept, **stated, **granted})
+        stated = values.carry(values.Stated.of(draft.content, approval.item), values.list_planned(approval.plan))
+        yield from _warn_of_second(tx, approval.plan, case, {**approval.kept, **stated, **granted})
     if has_ended or not choices.is_validity_known(before):
         # such a licence does not hold up a cancellation on paper, and is not ended by it
-        held = load_held(tx, approval.item, case, answers, Search())
+        held = load_held(tx, approval.plan, case, answers, Search())
         yield from _warn_of_cancelled(tx, held.cancellations, before.issued_at)
     # the chosen licence ends at once, so an earlier last day takes days from its holder
     if choices.is_validity_known(before) and period.last and period.last < (before.valid_until or date.max):
@@ -193,15 +193,15 @@ def _warn_of_gap(tx: Transaction, licence: Licence, first: date | None) -> Itera
 def list_changed(tx: Transaction, draft: Draft) -> list[str]:
     """Return what a successor states differently. Of a paper, that is unknown."""
     basis, licence = draft.basis, draft.basis.approval.licence
-    return _list_changed(tx, basis.item, licence, basis.case, find_changes(tx, draft, licence)) if licence else []
+    return _list_changed(tx, basis.plan, licence, basis.case, find_changes(tx, draft, licence)) if licence else []
 
 
-def _list_changed(tx: Transaction, item: ServiceItem, licence: Licence, case: Case, changes: Changes) -> list[str]:
+def _list_changed(tx: Transaction, plan: ResultPlan, licence: Licence, case: Case, changes: Changes) -> list[str]:
     """Return the names of what the successor states differently. It is no change if it only identifies its holder more
     fully than before."""
-    known = known_in(item.description)
+    known = plan.known_fields
     unstated = {name for name in known if known[name].get(facts.MARK) in _OF_HOLDER} - licence.content.fields.keys()
-    ignored = {*unstated, *values.find_day_fields(item).values()}
+    ignored = {*unstated, *plan.day_fields.values()}
     names = [field["name"] for field in changes.fields if field["name"] not in ignored]
     names += changes.removed_fields
     company = holder.load_company(tx, case.applicant)

@@ -9,7 +9,6 @@ from typing import Any
 
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
 from onehall.contracts.doubts.words import is_placeholder
-from services.cases.catalogue.result_fields import find_granted_days, granted_in
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
@@ -65,7 +64,7 @@ def list_asked(tx: Transaction, draft: Draft) -> AskedEntries:
 
 def _ask_line(draft: Draft) -> Asking:
     basis = draft.basis
-    granted = granted_in(basis.item.description)
+    granted = basis.plan.granted
     if draft.entries.edits and draft.entries.edits.granted_line:
         return "open"
     if LICENCE_PARTICULARS in granted:
@@ -76,7 +75,7 @@ def _ask_line(draft: Draft) -> Asking:
 
 def _ask_payment(draft: Draft) -> Asking:
     if draft.basis.may_pay:
-        return "no" if money_format.list_amounts(draft.basis.item.description) else "required"
+        return "no" if money_format.select_amounts(draft.basis.plan.granted) else "required"
     # a reopened case repeats its amount, whatever an editor has said since
     if draft.entries.edits and draft.entries.edits.payment:
         return "folded"
@@ -101,11 +100,10 @@ def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:
 
 def _ask_last_day(draft: Draft) -> Asking:
     basis = draft.basis
-    declared = basis.item.description.get("result", {})
-    is_applied_for = declared.get("validity", {}).get("until") in basis.answers
-    is_fixed = is_applied_for or "valid_months" in declared or "until" in find_granted_days(basis.item.description)
+    is_applied_for = basis.plan.validity.get("until") in basis.answers
+    is_fixed = is_applied_for or basis.plan.valid_months is not None or "until" in basis.plan.granted_days
     if is_fixed or basis.approval.effect in ("ends", "pays"):
         return "no"
     # the officer should see that a certificate with a date of its own would still be unlimited
-    has_date = any(field.get("format") == "date" for field in granted_in(basis.item.description).values())
+    has_date = any(field.get("format") == "date" for field in basis.plan.granted.values())
     return "open" if has_date or basis.approval.effect == "renews" else "folded"

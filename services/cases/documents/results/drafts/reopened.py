@@ -6,14 +6,15 @@ from dataclasses import replace
 from typing import Any
 
 from onehall.contracts.events import CaseCorrected, CaseSupplied
-from services.cases.catalogue.result_fields import VALID_UNTIL, find_granted_days, granted_in
+from services.cases.catalogue.result_fields import VALID_UNTIL
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import Basis, Draft, find_default_edits
 from services.cases.documents.results.domain import Result
 from services.cases.documents.results.drafts import stated_values
 from services.cases.documents.results.edits import Edits
-from services.cases.documents.results.licences.values import Stated, carry, list_fields
+from services.cases.documents.results.licences import values as licence_values
+from services.cases.documents.results.licences.values import Stated, carry
 
 
 def repeat_edits(tx: Transaction, draft: Draft) -> Edits | None:
@@ -31,7 +32,7 @@ def repeat_edits(tx: Transaction, draft: Draft) -> Edits | None:
         values={name: value for name, value in values.items() if value != draft.content.fields[name]},
     )
     is_over = result.valid_until is not None and result.valid_until < draft.result.issued_on
-    if not is_over and "until" not in find_granted_days(basis.item.description):
+    if not is_over and "until" not in basis.plan.granted_days:
         edits = replace(edits, valid_until=result.valid_until)
     if last := content.particulars:
         edits = replace(edits, granted_line=last.granted_line, payment=last.payment, concerned=last.concerned)
@@ -46,12 +47,12 @@ def list_granted(tx: Transaction, basis: Basis) -> dict[str, Any]:
     granted = dict(content.fields)
     if content.line:
         # a successor's rows have the names of its predecessor's
-        granted = carry(Stated.of(content, basis.item), list_fields(basis.item, basis.item.form.questions))
+        granted = carry(Stated.of(content, basis.item), licence_values.list_granted(basis.plan))
         if not _is_corrected_since(tx, result):
             granted = dict.fromkeys(basis.approval.kept) | granted
     if result.valid_until:
         granted[VALID_UNTIL] = result.valid_until.isoformat()
-    return {name: value for name, value in granted.items() if name in granted_in(basis.item.description)}
+    return {name: value for name, value in granted.items() if name in basis.plan.granted}
 
 
 def _is_corrected_since(tx: Transaction, result: Result) -> bool:

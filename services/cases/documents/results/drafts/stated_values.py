@@ -19,7 +19,6 @@ from services.cases.catalogue.result_fields import (
     NUMBER,
     UNIQUE,
     Fields,
-    granted_in,
     known_in,
     list_inputs,
 )
@@ -31,6 +30,7 @@ from services.cases.documents.results.granted_fields import restrictions
 from services.cases.documents.results.holder import NAME_OF_PERSON, is_own_question
 from services.cases.documents.results.licences import removals, values
 from services.cases.documents.results.licences.values import Stated
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import describe_values
 from services.cases.rules import validation
 from services.cases.rules.answer_validation import standalone
@@ -58,12 +58,13 @@ def match_rows(draft: Draft, fields: Fields) -> dict[str, str]:
 
 
 def match_granted(draft: Draft) -> dict[str, str]:
-    item = draft.basis.item
-    return match_rows(draft, values.list_fields(item, item.form.questions)) if draft.basis.approval.kept else {}
+    if not draft.basis.approval.kept:
+        return {}
+    return match_rows(draft, values.list_granted(draft.basis.plan))
 
 
 def match_answers(draft: Draft) -> dict[str, str]:
-    asked = values.list_fields(draft.basis.item)
+    asked = values.list_planned(draft.basis.plan)
     return match_rows(draft, {name: field for name, field in asked.items() if name in draft.basis.answers})
 
 
@@ -140,17 +141,15 @@ def require_valid(tx: Transaction, draft: Draft, edited: Mapping[str, Any]) -> d
 def require_removable(tx: Transaction, draft: Draft, emptied: tuple[str, ...]) -> dict[str, None]:
     """Return the rows of the kept granted values that the officer has emptied."""
     basis = draft.basis
-    granted = granted_in(basis.item.description)
+    granted = basis.plan.granted
     # nobody enters a number of a series, or a computed value
     entered = [name for name, field in granted.items() if NUMBER not in field and "x-computed" not in field]
     names = [name for name in emptied if name in basis.approval.kept and name in entered]
     if not names:
         return {}
-    stored = tx.item(basis.case.item, basis.case.item_version)
-    needed = {
-        *stored.description["result"].get("granted", {}).get("required", ()),
-        *values.find_day_fields(stored).values(),
-    }
+    # The approval's own plan makes a kept value optional, which does not allow removing it.
+    published = ResultPlan.of(basis.item)
+    needed = {*published.required, *published.day_fields.values()}
     rows, required = match_granted(draft), list_required(tx, draft)
     if missing := [name for name in names if name in needed or rows.get(name) in required]:
         raise InvalidInput([Fault(pointer=f"/granted/{name}", rule="required", value=True) for name in missing])
@@ -162,9 +161,10 @@ def list_unstated(draft: Draft) -> list[dict[str, Any]]:
     basis = draft.basis
     if not basis.is_change:
         return []
-    item, stated = basis.item, draft.content.fields
+    plan = basis.plan
+    stated = draft.content.fields
     used = {name for name, row in match_answers(draft).items() if stated.get(row) == basis.answers[name]}
-    known = {SITUATION, held_licence.QUESTION, *values.find_day_fields(item).values(), *granted_in(item.description)}
-    asked = values.list_fields(item, used | known)
+    known = {SITUATION, held_licence.QUESTION, *plan.day_fields.values(), *plan.granted}
+    asked = values.list_planned(plan, used | known)
     left = {name: field for name, field in asked.items() if field.get(facts.MARK) not in OF_HOLDER | facts.OF_FILER}
     return describe_values(left, basis.answers)

@@ -6,7 +6,7 @@ from dataclasses import asdict, replace
 from typing import Any, cast
 
 from chassis.domain.responses import result_drafts as responses
-from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, find_granted_days, granted_in, label_of
+from services.cases.catalogue.result_fields import NUMBER, VALID_UNTIL, label_of
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.holdings.queries import has_unnamed_grants
 from services.cases.core.transaction import Transaction
@@ -30,7 +30,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
     asks = proposal.list_asked(tx, draft)
     notes = review.list_notes(tx, draft)
     editable = stated_values.list_editable(tx, draft)
-    granted = granted_in(item.description)
+    granted = basis.plan.granted
     edits = draft.entries.edits or Edits()
     default_until = without_edits(tx, draft).result.valid_until if edits.valid_until else result.valid_until
     return responses.ResultDraft(
@@ -53,7 +53,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
         valid_from=public["valid_from"],
         valid_until=public["valid_until"],
         default_until=default_until.isoformat() if default_until else None,
-        granted_until=find_granted_days(item.description).get("until"),
+        granted_until=basis.plan.granted_days.get("until"),
         granted_rows={
             name: row
             for name, row in stated_values.match_granted(draft).items()
@@ -89,7 +89,7 @@ def describe_draft(tx: Transaction, draft: Draft) -> responses.ResultDraft:
 def _add_blanks(draft: Draft, content: Content) -> Content:
     """What the officer has yet to enter may become public, too."""
     basis = draft.basis
-    names = granted_in(basis.item.description).keys() - {VALID_UNTIL, *basis.approval.kept}
+    names = basis.plan.granted.keys() - {VALID_UNTIL, *basis.approval.kept}
     return replace(content, fields=dict.fromkeys(sorted(names), "") | dict(content.fields))
 
 

@@ -38,10 +38,10 @@ from services.cases.documents.results.licences.on_paper import PaperCase
 from services.cases.documents.results.licences.pending_renewals import is_case_deemed_granted
 from services.cases.documents.results.licences.removals import Removals, find_removals
 from services.cases.documents.results.licences.values import Stated
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.stated_details import update_annex
 from services.cases.rules.workflow.case import Case
 
-_OF_DOCUMENT: Final = ("photo", "valid_months", "validity", "annex", "replaces_by")
 _LAST_DAY: Final = {
     "type": "string",
     "format": "date",
@@ -51,8 +51,7 @@ _LAST_DAY: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Approval:
-    item: ServiceItem
-    """The item with the result that this case gets. A cancellation, for one, grants no number and no last day."""
+    plan: ResultPlan
     effect: Effect | None = None
     licence: Licence | None = None
     kept: Mapping[str, Any] = field(default_factory=dict)
@@ -62,6 +61,11 @@ class Approval:
     is_deemed_granted: bool = False
     """The licence has ended while its timely renewal was undecided, so the successor begins at that end."""
     removals: Removals = field(default_factory=Removals)
+
+    @property
+    def item(self) -> ServiceItem:
+        """The published item. What this approval issues is in the `plan`."""
+        return self.plan.item
 
     @property
     def line(self) -> str | None:
@@ -75,97 +79,95 @@ def require_approval(
 ) -> Approval:
     """Lock and check the chosen licence. Raise `InvalidInput` if the case can no longer act on it."""
     if item.result is None or not (item.result.effect or on_paper.may_be_on_paper(tx, item)):
-        return Approval(item)
+        return Approval(ResultPlan.of(item))
     answers = cases.load_form(tx, case.number)
     succession_store.lock_certificates(tx.session, case.applicant, item.result.code)
     licence = choices.require_choice(tx, item, case, answers)
-    approval = plan(tx, item, answers, licence, origins.load(tx.session, case.number) if licence else {})
+    prefilled: Origins = {}
+    if licence:
+        prefilled = origins.load(tx.session, case.number)
+    approval = plan_approval(tx, item, answers, licence, prefilled)
     approval = replace(approval, is_deemed_granted=is_case_deemed_granted(tx, case))
     if paper := on_paper.load_paper_case(tx, item, case, answers, granted):
         if faults := on_paper.list_faults(tx, paper, granted):
             raise InvalidInput(faults)
         approval = add_paper(approval, paper, is_asked=client.asks_for_warnings and client.is_page)
-    return _fit_to_program(approval, granted, client) if approval.effect else approval
+    return _fit_to_client(approval, granted, client)
 
 
 def add_paper(approval: Approval, paper: PaperCase, *, is_asked: bool) -> Approval:
     """Let a cancellation name its licence. Only pages must, because released clients send no number."""
     if not paper.added:
         return replace(approval, paper=paper)
-    declared = approval.item.description["result"]
-    granted = dict(declared.get("granted", {}))
-    granted["properties"] = granted.get("properties", {}) | paper.added
+    plan = approval.plan.with_granted(paper.added)
     if is_asked:
-        granted["required"] = [*granted.get("required", ()), *paper.added]
-    item = ServiceItem(approval.item.description | {"result": declared | {"granted": granted}})
-    return replace(
-        approval, item=item, paper=paper, kept=dict.fromkeys(paper.added if paper.number else (), paper.number)
-    )
+        plan = plan.with_required(paper.added)
+    kept = {}
+    if paper.number:
+        kept = dict.fromkeys(paper.added, paper.number)
+    return replace(approval, plan=plan, paper=paper, kept=kept)
 
 
 def list_own_schemas(approval: Approval, stated: Mapping[str, Any]) -> Fields:
     """Return `Content.schemas` of a result without a predecessor. The stored item lacks the cancelled number."""
     if approval.paper is None or approval.paper.added.keys().isdisjoint(stated):
         return {}
-    return {name: schema for name, schema in values.list_fields(approval.item).items() if name in stated}
+    return {name: schema for name, schema in values.list_planned(approval.plan).items() if name in stated}
 
 
-def _fit_to_program(approval: Approval, given: Mapping[str, Any], client: Client) -> Approval:
-    """A program that was written before the service joined a family sends no number, and perhaps no last day. It goes
+def _fit_to_client(approval: Approval, granted: Mapping[str, Any], client: Client) -> Approval:
+    """A client that was written before the service joined a family sends no number, and perhaps no last day. It goes
     on issuing decisions, because a certificate without these would be valid for ever."""
-    declared = approval.item.description["result"]
-    required = declared.get("granted", {}).get("required", ())
-    lacking = {LICENCE_NUMBER, VALID_UNTIL}.intersection(required).difference(given)
-    if not lacking or LICENCE_NUMBER in given or client.asks_for_warnings or declared.get("complete"):
+    if approval.effect is None or client.asks_for_warnings or LICENCE_NUMBER in granted:
         return approval
-    granted = declared["granted"] | {"required": [name for name in required if name not in lacking]}
-    decision = declared | {"granted": granted, "electronic": False}
-    return replace(approval, item=ServiceItem(approval.item.description | {"result": decision}))
+    if approval.item.description["result"].get("complete"):
+        return approval
+    lacking = {LICENCE_NUMBER, VALID_UNTIL}.intersection(approval.plan.required).difference(granted)
+    if not lacking:
+        return approval
+    plan = replace(approval.plan.with_optional(lacking), is_electronic=False)
+    return replace(approval, plan=plan)
 
 
-def plan(
+def plan_approval(
     tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], licence: Licence | None, prefilled: Origins
 ) -> Approval:
+    plan = ResultPlan.of(item)
     effect = choices.find_effect(item, answers)
     if item.result is None or effect is None or item.result.effects == {"pays"}:
-        return Approval(item, effect)
-    declared = dict(item.description["result"])
+        return Approval(plan, effect)
     if effect not in GIVES_DOCUMENT:
-        declared = {key: value for key, value in declared.items() if key not in _OF_DOCUMENT}
+        plan = plan.as_plain_decision()
         if item.result.effects & GIVES_DOCUMENT:
-            declared.pop("granted", None)
-        declared |= {"code": domain.DECISION, "form": "decision", "electronic": False}
-        return Approval(ServiceItem(item.description | {"result": declared}), effect, licence)
+            # The granted fields belong to the document that the service gives in other situations.
+            plan = replace(plan, granted={}, required=())
+        return Approval(plan, effect, licence)
     if effect == "replaces" and not (licence and _keeps_last_day(effect, licence)):
-        item = _ask_last_day(item, answers)
-        declared = dict(item.description["result"])
+        plan = _ask_last_day(plan, answers)
     if licence is None:
-        return Approval(item, effect)
-    granted = granted_in(item.description)
+        return Approval(plan, effect)
+
     removals = find_removals(tx, item, licence, answers, prefilled)
     applied = apply_answers(tx, item, licence, answers).without(removals.fields)
-    kept = values.carry(applied, values.list_fields(item, without=item.form.questions))
-    optional = set(kept)
+    kept = values.carry(applied, values.list_granted(plan))
+    plan = plan.with_optional(kept)
     if _keeps_last_day(effect, licence):
-        optional.update(values.find_day_fields(item).values())
-        kept |= {name: day for name, day in values.keep_days(item, licence.result).items() if name in granted}
-    if granted:
-        required = [name for name in declared["granted"].get("required", ()) if name not in optional]
-        declared["granted"] = declared["granted"] | {"required": required}
-    return Approval(ServiceItem(item.description | {"result": declared}), effect, licence, kept, removals=removals)
+        plan = plan.with_optional(plan.day_fields.values())
+        for name, day in values.keep_days(item, licence.result).items():
+            if name in plan.granted:
+                kept[name] = day
+    return Approval(plan, effect, licence, kept, removals=removals)
 
 
-def _ask_last_day(item: ServiceItem, answers: Mapping[str, Any]) -> ServiceItem:
+def _ask_last_day(plan: ResultPlan, answers: Mapping[str, Any]) -> ResultPlan:
     """A changed licence keeps its last day. If that is only on paper, the officer enters it, unless the form asks."""
-    declared = item.description["result"]
-    is_unanswered = "validity" in declared and declared["validity"]["until"] not in answers
-    if not (is_unanswered or "valid_months" in declared) or VALID_UNTIL in granted_in(item.description):
-        return item
-    granted = dict(declared.get("granted", {}))
-    granted["properties"] = granted.get("properties", {}) | {VALID_UNTIL: _LAST_DAY}
-    granted["required"] = [*granted.get("required", ()), VALID_UNTIL]
-    without_period = {key: value for key, value in declared.items() if key != "valid_months"}
-    return ServiceItem(item.description | {"result": without_period | {"granted": granted}})
+    if VALID_UNTIL in plan.granted:
+        return plan
+    is_unanswered = bool(plan.validity) and plan.validity["until"] not in answers
+    if not is_unanswered and plan.valid_months is None:
+        return plan
+    plan = plan.with_granted({VALID_UNTIL: _LAST_DAY}).with_required([VALID_UNTIL])
+    return replace(plan, valid_months=None)
 
 
 def _keeps_last_day(effect: Effect | None, licence: Licence) -> bool:
@@ -200,11 +202,11 @@ def _state_successor(
     tx: Transaction, approval: Approval, licence: Licence, given: Mapping[str, Any], own: Mapping[str, Any]
 ) -> Stated:
     """`own` is what the item's result would state without a predecessor."""
-    item = approval.item
     before = load_stated(tx, licence).without(approval.removals.fields)
-    stated = values.update(before, values.list_fields(item, list_quoting(tx, item, licence)), {**given, **own}, own)
+    asked = values.list_planned(approval.plan, without=list_quoting(tx, approval.item, licence))
+    stated = values.update(before, asked, {**given, **own}, own)
     # what the office grants wins over what was applied for
-    return values.update(stated, values.list_fields(item, item.form.questions), own)
+    return values.update(stated, values.list_granted(approval.plan), own)
 
 
 def _restate_company(stated: Stated, company: HoldingCompany | None) -> Stated:
@@ -225,7 +227,7 @@ def follow(
     assert licence is not None  # noqa: S101
     if approval.effect == "ends":
         before = load_stated(tx, licence)
-        asked = values.list_fields(approval.item)
+        asked = values.list_planned(approval.plan)
         # the decision says what was cancelled, whatever the form says
         own = {name: value for name, value in content.fields.items() if name not in values.match(before.schemas, asked)}
         stated = values.update(before, asked, own, own)
@@ -267,7 +269,7 @@ def _find_first_day(approval: Approval, before: Result, result: Result) -> date 
 
 def _find_last_day(approval: Approval, licence: Licence, result: Result) -> date | None:
     before = licence.result.valid_until
-    months = approval.item.description["result"].get("valid_months")
+    months = approval.plan.valid_months
     if approval.effect == "renews" and months is None and result.form == domain.DECISION:
         # the new last day is only on the paper, and a decision without one claims none
         return None

@@ -12,7 +12,6 @@ from typing import Any, Final
 from onehall.contracts.actors import is_company
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
-from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.domain import Holder, Holdings, list_numbers
 from services.cases.core.holdings.index import read_numbers
 from services.cases.core.holdings.queries import find_holder, list_case_numbers, load_for_case
@@ -27,6 +26,7 @@ from services.cases.documents.results.licences import store as licence_store
 from services.cases.documents.results.licences.pending_renewals import has_legal_deadline, is_in_force
 from services.cases.documents.results.licences.values import Stated, list_fields
 from services.cases.documents.results.outlines import Outline
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.workflow.case import Case
 
@@ -76,7 +76,7 @@ class Search:
 
 def load_held(
     tx: Transaction,
-    item: ServiceItem,
+    plan: ResultPlan,
     case: Case,
     answers: Mapping[str, Any],
     search: Search,
@@ -99,32 +99,32 @@ def load_held(
         holder = replace(holder, id_numbers=(on_paper,))
     grants = {grant.number for grant in holdings.grants}
     if not (grants and holdings.is_truncated):
-        return _load(tx, item, case, holder, holdings, grants, grants)
+        return _load(tx, plan, case, holder, holdings, grants, grants)
     items = find_scope(tx.catalogue, case.item).codes
     own = _list_candidates(tx, searched, items, search) - {case.number}
     own |= {grant.number for grant in holdings.grants if grant.applicant not in holder.accounts}
     numbers = sorted(own)[-MAX_SEARCHED:] if search.is_limited else own
     found = outlines.iterate_granted(tx, numbers, items, _find_first_day(tx, case, holdings), case.submitted_at)
-    matches, newest = _search(tx, found, search, () if _is_for_company(item, case, holder) else holder.id_numbers)
+    matches, newest = _search(tx, found, search, () if _is_for_company(plan, case, holder) else holder.id_numbers)
     named = [grant.number for grant in holdings.grants if grant.is_by_id_number]
     compared = matches[:MAX_MATCHES] if search.is_limited else matches
-    held = _load(tx, item, case, holder, holdings, {*compared, *newest, *named}, own | grants)
+    held = _load(tx, plan, case, holder, holdings, {*compared, *newest, *named}, own | grants)
     is_cut_short = len(own) > len(numbers) or len(matches) > len(compared)
     return replace(held, is_complete=False, is_cut_short=True) if is_cut_short else held
 
 
 def load_newest_held(
-    tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any], holdings: Holdings | None
+    tx: Transaction, plan: ResultPlan, case: Case, answers: Mapping[str, Any], holdings: Holdings | None
 ) -> HeldLicences:
     """For a page that has read the `holdings`. A long history is searched only if its newest grants have all ended."""
     if holdings and holdings.is_truncated:
         holder = find_holder(tx, case, Subject(tx.item(case.item, case.item_version), answers))
         grants = [grant.number for grant in holdings.grants]
         named = [grant.number for grant in holdings.grants if grant.is_by_id_number]
-        held = _load(tx, item, case, holder, holdings, {*grants[:MAX_NEWEST], *named}, grants)
+        held = _load(tx, plan, case, holder, holdings, {*grants[:MAX_NEWEST], *named}, grants)
         if held.valid:
             return held
-    return load_held(tx, item, case, answers, Search(), holdings=holdings)
+    return load_held(tx, plan, case, answers, Search(), holdings=holdings)
 
 
 def _list_candidates(tx: Transaction, holder: Holder, items: list[str], search: Search) -> set[str]:
@@ -176,7 +176,7 @@ def _find_first_day(tx: Transaction, case: Case, holdings: Holdings) -> date:
 
 def _load(
     tx: Transaction,
-    item: ServiceItem,
+    plan: ResultPlan,
     case: Case,
     holder: Holder,
     holdings: Holdings,
@@ -190,7 +190,7 @@ def _load(
     day = _find_first_day(tx, case, holdings)
     for result, content, form in licence_store.list_granted(tx.session, tx.ciphers, numbers, day, case.submitted_at):
         licence = Licence(result, content, form.get(SITUATION), None)
-        held = Held(licence, form, _is_of_named(tx, item, case, holder, licence, form))
+        held = Held(licence, form, _is_of_named(tx, plan, case, holder, licence, form))
         if result.number not in own and not held.is_of_named:
             # a change has passed the licence on to somebody else
             continue
@@ -216,17 +216,18 @@ def _list_numbers(schemas: Mapping[str, Mapping[str, Any]], values: Mapping[str,
     return list_numbers([name for name, field in schemas.items() if field.get(MARK) == ID_NUMBER], values)
 
 
-def _is_for_company(item: ServiceItem, case: Case, holder: Holder) -> bool:
-    is_for_person = names_employee(item, ()) or (is_company(case.applicant) and bool(holder.id_numbers))
+def _is_for_company(plan: ResultPlan, case: Case, holder: Holder) -> bool:
+    is_personal_type = plan.document_type != domain.DECISION and names_employee(plan.item, ())
+    is_for_person = is_personal_type or (is_company(case.applicant) and bool(holder.id_numbers))
     return bool(holder.credit_codes) and not is_for_person
 
 
 def _is_of_named(
-    tx: Transaction, item: ServiceItem, case: Case, holder: Holder, licence: Licence, form: Mapping[str, Any]
+    tx: Transaction, plan: ResultPlan, case: Case, holder: Holder, licence: Licence, form: Mapping[str, Any]
 ) -> bool:
     """The grant was found by one key. It is somebody else's only if both have numbers that differ."""
     numbers = read_numbers(tx.catalogue, tx.item(licence.result.item, licence.result.item_version), form)
-    if _is_for_company(item, case, holder):
+    if _is_for_company(plan, case, holder):
         return numbers.credit_code in (None, *holder.credit_codes)
     own = list_stated_numbers(tx, licence) or numbers.own
     if not holder.id_numbers or not own:

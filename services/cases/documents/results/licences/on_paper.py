@@ -30,6 +30,7 @@ from services.cases.documents.results.licences.held import HeldLicences, Search,
 from services.cases.documents.results.licences.pending_renewals import is_in_force
 from services.cases.documents.results.number_blind_index import key_of
 from services.cases.documents.results.outlines import Outline
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.workflow.case import Case
 
 ENDED_NUMBER: Final = "ended_number"
@@ -110,7 +111,7 @@ def load_paper_case(
     if is_by_relative and not named and len(mentioned) == 1:
         named = mentioned[0]
     search = _make_search(acting, [_find_entered(granted), answers.get(HELD_NUMBER)])
-    held = load_held(tx, acting, case, answers, search, on_paper=named, mentioned=mentioned)
+    held = load_held(tx, ResultPlan.of(acting), case, answers, search, on_paper=named, mentioned=mentioned)
     may_name_relative = is_by_relative and not named
     is_of_unnamed = on_paper not in (None, *list_numbers(list_own_questions(item), answers), *mentioned)
     if choices.find_effect(item, answers) != "ends":

@@ -12,7 +12,7 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import UNIQUE, Fields, granted_in, list_office_numbers
+from services.cases.catalogue.result_fields import UNIQUE, Fields, list_office_numbers
 from services.cases.core import store as cases
 from services.cases.core.holdings.domain import Holdings
 from services.cases.core.renewal_period import is_renewable
@@ -24,6 +24,7 @@ from services.cases.documents.results.licences.held import Held, Search, load_he
 from services.cases.documents.results.licences.pending_renewals import is_in_force
 from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.outlines import Outline
+from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import describe_value
 from services.cases.rules.case_number import filing_day
 from services.cases.rules.evidence_comparison import Method, is_same
@@ -43,20 +44,21 @@ class Doubles(NamedTuple):
 
 
 def find_doubles(
-    tx: Transaction, item: ServiceItem, case: Case, granted: Mapping[str, Any], holdings: Holdings | None
+    tx: Transaction, plan: ResultPlan, case: Case, granted: Mapping[str, Any], holdings: Holdings | None
 ) -> Doubles:
     """Return the valid licences beside which that of this case would be a second one."""
+    item = plan.item
     answers = cases.load_form(tx, case.number)
     chosen = choices.find_number(item, answers)
     is_only_one = item.result is not None and item.result.is_one_per_holder
-    search = _make_search(tx, item, answers, granted, is_only_one=is_only_one)
-    found = load_held(tx, item, case, answers, search, holdings=holdings)
+    search = _make_search(tx, plan, answers, granted, is_only_one=is_only_one)
+    found = load_held(tx, plan, case, answers, search, holdings=holdings)
     valid = [held for held in found.valid if held.licence.result.document_number != chosen]
     if is_only_one:
         # a person may have a new document, but a company has applied for other employees
         doubles = [held for held in valid if held.is_of_named or not is_company(case.applicant)]
     else:
-        doubles = [held for held in valid if _is_same_again(tx, item, case, answers, granted, held)]
+        doubles = [held for held in valid if _is_same_again(tx, plan, case, answers, granted, held)]
     return Doubles(doubles, not found.is_cut_short)
 
 
@@ -69,7 +71,7 @@ def require_no_newer(tx: Transaction, item: ServiceItem, undone: str, restored: 
         return
     case = cases.load_cases(tx.session, [restored.number])[restored.number]
     answers = cases.load_form(tx, case.number)
-    issuer = tx.item(restored.item, restored.item_version)
+    issuer = ResultPlan.of(tx.item(restored.item, restored.item_version))
     is_only_one = item.result is not None and item.result.is_one_per_holder
     granted = saved[restored.id][1].fields
     # nobody could confirm an unknown outcome here, so there is no limit
@@ -83,12 +85,12 @@ def require_no_newer(tx: Transaction, item: ServiceItem, undone: str, restored: 
 
 
 def _make_search(
-    tx: Transaction, item: ServiceItem, answers: Mapping[str, Any], granted: Mapping[str, Any], *, is_only_one: bool
+    tx: Transaction, plan: ResultPlan, answers: Mapping[str, Any], granted: Mapping[str, Any], *, is_only_one: bool
 ) -> Search:
     """Rule out the licences in which `_is_same_again` would find a differing value."""
     if is_only_one:
         return Search(of_named=lambda _: True)
-    own = domain.stated(item.description.get("result", {}), answers) | dict(granted)
+    own = domain.stated(plan.item.description.get("result", {}), answers) | dict(granted)
     # matching the fields costs far more than comparing their values, and thousands of licences have the same fields
     of_results: dict[object, _Comparison] = {}
     of_forms: dict[object, _Comparison] = {}
@@ -99,12 +101,12 @@ def _make_search(
         if shape not in of_results:
             issuer = tx.item(*version)
             stated = Stated.of(Content("", outline.fields, schemas=outline.schemas), issuer)
-            of_results[shape] = _Comparison(stated.without(values.find_day_fields(issuer).values()).schemas, item, own)
+            of_results[shape] = _Comparison(stated.without(values.find_day_fields(issuer).values()).schemas, plan, own)
         yield of_results[shape], outline.fields
         if form := outlines.read_form(tx, outline):
             asked = (version, *form)
             if asked not in of_forms:
-                of_forms[asked] = _Comparison(_list_answered(tx.item(*version), form), item, answers)
+                of_forms[asked] = _Comparison(_list_answered(tx.item(*version), form), plan, answers)
             yield of_forms[asked], form
 
     def may_be_same(outline: Outline) -> bool:
@@ -117,18 +119,19 @@ def _make_search(
 
 
 def _is_same_again(
-    tx: Transaction, item: ServiceItem, case: Case, answers: Mapping[str, Any], granted: Mapping[str, Any], held: Held
+    tx: Transaction, plan: ResultPlan, case: Case, answers: Mapping[str, Any], granted: Mapping[str, Any], held: Held
 ) -> bool:
+    item = plan.item
     licence = held.licence
     if not held.is_of_named or _is_followed(tx, item, case, answers, licence):
         return False
-    period = validity.find_period(item, answers, granted)
+    period = validity.find_period(plan, answers, granted)
     result = licence.result
     if _is_before(result.valid_until, period.first) or _is_before(period.last, result.valid_from):
         return False
     before = approval.load_stated(tx, licence)
     own = domain.stated(item.description.get("result", {}), answers) | dict(granted)
-    if _Comparison(before.schemas, item, own).differs(before.values):
+    if _Comparison(before.schemas, plan, own).differs(before.values):
         return False
     if licence.content.annex and changes.list_changed_tables(item, licence, answers):
         return False
@@ -136,7 +139,7 @@ def _is_same_again(
         return True
     # a decision leaves what is licensed to the paper, so the applications are compared
     answered = _list_answered(tx.item(result.item, result.item_version), held.answers)
-    return not _Comparison(answered, item, answers).differs(held.answers)
+    return not _Comparison(answered, plan, answers).differs(held.answers)
 
 
 def _list_answered(item: ServiceItem, form: Mapping[str, Any]) -> Fields:
@@ -165,13 +168,13 @@ def _is_followed(tx: Transaction, item: ServiceItem, case: Case, answers: Mappin
 class _Comparison:
     """Compares the values that are `given` for an item with earlier ones, which have these `schemas`."""
 
-    def __init__(self, schemas: Fields, item: ServiceItem, given: Mapping[str, Any]) -> None:
-        days = values.find_day_fields(item).values()
-        numbers = [name for name, field in granted_in(item.description).items() if UNIQUE in field]
-        numbers += list_office_numbers(item.description, {})
+    def __init__(self, schemas: Fields, plan: ResultPlan, given: Mapping[str, Any]) -> None:
+        days = plan.day_fields.values()
+        numbers = [name for name, field in plan.granted.items() if UNIQUE in field]
+        numbers += list_office_numbers(plan.item.description, {})
         asked = {
             name: field
-            for name, field in values.list_fields(item, [*days, *numbers]).items()
+            for name, field in values.list_planned(plan, [*days, *numbers]).items()
             if name in given and field.get(facts.MARK) not in _OF_HOLDER
         }
         self._schemas = schemas

@@ -14,8 +14,9 @@ from onehall.contracts.questions.question import Question, questions_of
 from services.cases.catalogue.applicant_facts import MARK, SOMEBODY_ELSE
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.question_meaning import carry_answer
-from services.cases.catalogue.result_fields import PUBLIC, Fields, find_granted_days, known_in, label_of
+from services.cases.catalogue.result_fields import PUBLIC, Fields, known_in
 from services.cases.documents.results.domain import Content, Result
+from services.cases.documents.results.plan import ResultPlan
 
 _ASKED_AS: Final = "x-asked-as"
 """The Chinese title of the question, where `x-title` is the official label."""
@@ -44,9 +45,9 @@ class Stated:
         return Stated({name: self.values[name] for name in kept}, {name: self.schemas[name] for name in kept})
 
 
-def find_day_fields(item: ServiceItem) -> dict[str, str]:
+def find_day_fields(item: ServiceItem) -> Mapping[str, str]:
     """Return the fields with the first day (`from`) and the last day (`until`) of the item's result."""
-    return item.description.get("result", {}).get("validity") or find_granted_days(item.description)
+    return ResultPlan.of(item).day_fields
 
 
 def keep_days(item: ServiceItem, result: Result) -> dict[str, str]:
@@ -62,12 +63,21 @@ def keep_days(item: ServiceItem, result: Result) -> dict[str, str]:
 
 def list_fields(item: ServiceItem, without: Collection[str] = ()) -> Fields:
     """Return the fields that an item asks for or grants, under the titles that a result prints."""
-    fields = {
-        name: field | {"x-title": label_of(item.description, name), _ASKED_AS: field["x-title"]["zh-Hans"]}
-        for name, field in known_in(item.description).items()
-        if name not in without and field.get("x-kind") != "rows"
-    }
-    for document in item.online_forms:
+    return list_planned(ResultPlan.of(item), without)
+
+
+def list_granted(plan: ResultPlan) -> Fields:
+    return list_planned(plan, without=plan.item.form.questions)
+
+
+def list_planned(plan: ResultPlan, without: Collection[str] = ()) -> Fields:
+    labels = plan.item.description.get("result", {}).get("labels", {})
+    fields = {}
+    for name, field in plan.known_fields.items():
+        if name not in without and field.get("x-kind") != "rows":
+            title = field["x-title"]
+            fields[name] = field | {"x-title": labels.get(name) or title, _ASKED_AS: title["zh-Hans"]}
+    for document in plan.item.online_forms:
         for name in fields.keys() & document.questions:
             fields[name][_ON_BLANK] = True
     return fields
