@@ -60,6 +60,9 @@ TOOLS = (
     Tool(FOR_TESTS, ("poppler-utils", "libnss3-tools"), ("pdfsig", "certutil")),
     Tool(FOR_TESTS, MONITORING, ("prometheus", "prometheus-alertmanager")),
     Tool(FOR_LONG, ("libreoffice-calc-nogui",), ("soffice",)),
+    # for the examples of docs/integrate/events-java.md
+    Tool(FOR_LONG, ("default-jdk-headless",), ("javac",)),
+    Tool(FOR_LONG, ("librabbitmq-client-java",), ("/usr/share/java/amqp-client.jar",)),
     CLAMAV_LIBRARY,
     # for the network namespaces in which tests/compose runs the services of docker-compose.yml
     Tool(FOR_CHAOS, ("iproute2",), ("ip",)),
