@@ -27,7 +27,7 @@ ELSEWHERE = {
 def asked(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[str]:
     """The URLs at which the commands would sign somebody in. The local platform was started as `LOCAL` says."""
     urls: list[str] = []
-    monkeypatch.setattr(api_helpers, "get_token", lambda base, _: urls.append(base) or "a token")
+    monkeypatch.setattr(api_helpers, "get_token", lambda base, *_: urls.append(base) or "a token")
     monkeypatch.setattr(api_helpers, "file_case", lambda base, **_: urls.append(base) or "a number")
     monkeypatch.setenv("ONEHALL_STATE", str(tmp_path))
     write(tmp_path, LOCAL)
