@@ -20,6 +20,8 @@ HOLDER: Final = "payeeHolder"
 BANK: Final = "payeeBank"
 
 SELF: Final = "self"
+ITEM_RELATIONS: Final = (SELF, "child", "newborn", "adult", "employee", "deceased")
+"""The values of an item's key `relations`. A newborn is a child without an ID number."""
 
 
 @dataclass(frozen=True, slots=True)

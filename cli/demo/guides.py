@@ -41,6 +41,26 @@ _TEMPLATES: Final = {
     "veteran-allowance": {"department": "civil-affairs"},
 }
 """The short templates, each for a department in which the demo has an officer."""
+_RELATIONS: Final = {
+    "临时救助金给付": ["self", "child", "adult"],
+    "特困人员认定": ["self", "child", "adult"],
+    "孤儿基本生活费给付": ["self", "child", "newborn"],
+    "地名信息查询": ["self"],
+    "食品经营许可核发": ["self", "adult"],
+    "食品经营许可变更": ["self", "adult"],
+    "食品经营许可延续": ["self", "adult"],
+    "食品经营许可注销": ["self", "adult", "deceased"],
+    "特种设备使用登记": ["self"],
+    "职业培训补贴申领": ["self", "adult", "employee"],
+    "工伤认定申请": ["self", "adult", "employee", "deceased"],
+    "流动人员人事档案接收": ["self", "adult", "employee"],
+    "门诊慢特病待遇认定": ["self", "child", "adult"],
+    "专业技术职称申报": ["self", "employee"],
+    _AUTOMATIC: ["self", "child"],
+    _ONLINE_FORM: ["self", "adult"],
+}
+_PAYMENTS: Final = ("临时救助金给付", "孤儿基本生活费给付", "职业培训补贴申领")
+"""These concern only the people whom the application names."""
 
 
 def seed_guides(database: Database) -> bool:
@@ -49,6 +69,8 @@ def seed_guides(database: Database) -> bool:
         if store.has_items(session):
             return False
     sources = ListReader().read([(LIST.name, LIST.read_bytes())], []).sources
+    for source in sources:
+        _settle_for_whom(source)
     volunteer = next(source for source in sources if source["name"] == _AUTOMATIC)
     volunteer["code"] = AUTOMATIC_CODE
     # the demo's citizens are verified by a register only
@@ -65,6 +87,13 @@ def seed_guides(database: Database) -> bool:
     copies = (templates.copy(code, {"code": code, "region": "511602"} | own) for code, own in _TEMPLATES.items())
     _apply(database, replace(publishing.plan_files(database, [*copies, offers.FILE]), max_bulletins=0))
     return True
+
+
+def _settle_for_whom(source: dict[str, Any]) -> None:
+    if source["name"] in _RELATIONS:
+        source["relations"] = _RELATIONS[source["name"]]
+    if source["name"] in _PAYMENTS:
+        source["result"] = in_long_form(source.get("result", {})) | {"concerns": "applicant"}
 
 
 def add_english(value: Any) -> Any:

@@ -35,6 +35,7 @@ SOURCE: Final[dict[str, Any]] = {
     "kind": "benefit",
     "themes": ["old-age", "benefits"],
     "audience": "individual",
+    "relations": ["self", "adult"],
     "promised_days": 5,
     "statutory_days": 20,
     "fee": 0,

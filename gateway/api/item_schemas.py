@@ -371,6 +371,9 @@ class Item(BaseModel):
         default=None, description="wholly online, checked online and finished in person, or at a counter only"
     )
     agents: bool | None = Field(default=None, description="false if nobody may apply for another person")
+    relations: list[str] | None = Field(
+        default=None, description="for whom pages let people apply. It does not restrict `for_whom` in requests"
+    )
     automatic: dict[str, Any] | None = Field(
         default=None, description="the item's settings for automatic approval. `is_instant` says whether it works now"
     )

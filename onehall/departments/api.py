@@ -391,6 +391,8 @@ class Item(TypedDict):
     """wholly online, checked online and finished in person, or at a counter only"""
     agents: NotRequired[bool | None]
     """false if nobody may apply for another person"""
+    relations: NotRequired[list[str] | None]
+    """for whom pages let people apply. It does not restrict `for_whom` in requests"""
     automatic: NotRequired[dict[str, Any] | None]
     """the item's settings for automatic approval. `is_instant` says whether it works now"""
     is_instant: NotRequired[bool | None]
@@ -470,12 +472,12 @@ class NewNamedAccount(TypedDict):
 
 class NewForWhom(TypedDict):
     relation: NotRequired[Literal["self", "child", "adult", "deceased", "employee"] | None]
-    """`child` includes a ward. A company sends `self` or `employee`"""
+    """`child` includes a ward. A company sends `self`, `employee` or `deceased`"""
     person: NotRequired[NewNamedPerson | None]
     """the other person, if the form's name and ID number are not theirs: somebody who has died, a child without
     an ID number, or an employee where the form asks for the handler"""
     account: NotRequired[NewNamedAccount | None]
-    """only for a service that pays, and whose form asks for no account"""
+    """only for a service that may pay, and whose form asks for no account"""
 
 
 class IdentityDocument(TypedDict):

@@ -35,6 +35,8 @@ class ForWhomQuestion(TypedDict):
 
     choices: list[str]
     has_account: bool
+    outdated: NotRequired[dict[str, list[str]]]
+    """In a correction: for each other choice, the fields whose filed answers are about the wrong person then."""
 
 
 class DraftForWhom(TypedDict):

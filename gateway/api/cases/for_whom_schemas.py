@@ -28,7 +28,7 @@ class NewNamedAccount(Body):
 
 class NewForWhom(Body):
     relation: responses.RelationName | None = Field(
-        default=None, description="`child` includes a ward. A company sends `self` or `employee`"
+        default=None, description="`child` includes a ward. A company sends `self`, `employee` or `deceased`"
     )
     person: NewNamedPerson | None = Field(
         default=None,
@@ -36,7 +36,7 @@ class NewForWhom(Body):
         " without an ID number, or an employee where the form asks for the handler",
     )
     account: NewNamedAccount | None = Field(
-        default=None, description="only for a service that pays, and whose form asks for no account"
+        default=None, description="only for a service that may pay, and whose form asks for no account"
     )
 
 

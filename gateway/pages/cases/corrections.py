@@ -16,7 +16,7 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.http.lazy_routes import Router
-from gateway.pages.cases import action_forms, corrected_licence
+from gateway.pages.cases import action_forms, corrected_licence, corrected_person
 from gateway.pages.cases.detail import NOTHING_POSTED, documents_context, show_page
 from gateway.pages.cases.move_or_delete_file import change_files
 from gateway.pages.cases.question_thread import REPLY
@@ -85,6 +85,8 @@ async def correct_case(page: ThisPage, number: str) -> Response:
         return _row_page(page, file, form, posted, row) or await _show_again(page, file, posted)
     if _answer_action(file) and (followed := await corrected_licence.follow_choice(page, file, form, posted)):
         return await correction_page(page, file, followed, 409, posted=corrected_licence.mark_shown(posted, followed))
+    if cleared := corrected_person.follow_choice(page, file, form, posted):
+        return await correction_page(page, file, cleared, 409, posted=corrected_person.mark_shown(posted, cleared))
     if more := form.newly_asked(posted):
         return await correction_page(page, file, more, posted=posted)
     if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
@@ -290,6 +292,7 @@ async def correction_page(
         is_unsent=action_forms.is_unsent(file),
         papers_named=[*named, *sorted(added)],
         shown_licence=corrected_licence.find_shown(file, posted),
+        shown_person=text_in(posted, corrected_person.SHOWN),
         reply=text_in(posted, REPLY),
         reply_error=at.get(REPLY, ""),
         seen_at_counter=action_forms.seen_in(posted) if page.channel is VISIT_CHANNEL else None,

@@ -34,6 +34,8 @@ def may_name_employee(page: Page, item: Mapping[str, Any]) -> bool:
     """Return whether a company's result would name another person whom the member enters instead of themselves."""
     if not page.actor.is_company or for_whom.CHOICE in item["form"]["properties"]:
         return False
+    if "employee" not in item.get("relations", for_whom.ITEM_RELATIONS):
+        return False
     facts = {field.get("x-known") for field in item["form"]["properties"].values()}
     asks_for_handler = item.get("audience") == "organisation" and "company-name" in facts
     return facts >= {"name", "id-number"} and not asks_for_handler

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import Any, Final
 
-from chassis.domain import shared_option_lists
+from chassis.domain import for_whom, shared_option_lists
 from chassis.domain.question_kinds import as_meant, get_kind
 from gateway.i18n import Catalogue
 from gateway.pages.forms import field_names
@@ -155,6 +155,18 @@ class Field:
         if self.value and self.schema.get("x-list-other") and shared_option_lists.OTHER not in similar:
             similar.append(shared_option_lists.OTHER)
         return similar
+
+    @property
+    def is_for_whom(self) -> bool:
+        return self.name == for_whom.CHOICE
+
+    @property
+    def folded_choices(self) -> tuple[Choice, ...]:
+        """The choices of "for whom?" that "somebody else" unfolds. A single one is shown at once, to save a press."""
+        if not self.is_for_whom or self.choices[0].value != for_whom.SELF:
+            return ()
+        others = self.choices[1:]
+        return others if len(others) > 1 else ()
 
     @property
     def has_unlisted(self) -> bool:

@@ -36,7 +36,7 @@ def add_to_item(
     if question is None:
         return item
     choices = question["choices"]
-    about_person = _build_choice(page, choices, is_required=is_required) if choices else {}
+    about_person = _build_choice(page, item, choices, is_required=is_required) if choices else {}
     about_account = _build_account() if question["has_account"] else {}
     properties = dict(item["form"]["properties"])
     layout = [dict(section) for section in item["layout"]]
@@ -108,14 +108,18 @@ def has_followed(saved: SavedDraft, sent: Mapping[str, Any]) -> bool:
     return any(changed[name] is None or name in saved["sources"] for name in unseen)
 
 
-def _build_choice(page: Page, choices: list[str], *, is_required: bool) -> dict[str, dict[str, Any]]:
+def _build_choice(
+    page: Page, item: Mapping[str, Any], choices: list[str], *, is_required: bool
+) -> dict[str, dict[str, Any]]:
     labels = {code: _translate(f"for-whom.choice.{code.removeprefix('named-')}") for code in choices}
-    relations = {fields.CHOICES[code].relation for code in choices}
+    is_company = page.actor.is_company or item.get("audience") == "organisation"
+    if is_company:
+        labels["deceased"] = _translate("for-whom.choice.dead-employee")
     if page.acting:
         labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.acting.name)
     elif page.visitor and page.visitor.actor.guardian_at_counter:
         labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.visitor.name)
-    elif "employee" in relations:
+    elif is_company:
         labels[fields.SELF] = _translate("for-whom.choice.company")
     elif page.channel is VISIT_CHANNEL:
         labels[fields.SELF] = _translate("for-whom.relation.self")

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any, Final
 
+from chassis.domain.for_whom import ITEM_RELATIONS
 from gateway import city
 from gateway.i18n import DEFAULT
 from gateway.pages.item_editor import router_factory
@@ -82,6 +83,8 @@ def _who(e: Editing) -> Iterator[Field]:
     yield field(
         e, "agents", "select", options={True: e.t("agents.allowed"), False: e.t("agents.excluded")}, default=True
     )
+    relations = {relation: e.t.word("item-relation", relation) for relation in ITEM_RELATIONS}
+    yield field(e, "relations", "checks", options=relations)
     demands = {"": e.t("verified-identity.city")} | options(e, "verified-identity.", "required optional")
     yield field(e, "verified_identity", "select", options=demands)
     yield field(e, "assurance", "select", options={n: e.t.word("assurance", n) for n in (1, 2, 3)}, default=1)

@@ -46,6 +46,7 @@ _FAMILIES: Final = {
     "retention": "retention",
     "collection": "item-collection",
     "concerns": "item-concerns",
+    "relations": "item-relation",
     "effect": "result-effect",
     "holder": "document-holder",
     "verified_identity": "verified-identity",

@@ -52,7 +52,7 @@ from services.cases.documents.declarations import domain as declaration_rules
 from services.cases.documents.declarations import queries as declaration_queries
 from services.cases.documents.evidence.queries import evidence_of
 from services.cases.documents.for_whom import answer as for_whom_answer
-from services.cases.documents.for_whom.question import find_for_page
+from services.cases.documents.for_whom import correction as for_whom_correction
 from services.cases.documents.requirements import loaders, outstanding_requests
 from services.cases.documents.requirements.checklist import Bring, Checklist
 from services.cases.documents.requirements.views import documents_view, uploads_by_rule, waivers_view
@@ -267,7 +267,8 @@ def file_of(
     if case.status in AWAITING:
         file["uploads_by_rule"] = uploads_by_rule(described.get("document_rules", []), files, tx.actor.member)
         file["outstanding"] = list(checklist.requested)
-        file["for_whom_question"] = find_for_page(tx, item, form) if {"correct", "supply"} & set(actions) else None
+    if {"correct", "supply"} & set(actions):
+        file["for_whom_question"] = for_whom_correction.find_question(tx, find_subject(tx, found))
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:

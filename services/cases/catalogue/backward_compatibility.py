@@ -35,7 +35,7 @@ class NewKeys:
     """What the codes of new shipped document types begin with."""
 
 
-NEW_KEYS: Final[dict[str, NewKeys]] = {}
+NEW_KEYS: Final[dict[str, NewKeys]] = {"0.9.0": NewKeys(of_item=("relations",))}
 """The keys that the previous release cannot handle, by the release that has brought them."""
 
 

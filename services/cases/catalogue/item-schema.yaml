@@ -97,6 +97,12 @@ properties:
   retention: {enum: [10, 30, permanent]}
   # false if nobody may apply for another person
   agents: {type: boolean}
+  # for whom pages let people apply. Without it, they offer everybody
+  relations:
+    type: array
+    minItems: 1
+    uniqueItems: true
+    items: {enum: [self, child, newborn, adult, employee, deceased]}
   # applications in which everything is proved are approved at their filing
   automatic:
     type: object

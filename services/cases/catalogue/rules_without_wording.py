@@ -33,6 +33,7 @@ _CHANGES_NO_FORM: Final = (
     "retention",
     "handling",
     "agents",
+    "relations",
     "automatic",
 )
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from chassis.domain import department_codes
+from chassis.domain.for_whom import ITEM_RELATIONS
 from onehall.contracts.files import DEFAULT_TYPES, takes_pictures
 from onehall.contracts.questions import Document, Form
 from services.cases.catalogue.automatic_approval import Automatic
@@ -130,6 +131,11 @@ class ServiceItem:
     @property
     def allows_agents(self) -> bool:
         return bool(self.description.get("agents", True))
+
+    @property
+    def relations(self) -> frozenset[str]:
+        """For whom pages let people apply."""
+        return frozenset(self.description.get("relations", ITEM_RELATIONS))
 
     @property
     def is_audience_unknown(self) -> bool:

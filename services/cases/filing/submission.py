@@ -20,6 +20,7 @@ from services.cases.documents.declarations import commands as declaration_comman
 from services.cases.documents.evidence import consent
 from services.cases.documents.evidence.unusable_consents import find_unused
 from services.cases.documents.for_whom import answer as for_whom_answer
+from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling.id_card_waiver import is_identified
 from services.cases.documents.results.licences.choices import require_choice
@@ -54,6 +55,7 @@ def submit_case(
         if revision is not None:
             drafts.require_revision(tx.session, draft, filing.applicant, revision)
     form = json.loads(filing.form)
+    filing = replace(filing, for_whom=add_implied(tx, item, filing.for_whom))
     if filing.consents or filing.draft:
         requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, item)
         unused = find_unused(tx, filing.applicant, item, form, filing.consents, requested_evidence)

@@ -79,7 +79,7 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
-    *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title."),
+    *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
     "blank-unreadable.",
     *("automatic.reason.", "automatic.state.", "automatic.effect."),
     *(f"grounds.{family}." for family in ("check", "outcome", "proof", "source", "warning")),

@@ -1,5 +1,5 @@
 code: elderly-card
-version: 16
+version: 17
 online: true
 official_code: 512B0357300000-511602000000-000-11511301008778490F-1-00
 name: {zh-Hans: 老年人优待证申领, zh-Hant: 老年人優待證申領, en: Elderly concession card}
@@ -21,6 +21,7 @@ department_name: {zh-Hans: 民政局, zh-Hant: 民政局, en: Civil Affairs Bure
 region: "511602"
 level: county
 audience: individual
+relations: [self, adult]
 promised_days: 3
 statutory_days: 20
 day_unit: working

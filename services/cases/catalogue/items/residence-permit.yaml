@@ -1,5 +1,5 @@
 code: residence-permit
-version: 19
+version: 20
 online: true
 official_code: 512B0011200070-511602000000-000-11511300008778693M-1-00
 name: {zh-Hans: 居住证申领, zh-Hant: 居住證申領, en: Residence permit}
@@ -22,6 +22,7 @@ authority: public-security
 region: "511602"
 level: county
 audience: individual
+relations: [self, child, adult]
 promised_days: 10
 statutory_days: 15
 day_unit: calendar

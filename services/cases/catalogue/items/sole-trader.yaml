@@ -1,5 +1,5 @@
 code: sole-trader
-version: 17
+version: 18
 online: true
 official_code: 511A0074300005-511602000000-000-115113016823646795-1-00
 name: {zh-Hans: 个体工商户设立登记, zh-Hant: 個體工商戶設立登記, en: Registration of a sole trader}
@@ -21,6 +21,7 @@ department_name: {zh-Hans: 市场监督管理局, zh-Hant: 市場監督管理局
 region: "511602"
 level: county
 audience: individual
+relations: [self, adult]
 promised_days: 1
 statutory_days: 3
 day_unit: working

@@ -6,6 +6,7 @@ keywords: [开公司, 注册公司, 公司注册, 公司变更]
 themes: [business, companies]
 kind: licence
 audience: any
+relations: [self, adult]
 promised_days: 2
 statutory_days: 3
 fee: 0

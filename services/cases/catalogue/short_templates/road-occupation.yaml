@@ -6,6 +6,7 @@ keywords: [占道施工, 占道许可, 搭围挡]
 themes: [transport]
 kind: licence
 audience: any
+relations: [self, adult]
 promised_days: 5
 statutory_days: 20
 guide: {fee: {zh-Hans: 占道费按面积和天数计算，受理后告知金额和缴款码。, en: The fee depends on the area and the number of days. You get a pay code after the acceptance.}}

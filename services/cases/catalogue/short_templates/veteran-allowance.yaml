@@ -6,6 +6,7 @@ keywords: [老兵补助, 退伍补助]
 themes: [benefits]
 kind: benefit
 audience: individual
+relations: [self, adult]
 promised_days: 15
 statutory_days: 30
 fee: 0
@@ -39,6 +40,7 @@ documents:
   evidence: {name: {zh-Hans: 能说明服役经历的其他材料, en: Other documents that show your service}, if: {situation: none}}
 result:
   name: {zh-Hans: 生活补助核定书, en: Decision on the living allowance}
+  concerns: applicant
   asks:
     years: {title: {zh-Hans: 核定的服役年数, en: Recognised years of service}, kind: number, min: 1, max: 20}
     rate: {title: {zh-Hans: 每服役一年的月补助标准, en: Monthly rate for each year of service}, kind: amount}

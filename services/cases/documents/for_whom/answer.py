@@ -69,24 +69,25 @@ def require_fitting(
     if for_whom == ForWhom():
         return
     errors = list_own_identity_errors(item, form, for_whom, list(facts.of_account(tx.account or {})))
-    allowed = _list_relations(item, applicant)
+    allowed = question.list_relations(tx, item, applicant)
     if for_whom.relation not in (None, *allowed):
         errors.append(field_error(f"{_POINTER}/relation", "enum", [relation.value for relation in allowed]))
     elif for_whom.relation in (None, Relation.SELF):
         if for_whom.person:
             errors.append(field_error(f"{_POINTER}/person", "additionalProperties", False))
-    elif for_whom.person is None and not question.can_name_in_form(tx.catalogue, item):
+    elif for_whom.person is None and not _can_be_in_form(tx, item, applicant, for_whom):
         errors.append(field_error(f"{_POINTER}/person/name", "required", True))
-    if for_whom.account and not question.takes_account(tx.catalogue, item):
+    if for_whom.account and not question.takes_account(tx, item):
         errors.append(field_error(f"{_POINTER}/account", "additionalProperties", False))
     if errors:
         raise InvalidInput(errors)
 
 
-def _list_relations(item: ServiceItem, applicant: str) -> list[Relation]:
-    if is_company(applicant) or item.description["audience"] == "organisation":
-        return [Relation.SELF, Relation.EMPLOYEE]
-    return [Relation.SELF, Relation.CHILD, Relation.ADULT, Relation.DECEASED]
+def _can_be_in_form(tx: Transaction, item: ServiceItem, applicant: str, for_whom: ForWhom) -> bool:
+    """A dead employee in the form would become the addressee of the company's result."""
+    if is_company(applicant) and for_whom.relation is Relation.DECEASED:
+        return False
+    return question.can_name_in_form(tx.catalogue, item)
 
 
 def list_own_identity_errors(

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
-from chassis.domain.for_whom import SELF
+from chassis.db import feature_gates
+from chassis.domain.for_whom import CHOICE, SELF
 from chassis.domain.responses.for_whom import ForWhomQuestion
+from onehall.contracts.actors import Actor, is_company
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
-from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.for_whom.domain import ForWhom, Relation
 from services.cases.core.holdings.questions import list_account_questions
-from services.cases.core.holdings.scope import may_pay
+from services.cases.core.holdings.scope import find_scope, may_pay
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.beneficiary import asks_for_handler
 from services.cases.documents.results import holder
@@ -19,19 +22,46 @@ from services.cases.documents.results.licences import choices as licence_choices
 
 
 def find_for_page(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:
-    """Return the question for a new application or a correction. API clients are not asked."""
+    """Return the question for a new application. API clients are not asked."""
     return find_question(tx, item, answers) if licence_choices.is_page(tx.actor) else None
 
 
 def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> ForWhomQuestion | None:
-    """A chosen licence already says whose it is."""
+    """A chosen licence already says whose it is. A draft that was begun for somebody else keeps its question."""
     if licence_choices.find_number(item, answers):
         return None
-    choices = _list_choices(tx, item)
-    has_account = takes_account(tx.catalogue, item)
+    choices = list_choices(tx, item)
+    if answers.get(CHOICE, SELF) == SELF and _is_self_implied(tx.actor, item, choices):
+        choices = []
+    has_account = asks_for_account(tx.catalogue, item)
     if not (choices or has_account):
         return None
     return {"choices": choices, "has_account": has_account}
+
+
+def add_implied(tx: Transaction, item: ServiceItem, for_whom: ForWhom) -> ForWhom:
+    """Answer "myself" where a page has skipped the question for that reason. A company's answer stays unknown, so that
+    the officer is still warned if a personal licence would name the member who files."""
+    if for_whom.relation or tx.actor.is_company or not licence_choices.is_page(tx.actor):
+        return for_whom
+    if _is_self_implied(tx.actor, item, list_choices(tx, item)):
+        return replace(for_whom, relation=Relation.SELF)
+    return for_whom
+
+
+def _is_self_implied(actor: Actor, item: ServiceItem, choices: list[str]) -> bool:
+    if choices == [SELF]:
+        return True
+    # an orphan's claim may have to name the dead parent
+    needs_other = item.result is not None and item.result.concerns == "other"
+    return SELF in choices and _is_guardian(actor) and not needs_other
+
+
+def _is_guardian(actor: Actor) -> bool:
+    """Online, only a recorded guardian acts for a person without a mandate's limit."""
+    if actor.guardian_at_counter:
+        return True
+    return actor.role == "agent" and actor.mandate is None and not actor.is_company
 
 
 def narrow_to_offer(question: ForWhomQuestion | None) -> ForWhomQuestion | None:
@@ -41,9 +71,19 @@ def narrow_to_offer(question: ForWhomQuestion | None) -> ForWhomQuestion | None:
     return {"choices": [], "has_account": True}
 
 
-def takes_account(catalogue: Catalogue, item: ServiceItem) -> bool:
+def asks_for_account(catalogue: Catalogue, item: ServiceItem) -> bool:
     services = _list_services(catalogue, item)
     return any(may_pay(catalogue, service) and not list_account_questions(service) for service in services)
+
+
+def takes_account(tx: Transaction, item: ServiceItem) -> bool:
+    """An officer may enter an amount wherever nobody has said what a service does. Only a correction asks then."""
+    if asks_for_account(tx.catalogue, item):
+        return True
+    if item.is_joint or list_account_questions(item) or not find_scope(tx.catalogue, item.code).is_unknown:
+        return False
+    # Version skew with 0.8: its replicas would drop such an account at the next correction.
+    return feature_gates.is_finished(tx.session, "0.9.0")
 
 
 def can_name_in_form(catalogue: Catalogue, item: ServiceItem) -> bool:
@@ -59,24 +99,53 @@ def narrow_to_part(catalogue: Catalogue, part: ServiceItem, of_bundle: ForWhom) 
     """Return what a part of a bundle would have asked by itself."""
     if of_bundle == ForWhom():
         return of_bundle
-    account = of_bundle.account if takes_account(catalogue, part) else None
+    account = of_bundle.account if asks_for_account(catalogue, part) else None
     if not _asks_for_whom(catalogue, part):
         return ForWhom(account=account)
     return ForWhom(of_bundle.relation, of_bundle.person, account)
 
 
-def _list_choices(tx: Transaction, item: ServiceItem) -> list[str]:
-    services = _list_services(tx.catalogue, item)
-    if not any(_asks_for_whom(tx.catalogue, service) for service in services):
+def list_relations(tx: Transaction, item: ServiceItem, applicant: str) -> list[Relation]:
+    """Return what any request may say. An item's `relations` restrict only the choices on pages."""
+    if not is_company(applicant) and item.description["audience"] != "organisation":
+        return [Relation.SELF, Relation.CHILD, Relation.ADULT, Relation.DECEASED]
+    # Version skew with 0.8: its replicas would refuse the correction of a case for a dead employee.
+    if not feature_gates.is_finished(tx.session, "0.9.0"):
+        return [Relation.SELF, Relation.EMPLOYEE]
+    return [Relation.SELF, Relation.EMPLOYEE, Relation.DECEASED]
+
+
+def list_choices(tx: Transaction, item: ServiceItem) -> list[str]:
+    """A restriction that leaves this applicant no choice is ignored, because `audience` decides who may apply."""
+    asking = [service for service in _list_services(tx.catalogue, item) if _asks_for_whom(tx.catalogue, service)]
+    if not asking:
         return []
+    allowed = item.relations
+    for service in asking:
+        allowed &= service.relations
+    possible = _map_choices(tx, item)
+    choices = [choice for relation, choice in possible.items() if relation in allowed]
+    return list(dict.fromkeys(choices or possible.values()))
+
+
+def _map_choices(tx: Transaction, item: ServiceItem) -> dict[str, str]:
+    """Map the values of `relations` that this applicant could use to their choices in this form."""
+    relations = list_relations(tx, item, tx.actor.subject)
     is_in_form = can_name_in_form(tx.catalogue, item)
-    if tx.actor.is_company or item.description["audience"] == "organisation":
-        return [SELF, "employee" if is_in_form else "named-employee"]
-    choices = [SELF]
-    if all(service.allows_agents for service in (item, *services)):
-        choices += ["child", "newborn", "adult"] if is_in_form else ["named-child", "named-adult"]
+    choices = {SELF: SELF}
+    if Relation.EMPLOYEE in relations:
+        choices["employee"] = "employee" if is_in_form else "named-employee"
+        if Relation.DECEASED in relations:
+            choices["deceased"] = "deceased"
+        return choices
+    if all(service.allows_agents for service in (item, *_list_services(tx.catalogue, item))):
+        if is_in_form:
+            choices.update(child="child", newborn="newborn", adult="adult")
+        else:
+            choices.update(child="named-child", newborn="named-child", adult="named-adult")
     cancels = item.result is not None and "ends" in item.result.effects and not may_pay(tx.catalogue, item)
-    return [*choices, "dead-holder" if cancels and is_in_form else "deceased"]
+    choices["deceased"] = "dead-holder" if cancels and is_in_form else "deceased"
+    return choices
 
 
 def _list_services(catalogue: Catalogue, item: ServiceItem) -> list[ServiceItem]:

@@ -13,9 +13,8 @@ from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
 from services.cases.core.transaction import Transaction
-from services.cases.documents.for_whom import answer
+from services.cases.documents.for_whom import answer, person_change
 from services.cases.documents.for_whom.question import find_question, narrow_to_offer
-from services.cases.documents.results.holder import list_marked
 from services.cases.filing.drafts import domain
 from services.cases.filing.drafts.domain import Draft, Prefill
 from services.cases.rules.validation import field_error
@@ -57,7 +56,7 @@ def read(tx: Transaction, item: ServiceItem, draft: Draft) -> ForWhom:
 
 
 def _find_question(tx: Transaction, item: ServiceItem, draft: Draft) -> ForWhomQuestion | None:
-    return find_question(tx, item, draft.form) if draft.asks_for_whom else None
+    return find_question(tx, item, draft.form | draft.for_whom) if draft.asks_for_whom else None
 
 
 def _list_asked(question: ForWhomQuestion, draft: Draft) -> dict[str, str]:
@@ -72,31 +71,57 @@ def _list_asked(question: ForWhomQuestion, draft: Draft) -> dict[str, str]:
 
 
 def follow_choice(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
-    """Set the applicant's prefilled facts aside while the form is about somebody else, and restore them afterwards.
+    """Clear what was typed about the previous person. Set the applicant's prefilled facts aside while the form is about
+    somebody else, and restore them afterwards.
 
     A page without scripts posts them together with the choice. They keep their source then, so they are emptied, too.
     """
+    previous = _find_last_choice(before)
+    chosen = draft.for_whom.get(fields.CHOICE)
+    if chosen is None:
+        return draft
+    if _find_question(tx, item, draft) is None:
+        if _find_question(tx, item, before) is None:
+            return draft
+        # the question has just ended, for example because the applicant has chosen their own licence
+        chosen = fields.SELF
+    draft = _clear(tx, before, draft, person_change.list_outdated(tx.actor, item, previous, chosen))
     if is_about_other(tx, item, draft):
-        return _set_aside(tx, item, before, draft)
-    if is_about_other(tx, item, before):
-        return _restore(tx, item, before, draft)
+        return _set_aside(tx, item, draft)
+    if previous in fields.OTHERS_IN_FORM:
+        return _restore(tx, draft)
     return draft
+
+
+def _find_last_choice(draft: Draft) -> str | None:
+    """The choice is empty between "somebody else" and the next press."""
+    entry = draft.entries.get(fields.CHOICE)
+    if entry is None:
+        return None
+    choice: str | None = entry.value or entry.before
+    return choice
+
+
+def _clear(tx: Transaction, before: Draft, draft: Draft, outdated: list[str]) -> Draft:
+    """What the same save has changed is about the new person. The applicant's prefilled facts are `_set_aside`."""
+    emptied = []
+    for name in outdated:
+        old = before.entries.get(name)
+        new = draft.entries.get(name)
+        if old and new and new.value == old.value and new.source not in _OWN_SOURCES:
+            emptied.append(name)
+    return _change(tx, draft, dict.fromkeys(emptied), {})
 
 
 def is_about_other(tx: Transaction, item: ServiceItem, draft: Draft) -> bool:
     return draft.for_whom.get(fields.CHOICE) in fields.OTHERS_IN_FORM and _find_question(tx, item, draft) is not None
 
 
-def _set_aside(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
+def _set_aside(tx: Transaction, item: ServiceItem, draft: Draft) -> Draft:
     personal = _list_personal(tx, item)
     sources = draft.sources
     own = {name: Prefill(sources[name], draft.form[name]) for name in personal if sources.get(name) in _OWN_SOURCES}
     emptied = list(own)
-    if before.for_whom.get(fields.CHOICE) == fields.SELF and own.keys() & list_marked(item, [facts.NAME]):
-        # a number that was typed under the applicant's own name is theirs, too
-        emptied += [
-            name for name in list_marked(item, [facts.ID_NUMBER]) if draft.form.get(name) == before.form.get(name)
-        ]
     if not tx.actor.is_company:
         # what was typed over is restored, too. A company's `prefills` may be those of a colleague
         own = {
@@ -112,12 +137,10 @@ def _set_aside(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) 
     )
 
 
-def _restore(tx: Transaction, item: ServiceItem, before: Draft, draft: Draft) -> Draft:
-    """What was typed about the other person goes. What the same save has changed stays, unless the fact is known."""
+def _restore(tx: Transaction, draft: Draft) -> Draft:
     own_facts = dict(draft.own_facts)
-    stale = [name for name in _list_personal(tx, item) if draft.form.get(name) == before.form.get(name)]
     own = own_facts.pop(tx.actor.member or "", {})
-    values = dict.fromkeys(stale) | {name: prefill.value for name, prefill in own.items()}
+    values = {name: prefill.value for name, prefill in own.items()}
     restored = _change(tx, draft, values, {name: prefill.source for name, prefill in own.items()})
     return replace(restored, prefills={**draft.prefills, **own}, own_facts=own_facts)
 

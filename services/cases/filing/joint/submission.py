@@ -20,6 +20,7 @@ from services.cases.documents.evidence.domain import Source
 from services.cases.documents.evidence.source_lookup import sources_of
 from services.cases.documents.evidence.unusable_consents import LATER_PART, NOT_FETCHED, find_unused
 from services.cases.documents.for_whom import answer as for_whom_answer
+from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
@@ -54,6 +55,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
         await_replication(tx, before)
         return before
     joint = replace(joint, number=number)
+    filing = replace(filing, for_whom=add_implied(tx, item, filing.for_whom))
     for_whom_answer.require_fitting(tx, item, filing.applicant, filing.answers, filing.for_whom)
     record_filer(tx, number, item, filing.answers)
     ready = domain.ready(store.load_parts(tx.session, number))

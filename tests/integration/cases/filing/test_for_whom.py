@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from onehall.contracts.actors import Actor
+from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.source import publishing
@@ -28,12 +28,17 @@ ACCOUNT = {
 }
 PAYEE = {"number": "6222020200112233445", "holder": "李桂芳"}
 COMPANY = Actor(f"company:{uuid.uuid4()}", "web", act="bob", acr=2)
+GUARDIAN = Actor(str(uuid.uuid4()), "web", act="bob", acr=2)
+AGENT = replace(GUARDIAN, mandate=Mandate(item="travel"))
 FOR_PERSONS = ["self", "child", "newborn", "adult", "deceased"]
 FOR_COMPANIES = {"audience": "organisation", "applicant": ["company_name", "credit_code"]}
 SOURCES = {
     "travel": {"name": "旅游签注签发", "audience": "any"},
     "funeral": {"name": "丧葬补助金申领"},
     "oath": {"name": "宣誓登记", "agents": False},
+    "meals": {"name": "助餐服务", "relations": ["self", "adult"]},
+    "volunteer": {"name": "志愿者登记", "relations": ["self"]},
+    "burial": {"name": "安葬登记", "relations": ["deceased"]},
     "sign": {"name": "招牌备案", **FOR_COMPANIES},
     "training": {"name": "培训补贴申领", **FOR_COMPANIES},
 }
@@ -93,8 +98,14 @@ def file(city, item, for_whom, form=PARENT, key=None):
         ("funeral", None, {"choices": FOR_PERSONS, "has_account": True}),
         ("medical-reimbursement", None, {"choices": FOR_PERSONS, "has_account": False}),
         ("oath", None, {"choices": ["self", "deceased"], "has_account": False}),
-        ("travel", COMPANY, {"choices": ["self", "employee"], "has_account": False}),
-        ("training", COMPANY, {"choices": ["self", "named-employee"], "has_account": True}),
+        ("travel", COMPANY, {"choices": ["self", "employee", "deceased"], "has_account": False}),
+        ("training", COMPANY, {"choices": ["self", "named-employee", "deceased"], "has_account": True}),
+        ("meals", None, {"choices": ["self", "adult"], "has_account": False}),
+        ("elderly-card", None, {"choices": ["self", "adult"], "has_account": False}),
+        ("volunteer", None, None),
+        ("travel", GUARDIAN, None),
+        ("travel", AGENT, {"choices": FOR_PERSONS, "has_account": False}),
+        ("burial", GUARDIAN, {"choices": ["deceased"], "has_account": False}),
         ("sign", COMPANY, None),
         ("birth", None, None),
         ("newborn-insurance", None, None),
@@ -179,6 +190,57 @@ def test_a_dead_person_and_an_account_are_filed_shown_and_corrected(city):
     assert all(text in page for text in ("已去世的人 · 李大山", PAYEE["number"], "提交后有改动"))
 
 
+def test_a_service_only_for_oneself_files_that_unasked_and_refuses_no_request(city):
+    person = Applicant(city, "/items/volunteer/apply")
+    assert "forWhom" not in person.page.text
+    person.send()
+    person.send()
+    assert city.call("get_case", person.place)["for_whom"] == {"relation": "self"}
+    number = file(city, "volunteer", {"relation": "child"}, CHILD)
+    assert city.call("get_case", number)["for_whom"] == {"relation": "child"}
+
+
+@pytest.mark.parametrize("path", [["self"], ["deceased"], ["adult"], [None, "adult"], [None, "self"]])
+@pytest.mark.parametrize("first", [{"forWhom": "child", **CHILD}, {"forWhom": "newborn", "concernedName": "李小雨"}])
+def test_nothing_of_the_previous_person_stays_in_a_draft(city, first, path):
+    typed = first | {"payeeAccount": PAYEE["number"], "payeeHolder": "李小雨"}
+    draft = city.call("begin_draft", str(uuid.uuid4()), "funeral", ACCOUNT, typed)["id"]
+    assert city.call("get_draft", draft)["for_whom"]["answers"]["payeeAccount"] == PAYEE["number"]
+    for choice in path:
+        saved = city.call("save_draft", draft, None, {"forWhom": choice}, None)
+    assert not saved["form"].items() & CHILD.items()
+    assert city.call("get_draft", draft)["for_whom"]["answers"] == {"forWhom": path[-1]}
+
+
+def test_nothing_of_the_previous_person_stays_in_a_correction(city):
+    number = file(city, "funeral", {"relation": "child", "account": PAYEE}, CHILD)
+    city.act(number, "request_correction")
+    person = Applicant(city, f"/cases/{number}/correct")
+    assert person.send("correction", forWhom="") == 409
+    assert person.send("correction", forWhom="self") == 409
+    assert [person.fields("correction")[name] for name in (*CHILD, "payeeAccount")] == [[""]] * 3
+    person.send("correction", **PARENT, payeeAccount=PAYEE["number"], payeeHolder=PAYEE["holder"])
+    assert city.call("get_case", number)["for_whom"] == {"relation": "self", "account": PAYEE}
+
+
+def test_a_company_names_a_dead_employee_beside_the_form(city):
+    city.citizen = COMPANY
+    with pytest.raises(InvalidInput):
+        file(city, "travel", {"relation": "deceased"}, CHILD)
+    number = file(city, "travel", {"relation": "deceased", "person": {"name": "李大山"}})
+    page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}", headers=HEADERS).text
+    assert "已去世的人 · 李大山" in page
+    city.act(number, "accept_and_approve", details={"result": {"concerned": {"name": "李大山"}}})
+    assert "逝者" in str(city.call("get_result", number))
+
+
+def test_a_service_that_pays_nothing_takes_no_account(city):
+    form = city.call("get_item", "elderly-card")["example"]
+    with pytest.raises(InvalidInput) as refused:
+        file(city, "elderly-card", {"account": PAYEE}, form)
+    assert [fault["pointer"] for fault in refused.value.faults] == ["/for_whom/account"]
+
+
 def test_a_correction_without_the_member_keeps_the_answer(city):
     number = file(city, "travel", {"relation": "child"}, CHILD)
     city.act(number, "request_correction")
@@ -203,7 +265,6 @@ def test_each_part_of_a_bundle_gets_what_it_would_ask(city):
         ({"relation": "self", "person": {"name": "李大山"}}, "/for_whom/person"),
         ({"relation": "deceased", "person": {"name": "山" * 101}}, "/for_whom/person/name"),
         ({"relation": "deceased", "person": {"name": "李大山", "id_number": "1"}}, "/for_whom/person/id_number"),
-        ({"account": PAYEE}, "/for_whom/account"),
     ],
 )
 def test_a_bad_answer_files_nothing(city, given, pointer):
