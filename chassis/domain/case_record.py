@@ -130,6 +130,9 @@ class Correction(TypedDict):
     unrequested: list[str] | None
     before: dict[str, Any] | None
     after: dict[str, Any] | None
+    for_whom_before: NotRequired[dict[str, Any]]
+    """the case's `for_whom`; only if the correction has changed it, and that was recorded"""
+    for_whom_after: NotRequired[dict[str, Any]]
 
 
 class Declaration(TypedDict):

@@ -19,6 +19,9 @@ ACCOUNT: Final = "payeeAccount"
 HOLDER: Final = "payeeHolder"
 BANK: Final = "payeeBank"
 
+ACCOUNT_REQUEST: Final = "收款账户"
+"""The text with which staff request the account. It is the same in every language, so that a repetition matches."""
+
 SELF: Final = "self"
 ITEM_RELATIONS: Final = (SELF, "child", "newborn", "adult", "employee", "deceased")
 """The values of an item's key `relations`. A newborn is a child without an ID number."""

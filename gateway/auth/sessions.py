@@ -211,6 +211,11 @@ class Visitor:
         return [each for each in self.known if each["kind"] != "helps"]
 
     @property
+    def wards(self) -> list[dict[str, Any]]:
+        """Only a recorded guardianship is limited to neither a service nor a case."""
+        return [entry for entry in self.known if entry["kind"] == "acts" and not (entry["item"] or entry["number"])]
+
+    @property
     def helpers(self) -> dict[str, str]:
         """The names of the people who act or have acted for the visitor, by their ids."""
         return {each["id"]: each["name"] for each in self.known if each["kind"] == "helps"}

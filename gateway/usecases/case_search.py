@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import uuid
 
-from chassis.domain.responses.cases import CasesOfPerson
+from chassis.domain.responses.cases import FoundCases
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, identity
 from onehall.contracts.actors import Actor
@@ -13,7 +13,7 @@ from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput
 
 
-async def find(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
+async def find(rpc: Rpc, actor: Actor, number: str) -> FoundCases:
     """Find the cases of the person with this ID or phone number. Return `{"items", "is_whole"}`; `is_whole` says
     whether these are all of them.
 
@@ -24,7 +24,7 @@ async def find(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
     return await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody())
 
 
-async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
+async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> FoundCases:
     """Do the same as `find`, and also find cases for which a department's system or a partner has this number.
 
     Raise `InvalidInput` if nothing is found, and the number cannot be that of a person.
@@ -40,7 +40,7 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
     return found
 
 
-async def find_of_company(rpc: Rpc, actor: Actor, text: str) -> CasesOfPerson:
+async def find_of_company(rpc: Rpc, actor: Actor, text: str) -> FoundCases:
     """Find the cases that belong to, or state, a company with this credit code or with this text in its name."""
     companies = await rpc.by(actor).call(identity.find_companies, text)
     return await rpc.by(actor).call(cases.list_cases_of, companies or _nobody(), credit_code(text))

@@ -1135,6 +1135,9 @@ class AnswerChange(TypedDict):
     before: dict[str, Any] | None
     """the whole form; null if it was not recorded or its key is lost"""
     after: dict[str, Any] | None
+    for_whom_before: NotRequired[dict[str, Any] | None]
+    """the case's `for_whom`; only if the correction has changed it, and that was recorded"""
+    for_whom_after: NotRequired[dict[str, Any] | None]
 
 
 class AnswerChanges(TypedDict):

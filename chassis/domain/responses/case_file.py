@@ -124,6 +124,7 @@ class CaseFile(StaffFields):
     """Everything that a page about a case shows: the response of `get_case_file`."""
 
     case: CaseDetail
+    may_request_account: NotRequired[bool]
     for_whom_question: NotRequired[ForWhomQuestion | None]
     """for a reader who may correct the case"""
     history: list[HistoryEntry]

@@ -184,6 +184,13 @@ class CasesOfPerson(TypedDict):
     """false if there are older cases"""
 
 
+class FoundCases(CasesOfPerson):
+    """What the staff's search page gets."""
+
+    named_in: NotRequired[list[str]]
+    """the numbers of those cases that are somebody else's, and only name the person"""
+
+
 class Overview(TypedDict):
     """The response of `get_overview`."""
 

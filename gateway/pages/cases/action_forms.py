@@ -10,11 +10,11 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.for_whom import ACCOUNT_REQUEST
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits
-from gateway.pages.cases.for_whom import describe_for_whom
 from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names
 from gateway.pages.documents.evidence import fetched
@@ -314,7 +314,7 @@ def correction_of(file: CaseFile, form: Form, translate: Catalogue, posted: Form
         things += [
             ("missing_field", each.key, translate.pick(each.title)) for each in answers if not each.question.computed
         ]
-        things += [(_THINGS["text"], label, label) for label in _list_for_whom(file, translate)]
+        things += _list_for_whom(file, translate)
     ticked = None
     if "_version" not in posted:
         ticked = {_THINGS["document"]: _missing_now(file), _THINGS["field"]: set(file.get("unanswered", ()))}
@@ -327,12 +327,16 @@ def correction_of(file: CaseFile, form: Form, translate: Catalogue, posted: Form
     return Correction(boxes[_THINGS["document"]], boxes[_THINGS["field"]], texts, _typed(posted, name, "until"))
 
 
-def _list_for_whom(file: CaseFile, translate: Catalogue) -> list[str]:
-    """These answers are no fields of the form, so they are requested by their labels."""
-    labels = [label for label, _ in describe_for_whom(file, translate, masked=False)]
-    if "for_whom" in file["case"] and "result_draft" in file and file["result_draft"]["lacks_account"]:
-        labels.append(translate("for-whom.payment"))
-    return labels
+def _list_for_whom(file: CaseFile, translate: Catalogue) -> list[tuple[str, str, str]]:
+    """These answers are no fields of the form, so they are requested in words."""
+    given = file["case"].get("for_whom", {})
+    things = []
+    if "relation" in given:
+        label = translate("for-whom.label")
+        things.append((_THINGS["text"], label, label))
+    if "account" in given or file.get("may_request_account"):
+        things.append((_THINGS["text"], ACCOUNT_REQUEST, translate("for-whom.payment")))
+    return things
 
 
 def _missing_now(file: CaseFile) -> set[str]:
@@ -558,6 +562,8 @@ def _paper(paper: dict[str, Any], names: dict[str, str], translate: Catalogue) -
 
 
 def _thing(missing: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> str:
+    if missing == {"text": ACCOUNT_REQUEST}:
+        return translate("for-whom.payment")
     names = {each["code"]: translate.pick(each["name"]) for each in item.get("documents", ())}
     fields = item.get("form", {}).get("properties", {})
     field = missing.get("field", "")

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
+from gateway.pages.cases.for_whom import describe_answer
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.schema_form import FilledForm
 from onehall.contracts.questions import Form
@@ -65,7 +66,7 @@ def describe_changes(file: CaseFile, translate: Catalogue) -> Changes:
 def _describe_answers(file: CaseFile, view: AnswerChange, translate: Catalogue) -> list[ChangedAnswer]:
     """Return the changed answers, the unrequested ones first. If the forms are lost, they have only labels."""
     if not view["changed"]:
-        return []
+        return _compare_for_whom(view, translate)
     before = FilledForm.filled(file["item"], view["before"] or {}, translate)
     after = FilledForm.filled(file["item"], file["case"]["form"] if view["after"] is None else view["after"], translate)
     return compare_answers(before, after, view)
@@ -88,7 +89,20 @@ def compare_answers(before: FilledForm, after: FilledForm, view: AnswerChange) -
         for key in view["changed"] or ()
         if (field := new.get(key) or old.get(key))
     ]
-    return sorted(answers, key=lambda answer: not answer.is_unrequested)
+    return _compare_for_whom(view, translate) + sorted(answers, key=lambda answer: not answer.is_unrequested)
+
+
+def _compare_for_whom(view: AnswerChange, translate: Catalogue) -> list[ChangedAnswer]:
+    """Staff request these answers in words, so none is marked as unrequested."""
+    old = dict(describe_answer(view.get("for_whom_before", {}), translate, masked=False))
+    new = dict(describe_answer(view.get("for_whom_after", {}), translate, masked=False))
+    answers = []
+    for label in old | new:
+        before = old.get(label, "")
+        after = new.get(label, "")
+        if before != after:
+            answers.append(ChangedAnswer(label, label, before, after, is_unrequested=False, is_of_removed_row=False))
+    return answers
 
 
 def _fields_by_key(form: FilledForm) -> dict[str, Field]:

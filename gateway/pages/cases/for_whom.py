@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
 from chassis.domain.for_whom import list_account_doubts
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
@@ -11,7 +14,10 @@ from gateway.web.masking import mask
 
 def describe_for_whom(file: CaseFile, translate: Catalogue, *, masked: bool) -> list[tuple[str, str]]:
     """Return pairs of a label and an answer."""
-    given = file["case"].get("for_whom", {})
+    return describe_answer(file["case"].get("for_whom", {}), translate, masked=masked)
+
+
+def describe_answer(given: Mapping[str, Any], translate: Catalogue, *, masked: bool) -> list[tuple[str, str]]:
     show = mask if masked else str
     lines = {}
     if "relation" in given:

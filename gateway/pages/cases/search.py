@@ -12,7 +12,7 @@ from typing import Final
 from starlette.responses import RedirectResponse, Response
 from stdnum import luhn
 
-from chassis.domain.responses.cases import CasesOfPerson
+from chassis.domain.responses.cases import FoundCases
 from gateway.http.lazy_routes import Router
 from gateway.usecases import case_search
 from gateway.web.page import Page, ThisPage, text_in
@@ -59,7 +59,7 @@ async def find(page: Page, text: str, otherwise: str | None = None) -> Response:
         return _page(page, 422, error="format")
     except TooManyAttempts:
         return _page(page, 429, error="limited")
-    if len(found["items"]) == 1:
+    if len(found["items"]) == 1 and "named_in" not in found:
         return _redirect_to_case(found["items"][0]["number"])
     return _page(page, found=found)
 
@@ -85,7 +85,7 @@ def _redirect_to_case(number: str) -> Response:
     return RedirectResponse(f"/cases/{number}", 303)
 
 
-def _page(page: Page, status: int = 200, error: str = "", found: CasesOfPerson | None = None) -> Response:
+def _page(page: Page, status: int = 200, error: str = "", found: FoundCases | None = None) -> Response:
     # do not show again what was typed: other people may see the screen
     return page.render("cases/search.html", status, {"Cache-Control": "no-store"}, fault=error, found=found)
 

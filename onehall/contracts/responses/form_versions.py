@@ -1,7 +1,7 @@
 """What corrections have done to the answers of a case. Lists of strings have the keys of questions and cells."""
 
 from datetime import datetime
-from typing import Annotated, Any, Literal, TypedDict
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 
 class AnswerChange(TypedDict):
@@ -18,6 +18,9 @@ class AnswerChange(TypedDict):
     before: dict[str, Any] | None
     """the whole form; null if it was not recorded or its key is lost"""
     after: dict[str, Any] | None
+    for_whom_before: NotRequired[dict[str, Any]]
+    """the case's `for_whom`; only if the correction has changed it, and that was recorded"""
+    for_whom_after: NotRequired[dict[str, Any]]
 
 
 class AnswerChangeList(TypedDict):

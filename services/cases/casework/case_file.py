@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final, TypedDict
 
-from chassis.domain.for_whom import list_account_doubts
+from chassis.domain.for_whom import ACCOUNT_REQUEST, list_account_doubts
 from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView
@@ -89,7 +89,7 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     case, form, numbers, *_ = found
     access_log.log_access(tx, case, access.CASE, purpose)
     assignable_officers.remember_system(tx)
-    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form, found.company)}
+    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, found)}
     _add_for_whom(tx, shown, found)
     if repeated := duplicate_claims.list_repeats(tx, case, form):
         shown["repeats"] = repeated
@@ -213,7 +213,7 @@ def file_of(
     """The caller checks and logs the access."""
     case, form, number = found.case, found.form, found.case.number
     item = tx.item(case.item, case.item_version)
-    named = outstanding_requests.list_requestable(item, form, rows)
+    named = _list_requestable(tx, item, found, rows)
     procedure = step_conditions.resolve(item.procedure, item.form, form)
     actions = list_offered_actions(tx, case, procedure, named)
     askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
@@ -236,7 +236,7 @@ def file_of(
     file: CaseFile = {
         "case": {
             **case_view(case, tx.catalogue),
-            **named_view(tx, case, form, found.company),
+            **named_view(tx, found),
             "references": found.references,
             "due": promised,
         },
@@ -269,6 +269,7 @@ def file_of(
         file["outstanding"] = list(checklist.requested)
     if {"correct", "supply"} & set(actions):
         file["for_whom_question"] = for_whom_correction.find_question(tx, find_subject(tx, found))
+    file["may_request_account"] = Missing(text=ACCOUNT_REQUEST) in named
     if "request_correction" in actions and case.asked_at:
         file["again"] = _requestable_again(checklist, requested_rows.remaining(named, item.form, form))
     if "accept" in actions or "accept_provisionally" in actions:
@@ -358,6 +359,16 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
     agent."""
     is_theirs = entry.actor == access.AGENT and tx.actor.subject == case.applicant
     return {"agent": entry.actor_subject} if is_theirs else {}
+
+
+def _list_requestable(
+    tx: Transaction, item: ServiceItem, found: store.LoadedCase, history: Sequence[Any]
+) -> tuple[Missing, ...]:
+    named = outstanding_requests.list_requestable(item, found.form, history)
+    if tx.actor.subject == found.case.applicant or found.case.status in states.ENDED:
+        return named
+    account = for_whom_correction.list_missing_account(tx, find_subject(tx, found))
+    return outstanding_requests.add_account(named, account)
 
 
 def _requestable_again(checklist: Checklist, named: Sequence[Missing]) -> list[dict[str, Any]]:

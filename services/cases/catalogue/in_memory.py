@@ -209,18 +209,6 @@ class Catalogue:
         """Return whether an item names answers that count only once (`services.cases.core.duplicate_claims`)."""
         return code in self._items and self._items[code].counts_once
 
-    def named_by(self, code: str) -> str:
-        """Return the question that says whom an item's cases are about (`services.cases.core.beneficiary_name`). For an
-        item that has no form any more, it is the most common one."""
-        return self._named_by.get(code, self._named_by["*"])
-
-    @cached_property
-    def _named_by(self) -> dict[str, str]:
-        answers = {
-            code: item.named_by or "" for code, item in sliced(self._items.items()) if "form" in item.description
-        }
-        return answers | {"*": next((answer for answer, _ in Counter(answers.values()).most_common(1)), "")}
-
     def issuer_of(self, document_kind: str) -> ServiceItem | None:
         """Return the item that issues this kind of document as an electronic result, if there is one."""
         return self._issuers.get(document_kind)
@@ -383,7 +371,7 @@ class Catalogue:
 
     def prepare(self) -> None:
         """Compute what the first calls would otherwise wait for."""
-        _ = self._named_by, self._listed, self._themes, self.index
+        _ = self._listed, self._themes, self.index
 
     @cached_property
     def withdrawn(self) -> list[ServiceItem]:

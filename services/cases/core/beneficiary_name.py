@@ -1,26 +1,27 @@
 """The beneficiary's name: whom a case is about, for the lists and messages of its applicant. Parents apply for each of
 their children.
 
-It is the first name that the result states, or the one that the item names (`named_by`). Staff's lists and events never
-have it. A company's case has the company's name instead of that of the member who filed it, who may have left.
+`Subject` says who that is. Staff's lists and events never have the name.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
 from typing import Any, Final, TypedDict
 
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
-from onehall.contracts.actors import is_company
 from services.cases.core import handler_id_masking
 from services.cases.core.authorization_sql import Scope, in_scope
+from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.forms import loader as form_loader
+from services.cases.core.holdings.subject import Subject, find_subject
+from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.rules.case_number import is_case_number
-from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case
 
 MAX_NAME_LENGTH: Final = 100
@@ -31,23 +32,29 @@ def name_source(case: str = "cases", form: str = "") -> str:
     """Return the SQL expression from which `read_name` takes a case's name. `case` is the alias of the table. `form` is
     the expression for the form, if it is not that of a case."""
     company = f"(SELECT name FROM companies WHERE account = {case}.applicant)"  # noqa: S608
-    return f"jsonb_build_array({case}.item, {case}.applicant, {company}, {form or form_loader.of_case(case)})"
+    columns = ", ".join(f"{case}.{column}" for column in ("number", "item", "item_version", "applicant"))
+    stored = f"{form or form_loader.of_case(case)}, encode({case}.for_whom, 'hex')"
+    return f"jsonb_build_array({columns}, {company}, {stored})"
 
 
-def read_name(tx: Transaction, source: Sequence[Any], field: str | None = None) -> str | None:
-    """Return the name that a case has in lists. `field` is the question, if it is not that of the published item."""
-    item, applicant, company, stored = source
-    field = field or tx.catalogue.named_by(item)
-    form = form_loader.read_or_none(tx.ciphers.forms, stored) if field else None
-    name = None if form is None else _find_name(form, field, applicant, company)
-    return None if name is None else str(name)[:MAX_NAME_LENGTH]
+def read_name(tx: Transaction, source: Sequence[Any]) -> str | None:
+    """Return the name that a case has in lists."""
+    number, code, version, applicant, company, stored_form, stored_for_whom = source
+    form = form_loader.read_or_none(tx.ciphers.forms, stored_form)
+    if form is None:
+        return None
+    for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, number, bytes.fromhex(stored_for_whom or ""))
+    return _find_name(tx, Subject(tx.item(code, version), form, for_whom), applicant, company)
 
 
-def _find_name(form: Mapping[str, Any], field: str, applicant: str, company: str | None) -> object:
-    if field == "full_name" and is_company(applicant):
-        # companies from release 0.5 have no copy until an upgrade is finished
-        return company or form.get("company_name") or form.get(field)
-    return form.get(field)
+def _find_name(tx: Transaction, subject: Subject, applicant: str, company: str | None) -> str | None:
+    name = _mask_answers(tx, subject).find_name(applicant, company)
+    return name[:MAX_NAME_LENGTH] if name else None
+
+
+def _mask_answers(tx: Transaction, subject: Subject) -> Subject:
+    masked = handler_id_masking.masked_fields(tx, subject.item)
+    return replace(subject, answers=handler_id_masking.mask(masked, dict(subject.answers)))
 
 
 _LIST: Final = text(
@@ -61,7 +68,7 @@ _BESIDE: Final = Prepared(
         SELECT {name_source("other")} FROM cases AS other
         WHERE other.applicant = c.applicant AND other.item = c.item AND other.number <> c.number
         ORDER BY other.number DESC LIMIT 10
-    ) AS others
+    ) AS others, (SELECT name FROM companies WHERE account = c.applicant) AS company
     FROM cases AS c WHERE c.number = ANY (:numbers)
     """,  # noqa: S608
 )
@@ -96,34 +103,29 @@ class NamedForm(TypedDict):
     named: str | None
 
 
-def named_view(tx: Transaction, case: Case, form: dict[str, Any], company: Company | None) -> NamedForm:
+def named_view(tx: Transaction, found: LoadedCase) -> NamedForm:
     """Return the form of a case, and whom it is about."""
-    item = tx.item(case.item, case.item_version)
-    field, form = item.named_by or "", handler_id_masking.mask(handler_id_masking.masked_fields(tx, item), form)
-    answer = _find_name(form, field, case.applicant, company.name if company else None)
-    return {"form": form, "named": answer[:MAX_NAME_LENGTH] if isinstance(answer, str) else None}
+    subject = find_subject(tx, found)
+    company = found.company.name if found.company else None
+    return {
+        "form": dict(_mask_answers(tx, subject).answers),
+        "named": _find_name(tx, subject, found.case.applicant, company),
+    }
 
 
 def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
     """Map the numbers of cases to partly masked names, for messages that others may read, too."""
-    items = {
-        case.number: tx.item(case.item, case.item_version) for case in cases if not _is_named_after_company(tx, case)
-    }
-    fields = {number: item.named_by for number, item in items.items() if item.named_by}
+    numbers = [case.number for case in cases]
+    if not numbers:
+        return {}
     masked = {}
-    for row in _BESIDE.execute(tx.session, {"numbers": list(fields)}) if fields else ():
-        if name := read_name(tx, row.named, fields[row.number]):
-            others = (read_name(tx, other, fields[row.number]) for other in row.others)
+    for row in _BESIDE.execute(tx.session, {"numbers": numbers}).all():
+        name = read_name(tx, row.named)
+        # a company's messages have its whole name already
+        if name and name != row.company:
+            others = (read_name(tx, other) for other in row.others)
             masked[row.number] = mask_name(name, [other for other in others if other])
     return masked
-
-
-def _is_named_after_company(tx: Transaction, case: Case) -> bool:
-    """A company's messages have its whole name already."""
-    return is_company(case.applicant) and tx.item(case.item, case.item_version).named_by in (
-        "full_name",
-        "company_name",
-    )
 
 
 _WORDS: Final = re.compile("[ ·•,，]+")

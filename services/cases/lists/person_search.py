@@ -8,16 +8,23 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain.department_filter import department_values, in_department
-from chassis.domain.responses.cases import CaseRow, CasesOfPerson
+from chassis.domain.responses.cases import CaseRow, FoundCases
 from chassis.util.pagination import MAX_LIMIT
+from onehall.contracts import access, identity_documents
 from onehall.contracts.credit_codes import credit_code
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework import joint_case_file
 from services.cases.casework.progress.codes import ProgressKeys
+from services.cases.core.access_log import log_access
 from services.cases.core.authorization_sql import conflict_values, has_conflict
+from services.cases.core.holdings import named_people
+from services.cases.core.holdings.domain import make_person_text
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.region_filter import area_of, in_area
+from services.cases.core.store import load_many_to_show
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
+from services.cases.documents.results.licences.choices import is_page
 from services.cases.lists.number_search import find_cases
 from services.cases.rules import validation
 from services.cases.rules.workflow import roles, states
@@ -46,16 +53,24 @@ _OF_PERSON: Final = text(
     ORDER BY number DESC LIMIT :limit
     """  # noqa: S608
 )
+_NAMING: Final = text(
+    f"""
+    WITH naming AS MATERIALIZED (SELECT number FROM case_holders WHERE hashes && CAST(:hashes AS text[]))
+    SELECT number FROM naming JOIN cases USING (number)
+    WHERE applicant <> ALL (CAST(:applicants AS text[])) AND {_VISIBLE}
+    ORDER BY number DESC LIMIT :limit
+    """  # noqa: S608
+)
 
 
 def list_cases_of(
     tx: Transaction, applicant: object, reference: str | None = None, keys: ProgressKeys | None = None
-) -> CasesOfPerson:
+) -> FoundCases:
     """Return `{"items", "is_whole"}` with the newest cases, `MAX_LIMIT` at most.
 
     `applicant` is the person's account, or a list of them. With a `reference`, the result also has the cases that
     somebody may mean by this number or code (`number_search`). A company's account or credit code also finds the cases
-    that state it.
+    that state it. On pages, an ID number also finds other people's applications that name it (`named_in`).
 
     Clerks see the cases of every department. Officers see cases of their own department and cases that were passed to
     it; at a region's hall, only those of that region. Raise `NotPermitted` for anybody who is not staff.
@@ -72,10 +87,35 @@ def list_cases_of(
     values = department_values(tx.actor) | values
     values["code"] = credit_code(reference) if reference else None
     values["limit"] = MAX_LIMIT + 1
-    rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values | conflict_values(tx.actor))]
+    values |= conflict_values(tx.actor)
+    naming = _find_naming(tx, reference, values)
+    values["numbers"] = [*numbers, *naming]
+    rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
     shown = rows[:MAX_LIMIT]
     joint_views = joint_case_file.brief_views(tx, shown)
     items: list[CaseRow] = [
         {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")} for case in shown
     ]
-    return {"items": items, "is_whole": len(rows) <= MAX_LIMIT}
+    found: FoundCases = {"items": items, "is_whole": len(rows) <= MAX_LIMIT}
+    for case in shown:
+        if case.number in naming:
+            # the match reveals an answer, so the applicant sees it in their access log
+            log_access(tx, case, access.CASE)
+            found.setdefault("named_in", []).append(case.number)
+    return found
+
+
+def _find_naming(tx: Transaction, reference: str | None, values: dict[str, Any]) -> list[str]:
+    """Cases of releases up to 0.8 have only the hashes of holders, so each candidate's own answers decide."""
+    document = identity_documents.recognized(reference or "")
+    if document is None or not is_page(tx.actor):
+        return []
+    _, id_number = document
+    hashes = tx.ciphers.answers.hashes(named_people.make_text(id_number))
+    hashes += tx.ciphers.answers.hashes(make_person_text(id_number))
+    candidates = tx.session.execute(_NAMING, values | {"hashes": hashes}).scalars().all()
+    naming = []
+    for number, found in load_many_to_show(tx, candidates).items():
+        if id_number in named_people.list_numbers(find_subject(tx, found)):
+            naming.append(number)
+    return naming

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.domain.responses.cases import CasesOfPerson
+from chassis.domain.responses.cases import FoundCases
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from services.cases.casework.progress.codes import ProgressKeys
@@ -29,7 +29,7 @@ class ListEntrypoints(OverviewEntrypoints):
     list_granted_rows = rpc_in_transaction(granted_cases.list_granted_rows)
 
     @rpc
-    def list_cases_of(self, applicant: object, reference: str | None = None) -> CasesOfPerson:
+    def list_cases_of(self, applicant: object, reference: str | None = None) -> FoundCases:
         keys = ProgressKeys(*self._cases_keys)
         with self.transaction() as tx:
             return person_search.list_cases_of(tx, applicant, reference, keys)

@@ -23,7 +23,7 @@ from services.cases.catalogue.source.compiler import compile_item
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.beneficiary_name import list_named, named_view
 from services.cases.core.handling import advisers, assignable_officers
-from services.cases.core.store import load_case, load_form
+from services.cases.core.store import load_case, load_form, load_to_show
 from services.cases.documents.attachments import domain as attachments
 from services.cases.documents.attachments.begin_upload import begin_attachment
 from services.cases.documents.evidence import consent
@@ -117,7 +117,7 @@ def test_an_imported_services_case_is_named_after_its_applicant(do, prefix, expe
     filing = application_checks.prepare_filing(CATALOGUE, actor, Application("paperless", form))
     number = do(actor, submission.submit_case, filing)["number"]
     assert do(actor, list_named, [number]) == {number: expected}
-    assert do(actor, lambda tx: named_view(tx, load_case(tx.session, number), form, None))["named"] == expected
+    assert do(actor, lambda tx: named_view(tx, load_to_show(tx, number)))["named"] == expected
 
 
 def test_a_colleague_corrects_without_reading_the_handlers_id_number(do, handler):

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
+from chassis.db import feature_gates
+from chassis.domain.responses.for_whom import ForWhomView
 from services.cases.core import origins
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import index_answers
@@ -36,3 +38,17 @@ def save_corrected(tx: Transaction, case: Case, answers: dict[str, Any], request
     if unrequested := answer_changes.list_unrequested(form, changed, requested):
         details[answer_changes.UNREQUESTED] = unrequested
     return details
+
+
+def keep_for_whom(
+    tx: Transaction, case: Case, answers: dict[str, Any], before: ForWhomView, after: ForWhomView
+) -> None:
+    """Add the person and the account to the version of the same correction. `answers` are the corrected ones."""
+    # Version skew with 0.8: its replicas fail on a version with further keys.
+    if not feature_gates.is_finished(tx.session, "0.9.0"):
+        return
+    sequence = case.sequence + 1
+    saved = store.load_for_cases(tx.session, tx.ciphers.form_versions, [case.number])
+    forms = saved.get((case.number, sequence)) or store.Forms(answers, answers)
+    forms = forms._replace(for_whom_before=dict(before), for_whom_after=dict(after))
+    store.add_for_case(tx.session, tx.ciphers.form_versions, case.number, sequence, forms)

@@ -39,7 +39,11 @@ def list_for_cases(
         item = tx.item(case.item, case.item_version)
         changes[case.number] = describe_for_part(tx, item, earlier)
         for entry in entries[case.number]:
-            changes[case.number].append(_describe_entry(tx, item, entry, saved.get((case.number, entry.sequence))))
+            key = (case.number, entry.sequence)
+            change = _describe_entry(tx, item, entry, saved.get(key))
+            # release 0.8 kept no version if only `for_whom` had changed
+            if key in saved or change["changed"] != []:
+                changes[case.number].append(change)
     return changes
 
 
@@ -51,7 +55,7 @@ def describe_for_part(
     for correction in corrections:
         change = _describe(tx, item, CORRECTED, time_view(correction.at), correction.forms)
         if correction.forms:
-            changed = answer_changes.list_changed(item.form, *correction.forms)
+            changed = answer_changes.list_changed(item.form, correction.forms.before, correction.forms.after)
             change["changed"] = changed
             change["unrequested"] = answer_changes.list_unrequested(item.form, changed, ())
         if change["changed"] != []:
@@ -65,7 +69,17 @@ def _describe_entry(tx: Transaction, item: ServiceItem, entry: Any, forms: store
     if answer_changes.CHANGED in (entry.details or {}):
         change["changed"] = entry.details[answer_changes.CHANGED]
         change["unrequested"] = entry.details.get(answer_changes.UNREQUESTED, [])
+    if forms and forms.for_whom_before is not None and forms.for_whom_after is not None:
+        change["for_whom_before"] = _mask_person(tx, forms.for_whom_before)
+        change["for_whom_after"] = _mask_person(tx, forms.for_whom_after)
     return change
+
+
+def _mask_person(tx: Transaction, for_whom: dict[str, Any]) -> dict[str, Any]:
+    person = for_whom.get("person", {})
+    if "id_number" not in person:
+        return for_whom
+    return for_whom | {"person": person | {"id_number": handler_id_masking.mask_id_number(tx, person["id_number"])}}
 
 
 def _describe(tx: Transaction, item: ServiceItem, event: str, at: str, forms: store.Forms | None) -> AnswerChange:

@@ -21,6 +21,7 @@ from services.cases.core.joint_parts.domain import CORRECTED
 _ADD = text(
     "INSERT INTO case_form_versions (id, number, sequence, part_entry, content)"
     " VALUES (CAST(:id AS uuid), :number, :sequence, :part_entry, :content)"
+    " ON CONFLICT (number, sequence) DO UPDATE SET id = excluded.id, content = excluded.content"
 )
 _OF_CASES = text(
     "SELECT number, sequence, CAST(id AS text) AS id, content FROM case_form_versions WHERE number = ANY (:numbers)"
@@ -41,6 +42,9 @@ _DELETE_OF_PART = text(
 class Forms(NamedTuple):
     before: dict[str, Any]
     after: dict[str, Any]
+    for_whom_before: dict[str, Any] | None = None
+    """The member `for_whom`, if the correction has changed it."""
+    for_whom_after: dict[str, Any] | None = None
 
 
 class PartCorrection(NamedTuple):
@@ -86,7 +90,8 @@ def delete_for_part(session: Session, joint: str, item: str) -> None:
 
 def _encrypt(cipher: DataCipher, forms: Forms) -> dict[str, Any]:
     row_id = str(uuid.uuid4())
-    return {"id": row_id, "content": cipher.encrypt(json.dumps(forms._asdict()).encode(), row_id.encode())}
+    given = {name: value for name, value in forms._asdict().items() if value is not None}
+    return {"id": row_id, "content": cipher.encrypt(json.dumps(given).encode(), row_id.encode())}
 
 
 def _decrypt(cipher: DataCipher, row: Row[Any]) -> Forms | None:

@@ -17,7 +17,7 @@ from services.cases.core.encryption import Ciphers
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
-from services.cases.core.holdings import domain, store
+from services.cases.core.holdings import domain, named_people, store
 from services.cases.core.holdings.questions import (
     list_company_questions,
     list_other_questions,
@@ -94,14 +94,17 @@ def list_paid_for(catalogue: Catalogue, subject: Subject, applicant: str) -> lis
 def index_holder(
     tx: Transaction, case: Case, answers: Mapping[str, Any], for_whom: ForWhom | None = None, *, is_forced: bool = False
 ) -> None:
-    """Index a new or corrected case. `for_whom` is loaded unless it is given. This costs nothing if the service is
-    known neither to pay nor to license. If its effect is unknown, the case needs `for_whom` or `is_forced`."""
+    """Index a new or corrected case. `for_whom` is loaded unless it is given. If the service is known neither to pay
+    nor to license, only other people's numbers are hashed. If its effect is unknown, the case needs one of these,
+    `for_whom` or `is_forced`."""
     scope = find_scope(tx.catalogue, case.item)
-    if not (scope.is_indexed or scope.is_unknown):
+    if not scope.items:
         return
     if for_whom is None:
         for_whom = for_whom_store.load(tx.session, tx.ciphers.for_whom, case.number)
-    if scope.is_indexed or is_forced or for_whom != ForWhom():
+    may_be_paid = scope.is_unknown and (is_forced or for_whom != ForWhom())
+    subject = Subject(tx.item(case.item, case.item_version), answers, for_whom)
+    if scope.is_indexed or may_be_paid or named_people.list_numbers(subject):
         form = FiledForm(case.item_version, case.applicant, answers, case.joint, for_whom)
         _INDEX.save(tx.session, tx.ciphers.answers, _make_rule(tx.catalogue, tx.ciphers, case.item), case.number, form)
 
@@ -118,13 +121,13 @@ def backfill_holders(
         codes = store.list_items_with_cases(session, [item.code for item in catalogue.all()])
     count = _INDEX.backfill(database, ciphers, make_rules(catalogue, ciphers, codes), keys, read)
     if keys:
-        unknown = [_make_rule(catalogue, ciphers, code) for code in codes if find_scope(catalogue, code).is_unknown]
+        unknown = [_make_rule(catalogue, ciphers, code) for code in codes if not find_scope(catalogue, code).is_indexed]
         count += sum(_rotate(database, ciphers, rule, keys) for rule in unknown)
     return count
 
 
 def _rotate(database: Database, ciphers: Ciphers, rule: Rule, keys: Collection[str]) -> int:
-    """A service of unknown effect is not backfilled, but the hashes that it has must follow the key."""
+    """The other services are not backfilled, but the hashes that they have must follow the key."""
     count, after = 0, ""
     while True:
         with database.transaction() as session:
@@ -147,7 +150,7 @@ def _make_rule(catalogue: Catalogue, ciphers: Ciphers, code: str) -> Rule:
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
     read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
     # once the effect is known, the few cases with hashes must not look like a finished backfill
-    version = "unknown" if find_scope(catalogue, code).is_unknown else hashlib.sha256(read.encode()).hexdigest()[:8]
+    version = hashlib.sha256(read.encode()).hexdigest()[:8] if find_scope(catalogue, code).is_indexed else "unknown"
     return Rule(item, version, partial(_list_texts, catalogue, code), ciphers.for_whom)
 
 
@@ -155,6 +158,9 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
     filed = VERSIONS.get(session, catalogue, code, form.item_version)
     numbers = read_numbers(catalogue, filed, form.answers)
     subject = Subject(filed, form.answers, form.for_whom)
+    scope = find_scope(catalogue, code)
+    if not (scope.is_indexed or scope.is_unknown):
+        return named_people.list_texts(subject)
     may_be_handler = is_company(form.applicant) and not subject.has_other_in_form
     make_own_text = domain.make_member_text if may_be_handler else domain.make_person_text
     texts = [*map(make_own_text, numbers.own), *map(domain.make_person_text, numbers.others)]
@@ -168,4 +174,5 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
         texts.append(domain.make_company_text(numbers.credit_code))
     if _may_hide_beneficiary(catalogue, filed, form):
         texts.append(domain.make_unread_text(code))
+    texts += named_people.list_texts(subject)
     return list(dict.fromkeys(texts))

@@ -15,6 +15,7 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store
 from services.cases.core.for_whom.domain import BankAccount, ConcernedPerson, ForWhom, Relation
+from services.cases.core.form_versions.commands import keep_for_whom
 from services.cases.core.handler_id_masking import mask_id_number
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.holdings.subject import Subject
@@ -126,6 +127,7 @@ def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> boo
         # the newest statement wins
         after = replace(after, officers_person=None)
     store.save(tx.session, tx.ciphers.for_whom, case.number, after)
+    keep_for_whom(tx, case, form, describe(before), describe(after))
     index_holder(tx, case, form, after, is_forced=True)
     if after.person != before.person:
         release_if_other_person(tx, case, Subject(item, form, after))

@@ -12,8 +12,10 @@ from onehall.contracts.events import CaseTakenOver
 from onehall.contracts.questions import conditional_documents
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
+from services.cases.core.holdings.subject import load_subject
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
+from services.cases.documents.for_whom.correction import list_missing_account, may_need_account
 from services.cases.documents.requirements import correction_effects
 from services.cases.documents.requirements.checklist import build
 from services.cases.documents.requirements.loaders import load_for_case
@@ -29,7 +31,15 @@ def load_requestable(tx: Transaction, case: Case) -> tuple[Missing, ...]:
         return ()
     item = tx.item(case.item, case.item_version)
     form = store.load_form(tx, case.number) if item.online_forms else {}
-    return list_requestable(item, form, store.load_history(tx.session, case.number))
+    named = list_requestable(item, form, store.load_history(tx.session, case.number))
+    if not may_need_account(tx, item):
+        return named
+    return add_account(named, list_missing_account(tx, load_subject(tx, case.number)))
+
+
+def add_account(named: Sequence[Missing], account: Sequence[Missing]) -> tuple[Missing, ...]:
+    """A missing account can always be requested: it is no condition of the grant, and its need may show only late."""
+    return (*named, *(thing for thing in account if thing not in named))
 
 
 def list_requestable(item: ServiceItem, form: Mapping[str, Any], history: Sequence[Any]) -> tuple[Missing, ...]:

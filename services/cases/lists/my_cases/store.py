@@ -66,7 +66,7 @@ _DONE: Final = f"""
 """  # noqa: S608
 _APPROVED: Final = "r.holder = :applicant AND r.status = 'valid' AND r.decision = 'approved'"
 _UNDELIVERED: Final = f"""
-    SELECT number, item, item_version, applicant, form, collection FROM cases
+    SELECT number, item, item_version, applicant, form, for_whom, collection FROM cases
     WHERE status = 'closed' AND delivered_by IS NULL AND {_MINE}
         AND (collection IS NULL OR collection <> ALL (CAST(:skipped_collections AS text[])))
 """  # noqa: S608

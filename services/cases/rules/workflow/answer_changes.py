@@ -17,6 +17,7 @@ from onehall.contracts.responses.form_versions import AnswersSince
 CORRECTIONS: Final = (CaseCorrected.type, CaseSupplied.type, CaseFormCorrected.type)
 CHANGED: Final = "changed_answers"
 UNREQUESTED: Final = "unrequested_answers"
+FOR_WHOM_CHANGED: Final = "for_whom_changed"
 
 
 def list_changed(form: Form, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[str]:
@@ -54,7 +55,12 @@ def list_unrequested(form: Form, changed: Sequence[str], requested: Collection[s
 
 def list_corrections(history: Sequence[Any]) -> list[Any]:
     """Return the entries that have changed answers, or may have."""
-    return [entry for entry in history if entry.event in CORRECTIONS and (entry.details or {}).get(CHANGED) != []]
+    corrections = []
+    for entry in history:
+        details = entry.details or {}
+        if entry.event in CORRECTIONS and (details.get(CHANGED) != [] or FOR_WHOM_CHANGED in details):
+            corrections.append(entry)
+    return corrections
 
 
 def compare_since(history: Sequence[Any], at: datetime) -> AnswersSince:
@@ -63,4 +69,4 @@ def compare_since(history: Sequence[Any], at: datetime) -> AnswersSince:
     changed = list(dict.fromkeys(key for details in later for key in details.get(CHANGED, ())))
     if any(CHANGED not in details for details in later):
         return {"outcome": "unknown", "changed": changed}
-    return {"outcome": "changed" if changed else "same", "changed": changed}
+    return {"outcome": "changed" if later else "same", "changed": changed}

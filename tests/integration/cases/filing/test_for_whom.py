@@ -12,6 +12,8 @@ from onehall.contracts.errors import IdempotencyKeyReused, InvalidInput
 from onehall.contracts.id_numbers import with_check_digit
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
+from services.cases.core.beneficiary_name import list_masked_names
+from services.cases.core.store import load_case
 from tests.support.cases.bundles import bundle_source
 from tests.support.cases.driver import LiveDriver
 from tests.support.gateway.applicant_client import Filled
@@ -30,6 +32,7 @@ PAYEE = {"number": "6222020200112233445", "holder": "李桂芳"}
 COMPANY = Actor(f"company:{uuid.uuid4()}", "web", act="bob", acr=2)
 GUARDIAN = Actor(str(uuid.uuid4()), "web", act="bob", acr=2)
 AGENT = replace(GUARDIAN, mandate=Mandate(item="travel"))
+OFFICER = Actor("searcher", "web", roles=("officer",), department="civil-affairs")
 FOR_PERSONS = ["self", "child", "newborn", "adult", "deceased"]
 FOR_COMPANIES = {"audience": "organisation", "applicant": ["company_name", "credit_code"]}
 SOURCES = {
@@ -39,6 +42,7 @@ SOURCES = {
     "meals": {"name": "助餐服务", "relations": ["self", "adult"]},
     "volunteer": {"name": "志愿者登记", "relations": ["self"]},
     "burial": {"name": "安葬登记", "relations": ["deceased"]},
+    "advice": {"name": "政策咨询", "result": {"effect": "decides"}},
     "sign": {"name": "招牌备案", **FOR_COMPANIES},
     "training": {"name": "培训补贴申领", **FOR_COMPANIES},
 }
@@ -188,6 +192,7 @@ def test_a_dead_person_and_an_account_are_filed_shown_and_corrected(city):
     assert city.call("get_case", number)["for_whom"] == given | {"person": {"name": "李大山"}}
     page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}", headers=HEADERS).text
     assert all(text in page for text in ("已去世的人 · 李大山", PAYEE["number"], "提交后有改动"))
+    assert "李&lt;大山&gt;" in page.partition('id="changes"')[2].partition("</section>")[0]
 
 
 def test_a_service_only_for_oneself_files_that_unasked_and_refuses_no_request(city):
@@ -230,7 +235,7 @@ def test_a_company_names_a_dead_employee_beside_the_form(city):
     number = file(city, "travel", {"relation": "deceased", "person": {"name": "李大山"}})
     page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}", headers=HEADERS).text
     assert "已去世的人 · 李大山" in page
-    city.act(number, "accept_and_approve", details={"result": {"concerned": {"name": "李大山"}}})
+    city.act(number, "accept_and_approve")
     assert "逝者" in str(city.call("get_result", number))
 
 
@@ -278,3 +283,59 @@ def test_the_answer_is_part_of_an_idempotent_request(city):
     assert file(city, "funeral", {"account": PAYEE}, key="k") == file(city, "funeral", {"account": PAYEE}, key="k")
     with pytest.raises(IdempotencyKeyReused):
         file(city, "funeral", {"account": PAYEE | {"holder": "王建国"}}, key="k")
+
+
+def test_a_missing_account_is_requested_after_another_correction_and_its_change_is_kept(city):
+    number = file(city, "travel", None)
+    officer = staff_client(city.replica, "civil-affairs")
+    box = 'name="missing_text" value="收款账户"'
+    assert box in officer.get(f"/cases/{number}", headers=HEADERS).text
+    city.act(number, "request_correction")
+    city.act(number, "correct", city.citizen)
+    city.act(number, "request_correction", details={"missing": [{"text": "收款账户"}]})
+    typed = {"payeeAccount": PAYEE["number"], "payeeHolder": PAYEE["holder"], "remark": "已补"}
+    Applicant(city, f"/cases/{number}/correct").send("correction", **typed)
+    assert city.call("get_case", number)["for_whom"] == {"account": PAYEE}
+    change = city.call("get_answer_changes", number, None, actor=OFFICER)["items"][-1]
+    assert (change["for_whom_before"], change["for_whom_after"]) == ({}, {"account": PAYEE})
+    assert (change["before"].get("remark"), change["after"]["remark"]) == (None, "已补")
+
+
+def test_twins_have_their_own_names_in_titles_and_mails(city):
+    names = {
+        file(city, "funeral", {"relation": "child", "person": {"name": name}}): name for name in ("李子安", "李子乐")
+    }
+    assert city.call("get_named", list(names)) == names
+    assert {number: city.call("get_case", number)["named"] for number in names} == names
+    assert {row["number"]: row["named"] for row in city.call("list_by_state")["under_way"]["items"]} == names
+    with city.transaction() as tx:
+        masked = list_masked_names(tx, [load_case(tx.session, number) for number in names])
+    assert [masked[number] for number in names] == ["李*安", "李*乐"]
+
+
+@pytest.mark.parametrize(("item", "serial"), [("funeral", 1), ("travel", 2), ("advice", 3)])
+def test_competent_staff_find_a_case_by_the_person_whom_it_names(city, item, serial):
+    typed = with_check_digit(f"1101052016070100{serial}")
+    numbers = [
+        file(city, item, {"relation": "child"}, CHILD | {"id_number": typed}),
+        file(city, item, {"relation": "deceased", "person": {"name": "李大山", "id_number": typed}}),
+    ]
+    found = city.call("list_cases_of", "nobody", typed, actor=OFFICER)
+    assert [row["number"] for row in found["items"]] == found["named_in"] == numbers[::-1]
+    for other in (replace(OFFICER, department="public-security"), replace(OFFICER, client="own-system")):
+        assert city.call("list_cases_of", "nobody", typed, actor=other)["items"] == []
+
+
+def test_what_the_previous_release_cannot_read_waits_for_the_finished_upgrade(city):
+    versions = city.sql("DELETE FROM finished_releases RETURNING version")
+    try:
+        assert city.call("get_start", "travel", ACCOUNT, actor=COMPANY)["for_whom"]["choices"] == ["self", "employee"]
+        with pytest.raises(InvalidInput):
+            file(city, "travel", {"account": PAYEE})
+        number = file(city, "funeral", None)
+        city.act(number, "request_correction")
+        city.act(number, "correct", city.citizen, details={"for_whom": {"account": PAYEE}})
+        assert city.sql("SELECT id FROM case_form_versions WHERE number = :number", number=number) == []
+    finally:
+        for version in versions:
+            city.sql("INSERT INTO finished_releases (version) VALUES (:version)", version=version)

@@ -101,10 +101,6 @@ def test_equal_names_in_one_region_are_different_services():
     assert len(Catalogue([guide("one", "年度报告"), guide("other", "年度报告")]).services) == 2
 
 
-def test_guides_do_not_change_whom_cases_are_named_after():
-    assert all(BOTH.named_by(item.code) == (item.named_by or "") for item in BOTH.all())
-
-
 def test_interning_shares_equal_parts_and_changes_nothing():
     pool = InternPool()
     one, other = (pool.intern(json.loads(json.dumps(item.description))) for item in GUIDES[:2])

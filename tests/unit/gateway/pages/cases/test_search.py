@@ -146,3 +146,10 @@ def test_a_case_is_found_by_the_number_of_a_departments_system():
     # it may begin with the day, too
     gateway.post("/work/person", data={"id_number": "202612020000000017"}, headers=POSTED)
     assert rpc.of("cases.list_cases_of")[-1][1] == "202612020000000017"
+
+
+def test_a_case_that_only_names_the_person_is_marked_and_not_opened() -> None:
+    found = {"items": [CASE], "is_whole": True, "named_in": [CASE["number"]]}
+    _, gateway = signed_in(answers() | {"cases.list_cases_of": found}, **OFFICER)
+    page = gateway.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).text
+    assert CASE["number"] in page.partition("Named in another")[2]
