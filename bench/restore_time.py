@@ -21,8 +21,9 @@ import psycopg2
 from bench import citizen_pages
 from bench.support import seed_cases
 from bench.support.cpu_contention import require_no_contention
-from cli.local.backup import FILES_COMPARED, FILES_RESTORED, back_up, restore_backup
+from cli.local.backup import back_up
 from cli.local.platform import Platform
+from cli.local.restore import FILE_PHASES, restore_backup
 from tests.support.servers.platforms import fresh
 
 SIZES = (10_000, 50_000, 200_000)
@@ -109,6 +110,6 @@ def _restore(platform: Platform, copy: Path, documents: int) -> Restored:
         restored = time.monotonic()
         platform.up()
         started = time.monotonic()
-    files = sum(platform.stopwatch.seconds[phase] for phase in (FILES_RESTORED, FILES_COMPARED))
+    files = sum(platform.stopwatch.seconds[phase] for phase in FILE_PHASES)
     databases = restored - begun - files
     return Restored(documents, round(gigabytes, 3), round(databases, 1), round(files, 1), round(started - restored, 1))

@@ -46,6 +46,7 @@ TASKS = {
     },
     "Find and fix problems": {
         "doctor": Entry("cli.doctor.command", "Show what is wrong with the platform, and what to do."),
+        "after-restore": Entry("cli.commands.backups.after_restore", "Prepare databases that your own tools restored."),
         "report-backup": Entry("cli.commands.report_backup", "Record that your own backup job has succeeded."),
         "changes": Entry("cli.commands.change_log", "List recent changes, newest first."),
         "case": Entry("cli.commands.cases", "One case: its events and its messages."),

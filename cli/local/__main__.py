@@ -20,17 +20,20 @@ import click
 
 from chassis.crypto.key_ids import describe
 from chassis.util.state_folder import state_folder
+from cli.commands.backups.after_restore import SKIP_OPTION, describe_checklist
 from cli.common.i18n import translate
 from cli.common.suggestions import find_meant
 from cli.common.tables import (
     wants_table,
     with_json_lines,
 )
-from cli.local.backup import back_up, restore_backup
+from cli.local.backup import back_up
 from cli.local.console import Failure
 from cli.local.crash_watch import watch
+from cli.local.drill import run_drill
 from cli.local.font_download import fetch_fonts_afterwards
 from cli.local.platform import Platform
+from cli.local.restore import delete_previous_data, restore_backup, undo_restore
 from cli.local.state import ROOT, State, replicas_in
 from cli.local.status import describe_details, list_exports, notes, print_processes, run_summary, startup_summary
 from onehall.contracts.topology import process_of
@@ -345,21 +348,48 @@ def backup(platform: Platform, directory: Path, keys: Path | None) -> None:
 
 
 @_of_platform
-@_BACKUP_FOLDER
+@click.argument("directory", type=click.Path(path_type=Path, file_okay=False), required=False)
 @_KEYS_FOLDER
-def restore(platform: Platform, directory: Path, keys: Path | None) -> None:
+@click.option("--drill", is_flag=True, help="Only try the backup, in scratch space. The platform may keep running.")
+@click.option("--allow-damaged", is_flag=True, help="Restore the files that are whole, and list the affected cases.")
+@SKIP_OPTION
+@click.option("--undo", metavar="NAME", help="Return to the data that a restore has set aside under this name.")
+@click.option("--delete-previous", is_flag=True, help="Delete all data that restores have set aside.")
+def restore(
+    platform: Platform,
+    *,
+    directory: Path | None,
+    keys: Path | None,
+    drill: bool,
+    allow_damaged: bool,
+    skip: int,
+    undo: str | None,
+    delete_previous: bool,
+) -> None:
     """Replace this platform's data by a backup.
 
-    The current data is kept in a folder beside it.
+    The backup is verified before anything changes, and the current data is set aside.
     """
-    moment, aside = restore_backup(platform, directory, keys)
-    lost = translate(
-        "Everything that was saved after {moment} is lost. Tell departments: their programs may have later events."
-    )
-    print_line(lost.format(moment=moment))
+    if sum(map(bool, (directory, undo, delete_previous))) != 1 or (drill and not directory):
+        raise Failure("give one of these: the folder of a backup, --undo NAME, or --delete-previous")
+    if directory and drill:
+        run_drill(platform, directory, keys)
+    elif directory:
+        moment, aside = restore_backup(platform, directory, keys, skip=skip, allows_damage=allow_damaged)
+        print_line(describe_checklist(moment))
+        _print_next_steps(aside)
+    elif undo:
+        _print_next_steps(undo_restore(platform, undo, skip))
+    else:
+        delete_previous_data(platform)
+        print_line(translate("All data that restores have set aside is deleted."))
+
+
+def _print_next_steps(aside: Path | None) -> None:
     if aside:
-        previous = translate("The former data is in {folder}. Delete it when you are sure that you do not need it.")
-        print_line(previous.format(folder=aside))
+        previous = translate("The previous data is in {folder}. To return to it: `onehall restore --undo {name}`")
+        print_line(previous.format(folder=aside, name=aside.name))
+        print_line(translate("When you no longer need it: `onehall restore --delete-previous`"))
     print_line("`onehall up` starts the platform.")
 
 

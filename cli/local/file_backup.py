@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import os
 import shutil
-from contextlib import closing, suppress
+from contextlib import suppress
+from functools import partial
 from pathlib import Path
 
+from cli.commands.backups import queries
+from cli.commands.backups.inventory import Fact
 from cli.local import database
-
-_STATEMENTS = Path(__file__).with_name("named_files.sql")
-_SERVICES = ("cases", "notify", "rating")
 
 
 def copy(files: Path, target: Path, port: int, password: str) -> list[str]:
@@ -30,30 +30,9 @@ def copy(files: Path, target: Path, port: int, password: str) -> list[str]:
     return sorted(id_ for id_ in named if not _has(target / id_))
 
 
-def remove_unnamed(files: Path, port: int, password: str) -> None:
-    """Remove the files that no database refers to. After a restore, these are the files of cases that the backup does
-    not have."""
-    referenced = _named(port, password)
-    for folder in files.iterdir():
-        if folder.name not in referenced:
-            shutil.rmtree(folder)
-
-
-def _named(port: int, password: str) -> dict[str, bool]:
-    """Return the ids of all files that the databases name. Each is mapped to whether its bytes must be there: those of
-    an unfinished upload need not."""
-    found: dict[str, bool] = {}
-    for service in _SERVICES:
-        with closing(database.connect(port, password, service)) as connection, connection.cursor() as cursor:
-            cursor.execute(_STATEMENTS.read_text(encoding="utf-8"))
-            for (statement,) in cursor.fetchall():
-                cursor.execute(statement)
-                found.update(cursor.fetchall())
-    return found
-
-
 def _whole(port: int, password: str) -> set[str]:
-    return {id_ for id_, is_whole in _named(port, password).items() if is_whole}
+    lines = queries.read_lines(partial(database.connect, port, password), queries.NEEDED_FILES)
+    return {Fact.parse(line).id for line in lines}
 
 
 def _copy_folder(source: Path, target: Path) -> None:

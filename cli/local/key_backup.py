@@ -47,7 +47,7 @@ def find(platform: Platform, backup: Path, keys: Path | None, digest: str) -> st
     """Return the secrets of a backup. The platform's own come first, because they may have gained a key since."""
     inside = backup / SECRETS / platform.state.secrets.name
     for path in (platform.state.secrets, inside, *([_file_in(keys, digest)] if keys else [])):
-        if path.exists() and digest in map(digest_of, _list_versions(path.read_text())):
+        if path.exists() and digest in map(digest_of, _list_versions(path.read_text(errors="replace"))):
             return path.read_text()
     raise Failure(
         "the secrets of this backup are missing: name the folder that has {file} with --keys, or copy them to {folder}",
@@ -56,10 +56,17 @@ def find(platform: Platform, backup: Path, keys: Path | None, digest: str) -> st
     )
 
 
+def read_keys(secrets: str) -> dict[str, str]:
+    return _read_shell_keys() | key_variables(parse(secrets))
+
+
+def _read_shell_keys() -> dict[str, str]:
+    """Of the shell's keys, a local platform takes only the second ones."""
+    return {name: value for name, value in os.environ.items() if "_OTHER_" in name}
+
+
 def require_keys(secrets: str, needed: Iterable[KeyRef]) -> None:
-    held = find_configured(key_variables(_parse(secrets)))
-    # of the shell's keys, a local platform takes only the second ones
-    held |= find_configured({name: value for name, value in os.environ.items() if "_OTHER_" in name})
+    held = find_configured(read_keys(secrets)) | find_configured(_read_shell_keys())
     lost = os.environ.get("ONEHALL_LOST_KEYS", "").split(",")
     if missing := [key for key in needed if key not in held and key.id not in lost]:
         raise Failure("this backup also needs {keys}: set it as ONEHALL_OTHER_..._KEY", keys=describe(missing))
@@ -77,14 +84,21 @@ def _file_in(keys: Path, digest: str) -> Path:
 def _list_versions(secrets: str) -> Iterator[str]:
     """Yield the file as it is, and as it was before each secret was appended (`load_secrets`)."""
     yield secrets
-    entries = list(_parse(secrets).items())
+    entries = list(parse(secrets).items())
     for count in range(1, len(entries)):
         yield json.dumps(dict(entries[:count]), indent=2) + "\n"
 
 
-def _parse(secrets: str) -> dict[str, str]:
+def parse(secrets: str) -> dict[str, str]:
     try:
         return dict(json.loads(secrets))
     except ValueError:
         # a damaged file may be the reason for the restore
         return {}
+
+
+def require_saved(keys: Path, digest: str) -> None:
+    """A drill must not pass with the platform's own secrets alone, because a disaster takes those too."""
+    file = _file_in(keys, digest)
+    if not file.exists() or digest_of(file.read_text(errors="replace")) != digest:
+        raise Failure("{file} is missing or damaged. On another machine, this backup needs it", file=file)

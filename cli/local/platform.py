@@ -174,7 +174,7 @@ class Platform:
         """Stop all processes, in the reverse order of their start. This works in any state, also if some processes were
         killed."""
         if self.state.folder.exists():
-            with self._locked():
+            with self.locked():
                 self._supervisor.shut_down()
 
     # Methods for one process with its replicas
@@ -260,7 +260,7 @@ class Platform:
     def _starting(self) -> Iterator[bool]:
         """Start supervisor if the platform does not run, and yield whether this was necessary. If the code in this
         context raises an error, stop what was started here."""
-        with self._locked():
+        with self.locked():
             begun_here = not self.is_running()
             try:
                 if begun_here:
@@ -272,6 +272,7 @@ class Platform:
                 raise
 
     def _launch(self) -> None:
+        self.state.require_no_unfinished_restore()
         with self.stopwatch.phase("state folder and supervisor ready"):
             demo_switch.settle(self.state, self.secret, self._given)
             self._supervisor.shut_down()  # left by a killed supervisor
@@ -374,7 +375,7 @@ class Platform:
         self.state.write_private(self.state.supervisor_configuration, text)
 
     @contextmanager
-    def _locked(self) -> Iterator[None]:
+    def locked(self) -> Iterator[None]:
         """Let only one command at a time start or stop the platform in this folder. Others wait until it has
         finished."""
         self.state.create()

@@ -119,6 +119,18 @@ class State:
         return self.folder / "watch"
 
     @property
+    def unfinished_restore(self) -> Path:
+        """Exists while a restore changes data, and has the name of the folder with the previous data."""
+        return self.folder / "unfinished-restore"
+
+    def require_no_unfinished_restore(self) -> None:
+        if self.unfinished_restore.exists():
+            raise Failure(
+                "a restore is unfinished: run it again, or return to the previous data with `{command}`",
+                command=f"onehall restore --undo {self.unfinished_restore.read_text()}",
+            )
+
+    @property
     def lock(self) -> Path:
         return self.folder / "lock"
 

@@ -46,26 +46,29 @@ docker compose exec -T postgres pg_basebackup -U postgres -D - -F tar -X fetch -
 docker compose run --rm --no-deps -T --entrypoint sh postgres -c \
 	'mkdir /tmp/copy && tar xz -C /tmp/copy && pg_verifybackup --quiet /tmp/copy' <"$folder/databases.tar.gz" ||
 	fail "the copy of the databases is not whole; make it again"
-# copy the files after the databases, which refer to them. People upload and delete files during the backup: for
-# this, tar ends with 1
-whole() { sh deploy/compose/named-files.sh >"$folder/all" && sed -n 's/|t$//p' "$folder/all" | sort; }
+# copy the files after the databases, which refer to them
+whole() { sh deploy/compose/named-files.sh >"$folder/all" && sed -n 's/|t|.*//p' "$folder/all" | sort; }
+# not `docker compose run`, whose output Docker would also write to a log
+step() { docker compose exec -T gateway python -m cli.commands.backups /files "$@"; }
 copy() {
-	# check for exit code 1 in the container, because docker has one of its own
-	docker compose exec -T gateway sh -c 'tar cz -C /files "$@" || [ $? = 1 ]' sh "$@" >>"$folder/files.tar.gz"
+	offset=$(wc -c <"$folder/files.tar.gz")
+	step pack "$@" >>"$folder/files.tar.gz" </dev/null &&
+		tail -c +$((offset + 1)) "$folder/files.tar.gz" | step list >>"$folder/files.list"
 }
 lacking() {
-	tar tzif "$folder/files.tar.gz" | sed -n 's|^\./||; s|/[^/].*||p' | sort -u >"$folder/copied"
+	cut -d '|' -f 1 "$folder/files.list" | sort -u >"$folder/copied"
 	whole >"$folder/now" && comm -12 "$folder/named" "$folder/now" | comm -23 - "$folder/copied"
 }
 unsaid="the databases do not say which files they name"
 whole >"$folder/named" || fail "$unsaid"
-copy . || fail "the files were not copied"
+: >"$folder/files.tar.gz"
+copy || fail "the files were not copied. The gateway must run, with the release of this script"
 case $(docker compose exec -T gateway printenv ONEHALL_FILES_URL) in
 file:*)
 	# while a file was being copied, a smaller one may have taken its place
 	again=$(lacking) || fail "$unsaid"
 	# shellcheck disable=SC2086 # each word is an id
-	[ -z "$again" ] || copy --ignore-failed-read $again || fail "the files were not copied"
+	[ -z "$again" ] || copy $again || fail "the files were not copied"
 	lost=$(lacking) || fail "$unsaid"
 	;;
 *) lost= ;;
@@ -92,6 +95,10 @@ elif [ -e .env ]; then
 	echo "$name" >"$folder/key-file"
 fi
 echo "$moment" >"$folder/moment"
+sh deploy/compose/checksums.sh "$folder" >"$folder/checksums" || fail "the checksums were not written"
+sync
+docker compose run --rm --no-deps -T onehall report-backup --at "$moment" </dev/null >/dev/null ||
+	echo "warning: the backup is good, but the platform could not record it" >&2
 echo "$folder has all that was saved until $moment, and can be read back."
 [ -z "$lost" ] || echo "But these files were already missing here. Look for them in an older backup:" $lost
 if [ ! -e .env ]; then

@@ -1,9 +1,9 @@
 #!/bin/sh
-# Prints the id of each file that the databases of a running `postgres` name, and `t` if its bytes must be there:
+# Prints the id of each file that the databases of a running `postgres` name, `t` if its bytes must be there, and its case:
 #   sh deploy/compose/named-files.sh
 set -eu
 cd "$(dirname "$0")/../.."
-# read it outside the pipeline, which would hide a failure: a restore deletes every file that is not printed here
+# read it outside the pipeline, which would hide a failure
 query=$(cat cli/local/named_files.sql)
 for service in cases notify rating; do
 	printf '%s\n' "$query" '\gexec' |

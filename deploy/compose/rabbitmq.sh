@@ -58,6 +58,11 @@ mark_data() {
 	echo "$series" >"$marker"
 }
 
+# every service waits for the broker, so none starts on half-restored data
+if [ -e "$data/onehall-restore" ]; then
+	echo "error: a restore is unfinished: $(cat "$data/onehall-restore")" >&2
+	exit 1
+fi
 require_compatible_data
 [ "$(cat "$marker" 2>/dev/null || true)" = "$series" ] || mark_data
 if is_older "$series" 4.3; then

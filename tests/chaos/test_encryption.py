@@ -22,6 +22,7 @@ import psycopg2
 import pytest
 
 from cli.local import backup
+from cli.local.backup_reader import serve_databases
 from cli.local.platform import Platform
 from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
@@ -174,5 +175,5 @@ def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_p
         for name, record in backups.items():
             assert not (tmp_path / name / "secrets").exists()
             onehall(platform, "restore", str(tmp_path / name), "--keys", str(tmp_path / "keys"))
-            with backup._server(platform):
+            with serve_databases(platform.state, platform.secret["database"], platform.ports["database"]):
                 assert record.is_part_of(read_record(platform))

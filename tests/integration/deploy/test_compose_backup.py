@@ -6,9 +6,7 @@ There is no Docker here: `docker_cli.py` takes its place.
 from __future__ import annotations
 
 import os
-import shlex
 import shutil
-import socket
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -28,11 +26,11 @@ from cli.offline import compose_images
 from onehall.contracts.topology import SERVICES
 from tests.support.repository import ROOT
 from tests.support.servers.processes import wait_until
+from tests.support.servers.restorable import fake_docker
 
 pytestmark = pytest.mark.slow
 
 SCRIPTS = ROOT / "deploy" / "compose"
-STAND_IN = ROOT / "tests/support/fakes/docker_cli.py"
 
 
 @pytest.fixture(autouse=True)
@@ -48,32 +46,15 @@ def installation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def composed(servers: Platform, tmp_path: Path) -> Iterator[dict[str, str]]:
     """The environment variables for the scripts. With them, the scripts find the stand-in for `docker`, and the test's
     own files in place of a platform's."""
-    programs = database.binary("postgres", servers.state).parent
     # in this folder, because PostgreSQL may run as another user, who cannot reach the test's own folder
     data = servers.state.folder / "composed"
-    for folder in (tmp_path / "bin", tmp_path / "files", tmp_path / "broker", data):
-        folder.mkdir(mode=0o700)
-    docker = tmp_path / "bin" / "docker"
-    docker.write_text(f'#!/bin/sh\nexec {sys.executable} {STAND_IN} "$@"\n')
-    docker.chmod(0o755)
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port = probe.getsockname()[1]
-    owner = database.as_ordinary_user(servers.state)
-    yield os.environ | {
-        "PATH": f"{docker.parent}:{programs}:{os.environ['PATH']}",
-        "STAND_IN": str(tmp_path),
-        "PGDATA": str(data),
-        "PGHOST": "127.0.0.1",
-        "PGPORT": str(servers.ports["database"]),
-        "PGPASSWORD": servers.secret["database"],
-        "POSTGRES_PASSWORD": servers.secret["database"],
-        **{f"ONEHALL_{service.upper()}_DATABASE_PASSWORD": f"{service}'s new one" for service in SERVICES},
-        "ONEHALL_FILES_URL": "file:///files",
-        "PORT_AFTERWARDS": str(port),
-        "AS": shlex.join(owner),
-    }
-    subprocess.run([*owner, programs / "pg_ctl", "-s", "-m", "fast", "-D", data, "stop"], check=False)
+    data.mkdir(mode=0o700)
+    environment = fake_docker(tmp_path, data, servers.secret["database"])
+    environment["PGPORT"] = str(servers.ports["database"])
+    for service in SERVICES:
+        environment[f"ONEHALL_{service.upper()}_DATABASE_PASSWORD"] = f"{service}'s new one"
+    yield environment
+    subprocess.run(["docker", "compose", "down"], env=environment, check=True)
     shutil.rmtree(data)
 
 
@@ -155,16 +136,15 @@ def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, pa
 
 @pytest.mark.usefixtures("stub_database_copy")
 def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp_path) -> None:
-    """`tar` behaves like a slow one here: while it reads, one file is removed, and one is replaced by a smaller one."""
+    """The first pass misses two files: one is removed, and one is replaced by a smaller one."""
     removed, replaced, kept = papers
-    slow = tmp_path / "bin" / "tar"
+    slow = tmp_path / "bin" / "python"
     slow.write_text(
         f"""#!/bin/sh
-        case "$*" in "cz -C {tmp_path}/files .") ;; *) exec {shutil.which("tar")} "$@" ;; esac
-        {shutil.which("tar")} cz -C {tmp_path}/files ./{kept.name} || exit
+        case "$*" in *" pack") ;; *) exec {sys.executable} "$@" ;; esac
+        {sys.executable} "$@" {kept.name} || exit
         rm -r {removed}
         touch {replaced}/smaller
-        exit 1
         """
     )
     slow.chmod(0o755)
@@ -232,6 +212,5 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
     refused = script("restore.sh", folder, given | {"ONEHALL_FILES_KEY": "I" * 43})
     assert f"needs: files|{key_id(of_files)}. Nothing was changed. Take them from {saved.name}" in refused.stderr
     assert not (tmp_path / "asked").exists(), "nothing was stopped"
-    shutil.rmtree(tmp_path / "copy")  # a real container starts with an empty /tmp
     assert "holds its keys" in script("backup.sh", tmp_path / "as-released", given).stdout
     assert (tmp_path / "as-released/secrets/env").read_text() == saved.read_text()

@@ -6,9 +6,11 @@ Files that are at fixed paths in a container are in the folder `STAND_IN` instea
 
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 from pathlib import Path
+from urllib.parse import quote
 
 folder = Path(os.environ["STAND_IN"])
 path_map = {
@@ -19,30 +21,49 @@ path_map = {
 
 
 def run(command: list[str]) -> int:
+    if (folder / "is-restored").exists():
+        os.environ["PGPORT"] = os.environ["PORT_AFTERWARDS"]
+    for service in ("identity", "cases", "notify", "rating"):
+        password = quote(os.environ[f"ONEHALL_{service.upper()}_DATABASE_PASSWORD"])
+        url = f"postgresql://{service}:{password}@127.0.0.1:{os.environ['PGPORT']}/{service}"
+        os.environ[f"ONEHALL_{service.upper()}_DATABASE_URL"] = url
     for container_path, ours in path_map.items():
         command = [word.replace(container_path, ours) for word in command]
-    return subprocess.run(command, check=False).returncode
+    try:
+        # not in the installation, whose folder `cli` has no code
+        return subprocess.run(command, cwd="/", check=False).returncode
+    finally:
+        if any(str(folder / "copy") in word for word in command):
+            shutil.rmtree(folder / "copy", ignore_errors=True)
+
+
+def control_server(*arguments: str) -> int:
+    command = [*shlex.split(os.environ["AS"]), "pg_ctl", "-s", "-w", *arguments]
+    return subprocess.run(command, cwd="/", stdout=subprocess.DEVNULL, check=False).returncode
+
+
+def is_server_running() -> bool:
+    return Path(os.environ["PGDATA"], "postmaster.pid").exists()
 
 
 def start_server() -> int:
-    data, owner = os.environ["PGDATA"], shlex.split(os.environ["AS"])
-    if owner:
-        subprocess.run(["chown", "-R", "nobody", data], check=True)
-    options = f"-p {os.environ['PORT_AFTERWARDS']} -h 127.0.0.1 -k ''"
-    start = ["pg_ctl", "-s", "-w", "-D", data, "-l", "/dev/null", "-o", options, "start"]
-    return subprocess.run([*owner, *start], stdout=subprocess.DEVNULL, check=False).returncode
+    if is_server_running():
+        return 0
+    return control_server("-l", "/dev/null", "-o", f"-p {os.environ['PORT_AFTERWARDS']} -h 127.0.0.1 -k ''", "start")
 
 
 match sys.argv[1:]:
     case ["compose", "exec", "-T", _, *command]:
-        port = os.environ["PORT_AFTERWARDS" if (folder / "is-restored").exists() else "PGPORT"]
-        os.environ["PGPORT"] = port
         sys.exit(run(command))
     case ["compose", "run", "--rm", "--no-deps", "-T", "--entrypoint", program, _, *arguments]:
         sys.exit(run([program, *arguments]))
+    case ["compose", "run", "--rm", "--no-deps", "-T", "onehall", *arguments]:
+        sys.exit(run(["onehall", *arguments]))
     case ["compose", "up", "--wait", "postgres"]:
         (folder / "is-restored").touch()
         sys.exit(start_server())
     case docker_arguments:
         with (folder / "asked").open("a") as note:
             note.write(f"{shlex.join(docker_arguments)}\n")
+        if docker_arguments == ["compose", "down"] and is_server_running():
+            sys.exit(control_server("-m", "fast", "stop"))

@@ -24,6 +24,7 @@ from tests.support.servers.command_line import call_command
 CHINESE = ("zh-Hans", "zh-Hant")
 TRANSLATED_SOURCES = [
     *find_files("cli/local", "*.py"),
+    *find_files("cli/commands/backups", "*.py"),
     ROOT / "cli/common/output.py",
     ROOT / "cli/common/sheet_review.py",
     ROOT / "cli/commands/queues.py",

@@ -75,7 +75,7 @@ def submit(tx, form):
 
 def needed_in_backup(tx):
     statements = tx.session.execute(text((ROOT / "cli/local/named_files.sql").read_text())).scalars().all()
-    return [file for each in statements for file, is_needed in tx.session.execute(text(each)) if is_needed]
+    return [file for each in statements for file, is_needed, _ in tx.session.execute(text(each)) if is_needed]
 
 
 def test_only_the_newest_blank_is_offered_and_kept(call):

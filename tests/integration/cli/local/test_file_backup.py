@@ -5,11 +5,13 @@ from __future__ import annotations
 import shutil
 from collections.abc import Iterator
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from uuid import uuid4
 
 import pytest
 
+from cli.commands.backups.file_restore import FileRestore
 from cli.local import database, file_backup
 from cli.local.platform import Platform
 
@@ -55,8 +57,11 @@ def test_backup_tolerates_files_changing_during_the_copy(servers, papers, tmp_pa
         assert folder in gone or len(list((tmp_path / "copy" / folder.name).iterdir())) == 1
 
 
-def test_only_orphaned_files_are_removed(servers, papers, tmp_path) -> None:
+def test_only_orphaned_files_are_set_aside(servers, papers, tmp_path) -> None:
     of_a_lost_case = tmp_path / "files" / str(uuid4())
     of_a_lost_case.mkdir()
-    file_backup.remove_unnamed(tmp_path / "files", servers.ports["database"], servers.secret["database"])
+    (of_a_lost_case / "part").touch()
+    connect = partial(database.connect, servers.ports["database"], servers.secret["database"])
+    FileRestore(tmp_path / "files", tmp_path / "aside").set_aside_unnamed(connect)
+    assert (tmp_path / "aside/files" / of_a_lost_case.name / "part").exists()
     assert sorted((tmp_path / "files").iterdir()) == papers

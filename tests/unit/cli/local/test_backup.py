@@ -11,10 +11,12 @@ from unittest.mock import MagicMock
 import pytest
 
 from chassis.crypto.key_ids import key_id
-from cli.local import backup, key_backup
-from cli.local.backup import back_up, restore_backup
+from cli.local import backup_reader, database, key_backup, restore
+from cli.local.backup import back_up
 from cli.local.console import Failure
 from cli.local.platform import Platform
+from cli.local.restore import restore_backup
+from cli.local.state import State
 
 PORT = 20_000
 """A port at which nothing listens, because these tests do not start the platform."""
@@ -56,33 +58,32 @@ def copy(platform: Platform, tmp_path: Path) -> Path:
         folder.mkdir(parents=True)
     (copy / "databases" / "PG_VERSION").write_text("17")
     (copy / "secrets" / state.secrets.name).write_text("others")
-    note = {"format": 1, "moment": "now", "secrets": hashlib.sha256(b"others").hexdigest()}
+    note = {"format": 1, "moment": "2027-01-02T03:00:00Z", "secrets": hashlib.sha256(b"others").hexdigest()}
     (copy / "backup.json").write_text(json.dumps(note))
     (state.database / "rows").write_text("ours")
     state.secrets.write_text("ours")
     return copy
 
 
-def test_failed_restore_rolls_back(platform: Platform, copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_full_disk_changes_nothing(platform: Platform, copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     state = platform.state
 
     def fill_the_disk(*_: object) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
 
-    monkeypatch.setattr(backup, "_run", lambda *_: None)
-    monkeypatch.setattr(backup.database, "binary_for", lambda *_: "pg_verifybackup")
-    monkeypatch.setattr(backup.database, "install_copy", fill_the_disk)
+    monkeypatch.setattr(backup_reader, "run_program", lambda *_: None)
+    monkeypatch.setattr(database, "binary_for", lambda *_: "pg_verifybackup")
+    monkeypatch.setattr(database, "install_copy", fill_the_disk)
     with pytest.raises(OSError, match="No space"):
         restore_backup(platform, copy)
     assert (state.database / "rows").read_text() == state.secrets.read_text() == "ours"
     assert not list(state.folder.glob("before-restore-*"))
 
 
-def test_another_platform_inherits_no_emails(platform: Platform, copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.usefixtures("no_servers")
+def test_another_platform_inherits_no_emails(platform: Platform, copy: Path) -> None:
     platform.state.mail.mkdir()
     (platform.state.mail / "code").touch()
-    for name in ("_run", "_server", "_admin_access", "database", "file_backup"):
-        monkeypatch.setattr(backup, name, MagicMock())
     _, aside = restore_backup(platform, copy)
     assert aside
     assert list(platform.state.folder.rglob("code")) == [aside / "mail" / "code"]
@@ -90,8 +91,12 @@ def test_another_platform_inherits_no_emails(platform: Platform, copy: Path, mon
 
 @pytest.fixture
 def no_servers(monkeypatch: pytest.MonkeyPatch) -> None:
-    for name in ("_run", "_server", "_admin_access", "database", "file_backup"):
-        monkeypatch.setattr(backup, name, MagicMock())
+    def open_databases(_reader: object, scratch: State) -> MagicMock:
+        scratch.database.mkdir()
+        return MagicMock()
+
+    monkeypatch.setattr(backup_reader.BackupReader, "open_databases", open_databases)
+    monkeypatch.setattr(restore, "_finish", lambda *_: "")
 
 
 def name_own_secrets(platform: Platform, copy: Path, **more: object) -> None:
@@ -99,7 +104,7 @@ def name_own_secrets(platform: Platform, copy: Path, **more: object) -> None:
     secrets = json.dumps({"rpc": "secret", "cases-key": "A" * 43}, indent=2) + "\n"
     platform.state.secrets.write_text(secrets)
     (copy / "secrets" / "secrets.json").unlink()
-    manifest = {"format": 1, "moment": "now", "secrets": hashlib.sha256(secrets.encode()).hexdigest()}
+    manifest = {"format": 1, "moment": "2027-01-02T03:00:00Z", "secrets": hashlib.sha256(secrets.encode()).hexdigest()}
     (copy / "backup.json").write_text(json.dumps(manifest | more))
 
 

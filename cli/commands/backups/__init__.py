@@ -1,0 +1,1 @@
+"""The checks of a backup and the steps of a restore, shared by local platforms, Compose and Kubernetes."""

@@ -1,0 +1,110 @@
+"""The archive of a backup's files, and the checks before a restore."""
+
+from __future__ import annotations
+
+import io
+import os
+import shutil
+import subprocess
+import tracemalloc
+from pathlib import Path
+from uuid import UUID
+
+import click
+import pytest
+
+from cli.commands.backups import decryption, inventory
+from cli.commands.backups.file_restore import FileRestore
+from cli.commands.backups.inventory import Fact, Kind
+from cli.commands.backups.sources import Archive, Folder, Source, write_archive
+from cli.commands.backups.verification import Verification
+from gateway.files.encryption import FileKeys
+from gateway.files.store import FileStore
+
+IDS = [str(UUID(int=number)) for number in range(3)]
+
+
+def pack(store: Path, content: bytes) -> bytes:
+    for file_id in IDS:
+        (store / file_id).mkdir(parents=True)
+        (store / file_id / "part").write_bytes(content)
+    output = io.BytesIO()
+    write_archive(store, IDS, output)
+    return output.getvalue()
+
+
+def list_lines(source: Source) -> list[str]:
+    output = io.StringIO()
+    inventory.write_list(source, output)
+    return sorted(output.getvalue().splitlines())
+
+
+def test_the_archive_is_not_compressed_and_the_command_of_0_8_unpacks_it(tmp_path: Path) -> None:
+    archive = pack(tmp_path / "store", bytes(100_001))
+    assert len(archive) > 300_000
+    subprocess.run(["tar", "xzi", "-C", tmp_path], input=archive, check=True)
+    assert (
+        list_lines(Folder(tmp_path))
+        == list_lines(Folder(tmp_path / "store"))
+        == list_lines(Archive(io.BytesIO(archive)))
+    )
+
+
+def test_an_archive_without_files_is_whole_but_an_empty_one_is_not(tmp_path: Path) -> None:
+    output = io.BytesIO()
+    write_archive(tmp_path, IDS, output)
+    assert inventory.write_list(Archive(io.BytesIO(output.getvalue())), io.StringIO())
+    assert not inventory.write_list(Archive(io.BytesIO()), io.StringIO())
+
+
+def test_a_damaged_byte_costs_at_most_one_file(tmp_path: Path) -> None:
+    archive = pack(tmp_path, b"a paper")
+    whole = set(list_lines(Folder(tmp_path)))
+    for position in range(len(archive) // 3):
+        damaged = bytearray(archive)
+        damaged[position] ^= 0xFF
+        assert len(whole & set(list_lines(Archive(io.BytesIO(damaged))))) >= 2, position
+
+
+def test_memory_does_not_grow_with_the_size_of_a_file(tmp_path: Path) -> None:
+    key = "A" * 43
+    store = FileStore((tmp_path / "store").as_uri(), keys=FileKeys(key))
+    store.allow_writes(encrypts=True)
+    store.write(IDS[0], "000000000000-0123456789abcdef", os.urandom(20_000_000))
+    facts = io.StringIO()
+    tracemalloc.start()
+    try:
+        with (tmp_path / "archive").open("w+b") as archive:
+            write_archive(tmp_path / "store", IDS, archive)
+            for source in (Archive(archive), Folder(tmp_path / "store")):
+                archive.seek(0)
+                inventory.scan(source, tmp_path / "store", facts)
+                archive.seek(0)
+                decryption.decrypt_files(source, {"ONEHALL_FILES_KEY": key}, facts)
+                archive.seek(0)
+                FileRestore(tmp_path / "new", tmp_path / "aside").install(source, (), allows_damage=False)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert peak < 3_000_000
+    assert [Fact.parse(line).kind for line in facts.getvalue().splitlines()] == ["found", "stored", "found"] * 2
+    assert list_lines(Folder(tmp_path / "new")) == list_lines(Folder(tmp_path / "store"))
+
+
+def verify(*facts: Fact) -> Verification:
+    verification = Verification(print, has_list=False, is_store_elsewhere=False)
+    verification.read(sorted(fact.to_line() for fact in facts))
+    return verification
+
+
+def test_only_files_that_the_platform_lacks_need_space(tmp_path: Path) -> None:
+    huge = Fact(IDS[0], Kind.FOUND, "part", shutil.disk_usage(tmp_path).total, "digest")
+    with pytest.raises(click.ClickException, match="MB of free space"):
+        verify(huge).require_restorable(tmp_path, allows_damage=True)
+    verify(huge, huge._replace(kind=Kind.STORED)).require_restorable(tmp_path, allows_damage=False)
+
+
+def test_a_broken_archive_without_a_list_replaces_no_file() -> None:
+    versions = (Fact(IDS[0], Kind.FOUND, "part", 1, "one"), Fact(IDS[0], Kind.STORED, "part", 1, "another"))
+    assert verify(*versions).rejected == set()
+    assert verify(*versions, Fact("", Kind.BROKEN)).rejected == {f"{IDS[0]}/part"}
