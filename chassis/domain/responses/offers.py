@@ -12,6 +12,15 @@ MAX_UNREAD_SECTIONS: Final = 300
 UNREAD_PAGE_SIZE: Final = 500
 """The most values on one page."""
 
+UnreadKind = Literal["cells", "comments", "other-comments", "colours", "conditional-formats"]
+
+
+class RowColour(TypedDict):
+    part: str
+    """`fill` or `text`."""
+    name: str
+    columns: str
+
 
 class UnreadValue(TypedDict):
     """A text that is not read, with its identifying numbers masked. It is empty for the empty cells of a column."""
@@ -22,14 +31,17 @@ class UnreadValue(TypedDict):
     line_count: int
     first_lines: list[int]
     is_left_out: bool
+    colours: NotRequired[list[RowColour]]
 
 
 class UnreadSection(TypedDict):
-    """The values of one column that fit on a page. Without a `letter`, they are skipped lines."""
+    """The values of one column that fit on a page. Without a `letter`, they belong to no row of the list."""
 
     letter: str
     heading: str
     values: list[UnreadValue]
+    kind: NotRequired[UnreadKind]
+    """Release 0.8 has stored only cells, and no kind."""
 
 
 class UnreadPage(TypedDict):

@@ -17,6 +17,10 @@ point nor a plus sign."""
 NO_VALUE: Final = "#N/A"
 """Stands for a formula that was never computed."""
 
+PICTURE: Final = "=DISPIMG()"
+"""Stands for a picture in a cell, which WPS saves as this formula with the picture's id."""
+
+_PICTURE: Final = re.compile(r"=@?(?:_xlfn\.)?DISPIMG\(", re.IGNORECASE)
 _ERROR: Final = re.compile(r"\s*(?:#(?:N/A|GETTING_DATA|[A-Z/0]+[!?]|#{3,})|(?:Err|错误|錯誤):[57][0-9]{2})\s*")
 _EXACT_DIGITS: Final = 15
 _UNSEEN = re.compile("[\u200b-\u200f\u2060-\u2064\ufeff]")
@@ -30,12 +34,16 @@ _IN_THOUSANDS = re.compile(r"[0-9]{1,3}(?:,[0-9]{3})+")
 
 def may_have_error(text: str) -> bool:
     """A quick test for the joined cells of a row."""
-    return "#" in text or ":5" in text or ":7" in text
+    return "#" in text or ":5" in text or ":7" in text or "=" in text
 
 
 def is_error(cell: str) -> bool:
     """Return whether a cell has no readable value. The text decides, because CSV and pasted cells have no types."""
-    return _ERROR.fullmatch(cell) is not None
+    return _ERROR.fullmatch(cell) is not None or is_picture(cell)
+
+
+def is_picture(cell: str) -> bool:
+    return _PICTURE.search(cell) is not None
 
 
 def folded(text: str) -> str:

@@ -43,7 +43,8 @@ _REASONS: Final[dict[Reason, str]] = {
 _FAULTS: Final[dict[FaultKind, str]] = {
     "lost-digits": "{title}, {lines}: the spreadsheet has lost the last digits. Format the column as text, and enter"
     " the numbers again.",
-    "no-value": "No readable value, such as #N/A, in column {title}, {lines}. Enter the value, or correct the formula.",
+    "no-value": "No readable value, such as #N/A or a picture, in column {title}, {lines}. Enter the value,"
+    " or correct the formula.",
     "shifted": "More cells than headings in {lines}. Put texts with a comma in quotation marks, or save the list as"
     " .xlsx.",
 }

@@ -7,11 +7,12 @@ import io
 import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import islice
 from typing import Final
 
 from chassis.formats.spreadsheets import ods_reader, xlsx_reader
+from chassis.formats.spreadsheets.highlights.model import Highlights
 from chassis.formats.spreadsheets.xlsx_reader import Cells, Sheet
 from onehall.contracts.encodings import decode
 
@@ -43,6 +44,8 @@ class Table:
     name: str = ""
     is_hidden: bool = False
     knows_marks: bool = True
+    highlights: Highlights = field(default_factory=Highlights)
+    """Empty until `highlights.reader` has read them."""
 
 
 def tables(content: bytes) -> Iterator[Table]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from chassis.formats.spreadsheets.highlights.model import CellColours, Comment, Highlights
 from chassis.formats.spreadsheets.marks import Cell, Mark, mark
 from chassis.formats.spreadsheets.table_reader import Row, Table
 
@@ -17,12 +18,27 @@ def dump_table(table: Table, rows: Iterable[Row]) -> dict[str, Any]:
         "name": table.name,
         "is_hidden": table.is_hidden,
         "knows_marks": table.knows_marks,
+        "comments": table.highlights.comments,
+        "colours": list(table.highlights.lines_by_colours.items()),
+        "has_conditional_formats": table.highlights.has_conditional_formats,
     }
 
 
 def load_table(dumped: dict[str, Any]) -> Table:
     rows = ((line, list(map(_load_cell, cells))) for line, cells in dumped["rows"])
-    return Table(rows, dumped["is_text"], dumped["name"], dumped["is_hidden"], dumped["knows_marks"])
+    return Table(
+        rows, dumped["is_text"], dumped["name"], dumped["is_hidden"], dumped["knows_marks"], _load_highlights(dumped)
+    )
+
+
+def _load_highlights(dumped: dict[str, Any]) -> Highlights:
+    """The uploads of guides that release 0.8 has stored lack these keys."""
+    highlights = Highlights([Comment(*comment) for comment in dumped.get("comments", ())])
+    highlights.has_conditional_formats = dumped.get("has_conditional_formats", False)
+    for cells, lines in dumped.get("colours", ()):
+        colours = tuple(CellColours(tuple(fill), tuple(text)) for fill, text in cells)
+        highlights.lines_by_colours[colours] = lines
+    return highlights
 
 
 def _dump_cell(cell: str) -> str | tuple[str, int, str, int]:

@@ -33,10 +33,7 @@ class _Style(NamedTuple):
 def sheets(content: bytes) -> list[Sheet] | None:
     """Return None if xlrd cannot read the file. It is stricter than Excel about what other programs export."""
     try:
-        # xlrd logs to the standard output, which carries the results of commands and of the sandbox
-        with xlrd.open_workbook(
-            file_contents=content, formatting_info=True, ragged_rows=True, on_demand=True, logfile=io.StringIO()
-        ) as book:
+        with open_workbook(content) as book:
             reader = _Reader(book)
             return [reader.read_sheet(sheet) for sheet in book.sheets()]
     except Exception:
@@ -44,11 +41,18 @@ def sheets(content: bytes) -> list[Sheet] | None:
         return None
 
 
+def open_workbook(content: bytes) -> xlrd.Book:
+    # xlrd logs to the standard output, which carries the results of commands and of the sandbox
+    return xlrd.open_workbook(
+        file_contents=content, formatting_info=True, ragged_rows=True, on_demand=True, logfile=io.StringIO()
+    )
+
+
 class _Reader:
     def __init__(self, book: xlrd.Book) -> None:
         self._styles = [_read_style(book, style) for style in book.xf_list]
         self._struck_fonts = {at for at, font in enumerate(book.font_list) if font.struck_out}
-        self._knows_marks = not _may_strike_conditionally(book.mem[book.base : book.base + book.stream_len])
+        self._knows_marks = not any(map(_may_strike, list_conditional_formats(book)))
 
     def read_sheet(self, sheet: xlrd.sheet.Sheet) -> Sheet:
         if sheet.visibility:
@@ -103,16 +107,23 @@ def _read_style(book: xlrd.Book, style: xlrd.formatting.XF) -> _Style:
     return _Style(read_format(code, is_1904=bool(book.datemode)), read_text_unit(code), style.font_index)
 
 
-def _may_strike_conditionally(stream: bytes) -> bool:
-    """xlrd skips conditional formats. Most only colour a cell, and need no question."""
+def list_conditional_formats(book: xlrd.Book) -> list[bytes]:
+    """Return the records of all sheets, which xlrd skips."""
+    stream = book.mem[book.base : book.base + book.stream_len]
+    records = []
     offset = 0
     while offset + _RECORD.size <= len(stream):
         record, length = _RECORD.unpack_from(stream, offset)
         offset += _RECORD.size
-        if record == _CONDITIONAL_FORMAT and length >= _CONDITIONAL_FONT.size:
-            parts, style, ignored = _CONDITIONAL_FONT.unpack_from(stream, offset)
-            # a number format stands before the font, whose position is then unknown
-            if parts & _HAS_FONT and (parts & _HAS_NUMBER_FORMAT or style & ~ignored & _STRIKEOUT):
-                return True
+        if record == _CONDITIONAL_FORMAT:
+            records.append(stream[offset : offset + length])
         offset += length
-    return False
+    return records
+
+
+def _may_strike(record: bytes) -> bool:
+    if len(record) < _CONDITIONAL_FONT.size:
+        return False
+    parts, style, ignored = _CONDITIONAL_FONT.unpack_from(record)
+    # a number format stands before the font, whose position is then unknown
+    return bool(parts & _HAS_FONT and (parts & _HAS_NUMBER_FORMAT or style & ~ignored & _STRIKEOUT))

@@ -16,7 +16,7 @@ from datetime import datetime
 from typing import IO, Final, NamedTuple
 from xml.etree.ElementTree import Element, ParseError, iterparse
 
-from chassis.formats.spreadsheets.cells import NO_VALUE
+from chassis.formats.spreadsheets.cells import NO_VALUE, PICTURE, is_picture
 from chassis.formats.spreadsheets.marks import Mark, join_runs, mark
 from chassis.formats.spreadsheets.number_formats import (
     BUILT_IN,
@@ -34,7 +34,7 @@ Cells = dict[int, str]
 DAMAGED: Final = (zipfile.BadZipFile, zlib.error, ParseError, LookupError, ValueError, EOFError, RuntimeError)
 """The errors that reading raises if a workbook is damaged or has a password."""
 
-_MAIN_PART: Final = "xl/workbook.xml"
+MAIN_PART: Final = "xl/workbook.xml"
 _SURVEYED = re.compile(rb"<(?:\w+:)?(mergeCell|col|cfRule)\s([^<>]{0,400})>")
 _ATTRIBUTE = re.compile(r"(\w+)=[\"']([^\"']*)")
 _MAX_TAG_BYTES: Final = 450
@@ -92,24 +92,33 @@ class Hidden:
 
 
 @dataclass(slots=True)
-class _Survey:
+class Survey:
     merged: set[Range] = field(default_factory=set)
     hidden: Hidden = field(default_factory=Hidden)
     conditional_styles: set[str] = field(default_factory=set)
+    column_styles: dict[int, str] = field(default_factory=dict)
 
     def note(self, tag: str, attributes: dict[str, str]) -> None:
         if tag == "cfRule":
             self.conditional_styles.add(attributes.get("dxfId", ""))
-        elif tag == "col" and _is_hidden(attributes, "width"):
-            last = min(int(attributes["max"]), MAX_COLUMNS)
-            self.hidden.columns.update(range(max(int(attributes["min"]) - 1, 0), last))
+        elif tag == "col":
+            last = min(int(attributes.get("max", 0)), MAX_COLUMNS)
+            columns = range(max(int(attributes.get("min", 0)) - 1, 0), last)
+            if "style" in attributes:
+                self.column_styles.update(dict.fromkeys(columns, attributes["style"]))
+            if _is_hidden(attributes, "width"):
+                self.hidden.columns.update(columns)
         elif found := re.fullmatch("([A-Z]+[0-9]+):([A-Z]+[0-9]+)", attributes.get("ref", "")):
-            self.merged.add(Range(*_coordinates(found[1]), *_coordinates(found[2])))
+            self.merged.add(Range(*parse_reference(found[1]), *parse_reference(found[2])))
 
 
 def is_one(packed: zipfile.ZipFile) -> bool:
     """Return whether this ZIP archive is a workbook of Excel or WPS. Other formats are ZIP archives, too."""
-    return any(map(_names(_MAIN_PART), packed.namelist()))
+    return has_part(packed, MAIN_PART)
+
+
+def has_part(packed: zipfile.ZipFile, part: str) -> bool:
+    return any(map(_names(part), packed.namelist()))
 
 
 def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
@@ -119,25 +128,25 @@ def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
     """
     parts = {
         each.attrib["Id"]: (each.attrib["Type"].rpartition("/")[2], posixpath.join("/xl", each.attrib["Target"]))
-        for each in _elements(packed, "xl/_rels/workbook.xml.rels", "Relationships", "Relationship")
+        for each in iter_elements(packed, "xl/_rels/workbook.xml.rels", "Relationships", "Relationship")
     }
     texts = [
         _read_text(each)
         for kind, part in parts.values()
         if kind == "sharedStrings"
-        for each in _elements(packed, part, "sst", "si")
+        for each in iter_elements(packed, part, "sst", "si")
     ]
     styles = next((part for kind, part in parts.values() if kind == "styles"), "")
-    has_styles = any(map(_names(styles), packed.namelist()))
+    has_styles = has_part(packed, styles)
     shared = _Shared(texts, _read_styles(packed, styles) if has_styles else _Styles({}, set(), set(), {}))
-    for sheet in list(_elements(packed, _MAIN_PART, "sheets", "sheet")):
+    for sheet in list(iter_elements(packed, MAIN_PART, "sheets", "sheet")):
         kind, part = parts[next((value for name, value in sheet.items() if name.endswith("}id")), "")]
         if kind != "worksheet":
             continue
         if sheet.get("state", "visible") != "visible":
             yield Sheet(sheet.get("name", ""), None)
             continue
-        survey = _survey(packed, part)
+        survey = survey_sheet(packed, part)
         rows = with_merged(_rows(packed, part, shared, survey.hidden), list(survey.merged))
         # the conditions under which a cell is struck through are formulas, which we do not compute
         knows_marks = survey.conditional_styles.isdisjoint(shared.styles.struck_if)
@@ -145,16 +154,16 @@ def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
 
 
 def _read_styles(packed: zipfile.ZipFile, part: str) -> _Styles:
-    settings = list(_elements(packed, _MAIN_PART, "workbook", "workbookPr"))
+    settings = list(iter_elements(packed, MAIN_PART, "workbook", "workbookPr"))
     is_1904 = any(each.get("date1904") in ("1", "true") for each in settings)
-    own = _elements(packed, part, "numFmts", "numFmt")
+    own = iter_elements(packed, part, "numFmts", "numFmt")
     codes = BUILT_IN | {int(each.attrib["numFmtId"]): each.get("formatCode", "") for each in own}
     formats = {key: read_format(code, is_1904=is_1904) for key, code in codes.items()}
     text_units = {key: read_text_unit(code) for key, code in codes.items()}
-    fonts = {at for at, font in enumerate(_elements(packed, part, "fonts", "font")) if _is_struck(font)}
-    conditional = enumerate(_elements(packed, part, "dxfs", "dxf"))
+    fonts = {at for at, font in enumerate(iter_elements(packed, part, "fonts", "font")) if _is_struck(font)}
+    conditional = enumerate(iter_elements(packed, part, "dxfs", "dxf"))
     styles = _Styles({}, set(), {str(at) for at, style in conditional if _is_struck(style)}, {})
-    for at, style in enumerate(_elements(packed, part, "cellXfs", "xf")):
+    for at, style in enumerate(iter_elements(packed, part, "cellXfs", "xf")):
         styles.formats[str(at)] = formats.get(int(style.get("numFmtId", 0)), text_of_number)
         if unit := text_units.get(int(style.get("numFmtId", 0))):
             styles.text_units[str(at)] = unit
@@ -195,11 +204,11 @@ def with_merged(rows: Iterator[tuple[int, Cells]], ranges: list[Range]) -> Itera
 
 def _rows(packed: zipfile.ZipFile, part: str, shared: _Shared, hidden: Hidden) -> Iterator[tuple[int, Cells]]:
     number = 0
-    for row in _elements(packed, part, "sheetData", "row"):
+    for row in iter_elements(packed, part, "sheetData", "row"):
         number = int(row.get("r", number + 1))
         cells, column = {}, -1
         for cell in row:
-            column = _coordinates(cell.attrib["r"])[1] if "r" in cell.attrib else column + 1
+            column = parse_reference(cell.attrib["r"])[1] if "r" in cell.attrib else column + 1
             # most cells of a formatted sheet have no text
             if len(cell) and (text := _text_of_cell(cell, shared)).strip():
                 cells[column] = text
@@ -226,6 +235,9 @@ def _read_value(cell: Element, shared: _Shared) -> _Text:
             return _read_text(part)
         if part.tag.endswith("}v"):
             value = part.text
+        elif is_picture(f"={part.text}"):
+            # a program that does not know this formula of WPS saves any value for it
+            return PICTURE
     if value is None or kind == "e":
         # programs that write a formula without computing it give it no value. An empty result has the kind `str`
         has_failed = kind == "e" or (kind == "n" and any(part.tag.endswith("}f") for part in cell))
@@ -234,7 +246,7 @@ def _read_value(cell: Element, shared: _Shared) -> _Text:
         return shared.texts[int(value)]
     if kind == "n":
         return shared.styles.formats.get(cell.get("s", "0"), text_of_number)(float(value))
-    return text_of_iso_date(value) if kind == "d" else _unescaped(value)
+    return text_of_iso_date(value) if kind == "d" else unescape(value)
 
 
 def text_of_iso_date(value: str) -> str:
@@ -250,16 +262,16 @@ def _read_text(element: Element) -> _Text:
     runs: list[tuple[str, bool | None]] = []
     for run in (element, *(part for part in element if part.tag.endswith("}r"))):
         font = next((part for part in run if part.tag.endswith("}rPr")), None)
-        text = _unescaped("".join(part.text or "" for part in run if part.tag.endswith("}t")))
+        text = unescape("".join(part.text or "" for part in run if part.tag.endswith("}t")))
         runs.append((text, None if font is None else _is_struck(font)))
     return runs if len(runs) > 1 else runs[0][0]
 
 
-def _unescaped(text: str) -> str:
+def unescape(text: str) -> str:
     return _ESCAPED.sub(lambda found: chr(int(found[1], 16)), text)
 
 
-def _coordinates(written: str) -> tuple[int, int]:
+def parse_reference(written: str) -> tuple[int, int]:
     """Return the row and column of a cell from its name, such as `AB12`."""
     letters = written.rstrip("0123456789")
     column = 0
@@ -268,14 +280,14 @@ def _coordinates(written: str) -> tuple[int, int]:
     return int(written[len(letters) :]), column - 1
 
 
-def _survey(packed: zipfile.ZipFile, part: str) -> _Survey:
+def survey_sheet(packed: zipfile.ZipFile, part: str) -> Survey:
     """Return what a sheet says outside its rows.
 
     That is read first, because the first row needs it already, although the file lists most of it after the rows.
     """
-    survey = _Survey()
+    survey = Survey()
     before = b""
-    with _open(packed, part) as file:
+    with open_part(packed, part) as file:
         while piece := file.read(_PIECE):
             for tag, written in _SURVEYED.findall(before + piece):
                 survey.note(tag.decode(), dict(_ATTRIBUTE.findall(written.decode())))
@@ -303,17 +315,17 @@ def _names(part: str) -> Callable[[str], bool]:
     return lambda name: name.replace("\\", "/").casefold() == normalized
 
 
-def _open(packed: zipfile.ZipFile, part: str) -> IO[bytes]:
+def open_part(packed: zipfile.ZipFile, part: str) -> IO[bytes]:
     name = next(filter(_names(part), packed.namelist()), None)
     if name is None:
         raise KeyError(part)
     return packed.open(name)
 
 
-def _elements(packed: zipfile.ZipFile, part: str, parent: str, kind: str) -> Iterator[Element]:
+def iter_elements(packed: zipfile.ZipFile, part: str, parent: str, kind: str) -> Iterator[Element]:
     """Yield the children of the one element `parent`. Each child is removed from memory afterwards."""
     container: Element | None = None
-    with _open(packed, part) as file:
+    with open_part(packed, part) as file:
         # the parser itself refuses entities that would expand without limit
         for event, element in iterparse(file, ("start", "end")):  # noqa: S314
             if event == "start":

@@ -13,6 +13,7 @@ from chassis.formats.spreadsheets.review import Choices, Review, list_open_doubt
 from chassis.formats.spreadsheets.table_reader import Table
 from gateway.i18n import Catalogue
 from gateway.pages.forms.sheet_rows import read_cell
+from gateway.pages.offers.highlights import list_highlights
 from gateway.pages.offers.layout import ListLayout, name_granted, read_number
 from gateway.pages.offers.payee_columns import COMPANY, PERSON, Payee
 from gateway.pages.offers.unread_cells import UnreadColumn, list_skipped_lines, list_unread_columns
@@ -98,7 +99,7 @@ class ListReader:
             keys = [payee.name, payee.number, *(question.name for question in self._typed)]
             read[payee] = {sheet.indexes[key][0] for key in keys if key in sheet.indexes}
         with_read = [(row, read[_find_payee(row, sheet.layout.columns)]) for row in rows]
-        return [*list_unread_columns(sheet, with_read), list_skipped_lines(sheet, lines)]
+        return [*list_highlights(sheet, rows), *list_unread_columns(sheet, with_read), list_skipped_lines(sheet, lines)]
 
     def _check_titles(self, sheet: sheet_reader.SheetReader, found: ReadList) -> None:
         """If a sheet has two tables and the lower has the clearer headings, the upper must not pass for a title."""

@@ -13,7 +13,8 @@ from itertools import groupby
 from typing import Final, NamedTuple
 
 from chassis.domain.masking.numbers import find_in_groups, to_narrow
-from chassis.formats.spreadsheets.cells import folded
+from chassis.domain.responses.offers import RowColour, UnreadKind
+from chassis.formats.spreadsheets.cells import PICTURE, folded, is_picture
 from chassis.formats.spreadsheets.column_choice import name_column
 from chassis.formats.spreadsheets.marks import Cell, Mark
 from chassis.formats.spreadsheets.review import Reason
@@ -36,6 +37,7 @@ class Value(NamedTuple):
     text: str
     reason: Reason | None
     lines: list[int]
+    colours: Sequence[RowColour] = ()
 
     @property
     def is_urgent(self) -> bool:
@@ -44,11 +46,12 @@ class Value(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class UnreadColumn:
-    """Without a `letter`, the values are skipped lines."""
+    """Without a `letter`, the values belong to no row of the list, as skipped lines do."""
 
     letter: str
     heading: str
     values: list[Value]
+    kind: UnreadKind = "cells"
 
 
 class _Entry(NamedTuple):
@@ -62,7 +65,7 @@ def list_unread_columns(sheet: SheetReader, rows: Sequence[tuple[SheetRow, Colle
     columns: dict[int, list[_Entry]] = defaultdict(list)
     for row, read in rows:
         for at, cell in enumerate(row.cells):
-            if cell and at not in read and (text := _show(cell)):
+            if cell and at not in read and (text := show_cell(cell)):
                 is_struck = isinstance(cell, Cell) and cell.marks & (Mark.STRUCK | Mark.PARTLY_STRUCK)
                 columns[at].append(_Entry(row.line, text, "struck" if is_struck else None))
     for at, entries in sorted(columns.items()):
@@ -73,22 +76,24 @@ def list_unread_columns(sheet: SheetReader, rows: Sequence[tuple[SheetRow, Colle
         if empty := [row.line for row, read in rows if row.line not in filled and at not in read]:
             values.append(Value("", None, empty))
         name = name_column(sheet.headings, at)
-        yield UnreadColumn(name["letter"], _show(name["heading"]), values)
+        yield UnreadColumn(name["letter"], show_cell(name["heading"]), values)
 
 
 def list_skipped_lines(sheet: SheetReader, lines: Mapping[int, list[str]]) -> UnreadColumn:
     entries = [
-        _Entry(line, " | ".join(filter(None, map(_show, lines[line]))), group["reason"])
+        _Entry(line, " | ".join(filter(None, map(show_cell, lines[line]))), group["reason"])
         for group in sheet.review["left_out"]
         for line in group["lines"]
     ]
     return UnreadColumn("", "", sorted(_group(entries), key=lambda value: (not value.is_urgent, value.lines[0])))
 
 
-def _show(cell: str) -> str:
+def show_cell(cell: str) -> str:
     """Masking also makes one value of a column of telephone numbers, beside which a remark stands out."""
     if isinstance(cell, Cell) and Mark.FROM_LEFT in cell.marks:
         return ""
+    if cell.startswith("=") and cell.endswith(")") and is_picture(cell):
+        return PICTURE
     text = to_narrow(folded(cell))
     parts = []
     shown_from = 0

@@ -48,10 +48,13 @@ class Section:
                 line_count=len(value.lines),
                 first_lines=value.lines[:_FIRST_LINES],
                 is_left_out=at in self._ticked,
+                colours=list(value.colours),
             )
             for at, value in enumerate(self.column.values)
         ]
-        return UnreadSection(letter=self.column.letter, heading=self.column.heading, values=values)
+        return UnreadSection(
+            letter=self.column.letter, heading=self.column.heading, values=values, kind=self.column.kind
+        )
 
 
 class UnreadReview:

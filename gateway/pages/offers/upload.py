@@ -99,7 +99,7 @@ def _find_revisited_page(upload: Upload, found: ReadList) -> int | None:
 
 
 async def _read(page: Page, reader: ListReader, upload: Upload, choices: Choices) -> ReadList:
-    tables = await read_tables(upload.content, MAX_LINES, _MAX_BYTES) if upload.content else []
+    tables = await read_tables(upload.content, MAX_LINES, _MAX_BYTES, with_highlights=True) if upload.content else []
     if not tables:
         raise ListRefused(page.translate("list-offer.unreadable", size=_MAX_MEGABYTES))
     return await asyncio.to_thread(reader.read, tables, choices)

@@ -142,7 +142,7 @@ KEY_PREFIXES = (
     "form-doubt.", "online-form.by-",
     "arrived.", "arrived-match.", "confirm-help.", "upstream-look.", "upstream-told.", "upstream.not-",
     "appointment.kind-", "appointment.its-", "opinion.end-", "finding.", "finding-outcome.",
-    *(f"sheet-{family}." for family in ("doubt", "fault", "marked", "option", "reason", "unit")),
+    *(f"sheet-{family}." for family in ("colour", "doubt", "fault", "marked", "option", "reason", "unit")),
     "key-figure.", "figure-definition.", "trend.", "sheet-name.", "alert.",
     *(f"trace.{family}-" for family in ("advice", "open", "problem", "state", "verdict")), "trace-",
     "platform-health.", "platform-part.", "platform-state.", "platform-works.",

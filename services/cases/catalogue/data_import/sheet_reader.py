@@ -115,7 +115,8 @@ class TableReader:
                 self._report.has_unreadable_cells = True
                 self._report.warn(
                     line,
-                    "cell {cell} has no readable value, such as #N/A; enter the value, or correct the formula",
+                    "cell {cell} has no readable value, such as #N/A or a picture; enter the value,"
+                    " or correct the formula",
                     cell=cell,
                 )
             if not row.unreadable and self._skips(line, row.values):

@@ -1,5 +1,6 @@
 """A department lists who is entitled, a second officer approves, and each row is granted once."""
 
+import io
 import json
 import re
 import uuid
@@ -9,7 +10,9 @@ from datetime import date, timedelta
 from threading import Barrier
 
 import pytest
-from openpyxl import Workbook
+from openpyxl import Workbook, load_workbook
+from openpyxl.comments import Comment
+from openpyxl.styles import PatternFill
 from pydantic import SecretStr
 from sqlalchemy import text
 
@@ -150,6 +153,21 @@ def test_both_officers_see_the_unread_cells_which_are_kept_only_for_the_review(c
     else:
         officer.post(url if end == "approved" else f"{url}/cancel", data={"sure": "yes"})
     assert not city.sql("SELECT 1 FROM offer_unread_cells WHERE list = :list", list=offer_list)
+
+
+def test_both_officers_see_comments_and_colours(city):
+    rows = [["甲", new_id_number(date(1940, 1, day)), 600] for day in (1, 2)]
+    book = load_workbook(io.BytesIO(workbook(名单=[["姓名", "身份证号", "补贴金额"], *rows])))
+    book.active["A2"].comment = Comment("<b>已去世", "村委")
+    book.active["B3"].fill = PatternFill("solid", fgColor="FF0000")
+    content = io.BytesIO()
+    book.save(content)
+    editor = open_pages(city, EDITOR)
+    asked = post_list(editor, content.getvalue())
+    url = continue_with(editor, asked, **keep_all(asked)).headers["Location"]
+    for page in (asked, open_pages(city, OFFICER).get(url)):
+        for part in ("批注 · A列“姓名”", "&lt;b&gt;已去世", "红色底色（B列）", "未标颜色"):
+            assert part in page.text
 
 
 def test_a_long_column_is_paged_for_both_officers(city):

@@ -246,7 +246,7 @@ def test_marks_that_depend_on_a_formula_are_unknown():
 
 
 @in_each_format
-@pytest.mark.parametrize("error", ["#REF!", "#N/A", "#DIV/0!", "#NAME?", "Err:502", "########"])
+@pytest.mark.parametrize("error", ["#REF!", "#N/A", "#DIV/0!", "#NAME?", "Err:502", "########", '=DISPIMG("ID_A",1)'])
 def test_a_cell_without_a_value_is_a_fault_only_where_it_is_read(save, error):
     rows = [[*HEADINGS, "备注"], ["3#楼", 1, error], [error, 2], [error, error], ["合计", error]]
     _, review = read(save(MarkedSheet(rows)), {})
