@@ -69,21 +69,34 @@ class _Bucket(S3FileSystem):  # type: ignore[misc]
     def iterate(self, folder: str) -> Iterator[str]:
         """Yield the paths of all objects in `folder`, page by page. `find` would cache them, and hide some errors."""
         bucket, _, prefix = f"{folder}/".partition("/")
-        position: dict[str, str] = {}
-        while True:
-            listed = self.call_s3("list_objects_v2", Bucket=bucket, Prefix=prefix, **position)
-            yield from (f"{bucket}/{entry['Key']}" for entry in listed.get("Contents", ()))
-            if not listed.get("IsTruncated"):
-                return
-            position = {"ContinuationToken": listed["NextContinuationToken"]}
+        for key in self._list_keys(Bucket=bucket, Prefix=prefix):
+            yield f"{bucket}/{key}"
 
     def find_first(self, folder: str) -> str | None:
         """Return the first object's name relative to `folder`, or None if there is none. `ls` would list them all."""
         bucket, _, prefix = f"{folder}/".partition("/")
         # vendors' consoles create a folder as an empty object with the folder's own name
-        listed = self.call_s3("list_objects_v2", Bucket=bucket, Prefix=prefix, MaxKeys=2)
-        names = (entry["Key"].removeprefix(prefix) for entry in listed.get("Contents", ()))
+        names = (key.removeprefix(prefix) for key in self._list_keys(Bucket=bucket, Prefix=prefix, MaxKeys=2))
         return next(filter(None, names), None)
+
+    def _list_keys(self, **query: str | int) -> Iterator[str]:
+        method = "list_objects_v2"
+        position: dict[str, str] = {}
+        while True:
+            page = self.call_s3(method, **query, **position)
+            keys = [entry["Key"] for entry in page.get("Contents", ())]
+            yield from keys
+            if not page.get("IsTruncated"):
+                return
+            previous = position
+            if token := page.get("NextContinuationToken"):
+                position = {"ContinuationToken": token}
+            elif keys or page.get("NextMarker"):
+                # some endpoints of Huawei OBS only know version 1 of the listing, which continues by a marker
+                method = "list_objects"
+                position = {"Marker": page.get("NextMarker") or keys[-1]}
+            if position == previous:
+                raise OSError("the store has truncated a listing, and does not continue it")
 
 
 def _proxies_to(options: dict[str, Any]) -> dict[str, str]:
