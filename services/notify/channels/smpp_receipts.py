@@ -24,13 +24,16 @@ section 5.3.2)."""
 _STATES = ("", "ENROUTE", "DELIVRD", "EXPIRED", "DELETED", "UNDELIV", "ACCEPTD", "UNKNOWN", "REJECTD")
 """The states of a message, as the text of a receipt names them. In the parameter `message_state`, a state is a number:
 its position in this list."""
-_ARRIVED = "DELIVRD"
-_LOST = ("EXPIRED", "DELETED", "UNDELIV", "REJECTD")
-_CARRIER_ERROR = re.compile(r"[A-Z]{2,4}:?[0-9]{1,4}")
-"""A carrier's own final state, such as `MK:0012`: the system that has given up, and its error code."""
+_ARRIVED = ("DELIVRD", "DELIVER", "DELIVERED", "SUCCESS")
+_UNDECIDED = (
+    *("", "UNKNOWN", "OK", "ENROUTE", "ACCEPTD", "ACCEPTED", "ACKED", "BUFFRED", "BUFFERED"),
+    *("PENDING", "QUEUED", "SCHEDULED", "SENDING", "SENT", "SUBMITTED", "WAITING"),
+)
+"""The states that say neither that a message has arrived nor that it is lost. All others are failures, for which each
+provider has its own words and numbers, such as `REJECT`, `MK:0012` or `2:10`."""
 
 _ID = re.compile(r"\bid:\s*([^\s:]+)", re.IGNORECASE)
-_STATE = re.compile(rf"\bstat:\s*(?!err:)({_CARRIER_ERROR.pattern}|[a-z]+)", re.IGNORECASE)
+_STATE = re.compile(r"\bstat:\s*(?!err:|text:)([0-9a-z_:-]{1,16})", re.IGNORECASE)
 _ERROR = re.compile(r"\berr:\s*([0-9a-z]{1,8})\b", re.IGNORECASE)
 
 
@@ -66,7 +69,7 @@ def read(received: Delivered) -> Report | None:
     state = _find_final_state(number, _found(_STATE, text).upper())
     if not reference or state is None:
         return None
-    if state == _ARRIVED:
+    if state in _ARRIVED:
         return Report(reference, None)
     error = _found(_ERROR, text)
     return Report(reference, f"{state} {error}" if error.strip("0") else state)
@@ -82,13 +85,14 @@ def read_reply(received: Delivered) -> str | None:
 
 def _find_final_state(number: int, written: str) -> str | None:
     """Return the state that the parameter `message_state` or else the text names, or None if it is not final."""
-    state = (_STATES[number] if number < len(_STATES) else "") or written
-    if state in (_ARRIVED, *_LOST):
-        return state
-    # the parameter has no number for a carrier's own state
-    if state in (written, "UNKNOWN") and _CARRIER_ERROR.fullmatch(written):
-        return written
-    return None
+    state = _STATES[number] if number < len(_STATES) else ""
+    # the parameter has no number for a provider's own state
+    if state in ("", "UNKNOWN"):
+        state = written
+    # as an error code, zero means that there is none
+    if state in _UNDECIDED or not state.strip("0"):
+        return None
+    return state
 
 
 def _text(content: bytes, coding: int) -> str:
