@@ -37,8 +37,8 @@ _SAMPLE: Final = {
 }
 
 
-def begin(database: Database, held: Sequence[str]) -> bool:
-    """Check the keys, and return whether this platform encrypts files."""
+def begin(database: Database, held: Sequence[str]) -> str | None:
+    """Check the keys. Return why files stay as they are, or None if this platform encrypts them."""
     known = key_claims.list_known(database, "files")
     current = known.get(held[0]) if held else None
     is_claimed = current is not None and current.idle_for is not None
@@ -46,13 +46,13 @@ def begin(database: Database, held: Sequence[str]) -> bool:
         # the gateway could not read what only this command has the key for
         reason = "the gateway has not started with this ONEHALL_FILES_KEY" if held else "ONEHALL_FILES_KEY is not set"
         click.echo(f"files are left as they are: {reason}")
-        return False
+        return reason
     if not key_claims.claim(database, "files", held):
         click.echo("files are left as they are, until `onehall upgrade finish` and `onehall key verify` have run")
-        return False
+        return "`onehall upgrade finish` and `onehall key verify` must run first"
     # a gateway that has not heard of it yet would write plain files behind this run
     key_claims.wait_for_processes((current.used_for if current else None) or timedelta(0))
-    return True
+    return None
 
 
 def reseal(database: Database, began: float) -> None:

@@ -7,6 +7,7 @@ import json
 import os
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
 from typing import Any
@@ -147,57 +148,78 @@ def reseal() -> None:
     forms, drafts, names of files, evidence and results, ONEHALL_WEBHOOK_KEY for the secrets that sign webhooks, and
     ONEHALL_FILES_KEY for stored files, including those that are still plain. Stop it while you copy a bucket.
 
-    You can remove ONEHALL_OTHER_..._KEY when this command has ended without an error. Before that, some data may still
+    You can remove ONEHALL_OTHER_..._KEY when this command ends with "Done". Before that, some data may still
     need it. The platform keeps running. You can stop the command and run it again: it does not lose what is done.
     """
     # check the keys of `cases` before anything is changed. Otherwise half of the work would be done, and somebody could
     # think that it is complete
     keys_of_cases = _keys_of_cases()
-    has_files = bool(keys_of_cases) and _check_claims()
+    outcome = _Outcome()
+    if not keys_of_cases:
+        outcome.skipped = "the data of cases, because ONEHALL_CASES_DATABASE_URL is not set"
+    elif reason := _check_claims():
+        outcome.skipped = f"stored files, because {reason}"
     began = time.monotonic()
     database = identity_database()
     with explaining_key_errors():
-        lost = _reencrypt_columns(database, "cookie", ENCRYPTED_COLUMNS, cipher)
-        click.echo(f"{rotate_codes(database, notice_keys())} codes of invitations and notices were encrypted again")
+        lost = _reencrypt_columns(database, "cookie", ENCRYPTED_COLUMNS, cipher, outcome)
+        codes = rotate_codes(database, notice_keys())
+        click.echo(f"{codes} codes of invitations and notices were encrypted again")
         count, undecryptable = persons.reencrypt(database, vault())
     click.echo(f"{count} ID numbers, phone numbers and email addresses were encrypted again")
-    lost += (
-        [f"{undecryptable} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)"] if undecryptable else []
-    )
+    outcome.changed += codes + count
+    if undecryptable:
+        lost.append(f"{undecryptable} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)")
     if keys_of_cases:
         webhook_cipher = partial(cipher_under, keys_of_cases["webhook"])
-        lost += _reencrypt_columns(cases_database(), "webhook", OF_CASES["webhook"], webhook_cipher)
-        lost += _reseal_cases(keys_of_cases["cases"], began)
-    if has_files:
+        lost += _reencrypt_columns(cases_database(), "webhook", OF_CASES["webhook"], webhook_cipher, outcome)
+        lost += _reseal_cases(keys_of_cases["cases"], began, outcome)
+    if outcome.skipped is None:
         key_reseal_files.reseal(cases_database(), began)
     if lost:
         raise click.ClickException(
             f"these could not be decrypted and were not changed: {', '.join(lost)}. "
             "Set the key that encrypted them as ONEHALL_OTHER_..._KEY, and run this again"
         )
+    click.echo(outcome.describe())
+
+
+@dataclass(slots=True)
+class _Outcome:
+    """`changed` counts the re-encrypted values in the databases. `skipped` says what the run leaves out, and why."""
+
+    changed: int = 0
+    skipped: str | None = None
+
+    def describe(self) -> str:
+        if self.changed:
+            return "Left: run this again, to check that no process has written with a previous key meanwhile."
+        if self.skipped:
+            return f"Done, except for {self.skipped}."
+        return "Done: everything that these keys can decrypt has the current key."
 
 
 def _ids_of(kind: KeyKind) -> list[str]:
     return list(dict.fromkeys(key_id(each) for each in keys_of(kind) or () if each))
 
 
-def _check_claims() -> bool:
-    """Require that the processes encrypt with the keys of this command. Return whether files are encrypted."""
+def _check_claims() -> str | None:
+    """Require that the processes encrypt with the keys of this command. Return why files are skipped, if they are."""
     database = cases_database()
     kinds: tuple[KeyKind, ...] = ("cases", "files")
     for kind in kinds:
         for previous in _ids_of(kind)[1:]:
             key_claims.require_idle(database, KeyRef(kind, previous))
-    has_files = key_reseal_files.begin(database, _ids_of("files"))
+    reason = key_reseal_files.begin(database, _ids_of("files"))
     if any(known.is_needed for known in key_claims.list_known(database, "cases").values()):
         key_claims.claim(database, "cases", _ids_of("cases"))
-    return has_files
+    return reason
 
 
-def _reseal_cases(keys: tuple[str, str | None], began: float) -> list[str]:
+def _reseal_cases(keys: tuple[str, str | None], began: float, outcome: _Outcome) -> list[str]:
     """Re-encrypt the data of ONEHALL_CASES_KEY, and retire the previous key. Return what stands in the way of that."""
     database = cases_database()
-    lost = _reencrypt_columns(database, "cases", OF_CASES["cases"], partial(cipher_under, keys))
+    lost = _reencrypt_columns(database, "cases", OF_CASES["cases"], partial(cipher_under, keys), outcome)
     _rehash_answers(ciphers_of(*keys))
     if lost:
         if not any(known.is_lost for known in key_claims.list_known(database, "cases").values()):
@@ -248,7 +270,11 @@ def _keys_of_cases() -> dict[str, tuple[str, str | None]]:
 
 
 def _reencrypt_columns(
-    database: Database, key: str, columns: Iterable[EncryptedColumn], cipher_for: Callable[[str], DataCipher]
+    database: Database,
+    key: str,
+    columns: Iterable[EncryptedColumn],
+    cipher_for: Callable[[str], DataCipher],
+    outcome: _Outcome,
 ) -> list[str]:
     """Re-encrypt the columns with the current key. Return one line of text for each column with values that could not
     be decrypted, unless those values are soon deleted anyway."""
@@ -256,6 +282,7 @@ def _reencrypt_columns(
     for column in columns:
         count, undecryptable = key_rotation.reencrypt(database, column, cipher_for(column.purpose))
         click.echo(f"{count} of {column.name} were encrypted again")
+        outcome.changed += count
         if undecryptable and column.is_long_lived:
             lost.append(f"{undecryptable} of {column.name} ({key_name(key)})")
     return lost

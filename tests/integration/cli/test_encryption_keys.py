@@ -124,7 +124,9 @@ def test_an_upgraded_platform_waits_for_the_finish_and_for_the_copy(city, order)
     ]
     for step in steps[::order]:
         assert (city.start_cases(KEY), city.start_gateway(OLD)["encrypts_files"]) == (False, False)
-        assert city.key("reseal")[0] == 0
+        code, output = city.key("reseal")
+        assert code == 0
+        assert output.splitlines()[-1].startswith("Done, except for stored files, because `onehall upgrade finish`")
         assert city.store().read(file, PART) == PDF
         step()
     assert (city.start_cases(KEY), city.start_gateway(OLD)["encrypts_files"]) == (True, True)
@@ -213,7 +215,9 @@ def test_a_reseal_retires_the_key_of_files_only_if_it_has_converted_all(city, tm
     assert city.start_gateway(NEW)["missing"] == [key_id(OLD)]
 
     damaged.write_bytes(intact)
-    assert city.key("reseal", **ROTATING)[0] == 0
+    code, output = city.key("reseal", **ROTATING)
+    assert code == 0
+    assert output.splitlines()[-1].startswith("Done: ")
     assert (city.start_gateway(NEW)["missing"], city.findings()) == ([], [])
     assert {city.store(NEW).read(file, PART) for file in files} == {PDF}
 

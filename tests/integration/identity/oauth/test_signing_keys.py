@@ -289,7 +289,10 @@ def test_reencryption_fails_on_what_it_cannot_decrypt(driver, run):
 def test_the_command_line_reencrypts(driver, run):
     published(driver)
     new = base64.urlsafe_b64encode(os.urandom(32)).decode()
-    assert run("reseal", COOKIE_KEY=new, OTHER_COOKIE_KEY=COOKIE_KEY)[0] == 0
+    for last_sentence in ("Left: run this again", "Done, except for the data of cases"):
+        code, out, _ = run("reseal", COOKIE_KEY=new, OTHER_COOKIE_KEY=COOKIE_KEY)
+        assert code == 0
+        assert out.splitlines()[-1].startswith(last_sentence)
     driver.cookie_key = new
     assert len(published(driver)) == 2
     assert run("reseal", COOKIE_KEY=COOKIE_KEY, OTHER_COOKIE_KEY=new)[0] == 0
