@@ -81,12 +81,18 @@ kind: Database
 metadata: { name: rating, namespace: onehall-database }
 spec: { cluster: { name: postgres }, name: rating, owner: rating }
 ---
-# This bucket must be outside the cluster's machines
+# This bucket must be outside the cluster's machines, and its store must accept path-style URLs. Alibaba Cloud OSS does
+# not, and the plugin has no setting for virtual-hosted URLs: use another store, or a managed PostgreSQL with its own archive
 apiVersion: barmancloud.cnpg.io/v1
 kind: ObjectStore
 metadata: { name: archive, namespace: onehall-database }
 spec:
   retentionPolicy: 14d
+  # many stores other than Amazon's refuse the checksums that its client sends by default
+  instanceSidecarConfiguration:
+    env:
+      - { name: AWS_REQUEST_CHECKSUM_CALCULATION, value: when_required }
+      - { name: AWS_RESPONSE_CHECKSUM_VALIDATION, value: when_required }
   configuration:
     destinationPath: s3://onehall-archive/
     endpointURL: https://store.example
