@@ -542,6 +542,20 @@ services:
       CLAMD_CONF_AlertExceedsMax: "yes"
       CLAMD_CONF_MaxFileSize: 400M
       CLAMD_CONF_MaxScanSize: 400M
+    # After its start the image only runs `tail`, so the container would outlive clamd. The check then ends it, and it is
+    # restarted. `init` passes the signal on
+    init: true
+    healthcheck:
+      test:
+        - CMD-SHELL
+        - |
+          clamdcheck.sh && exit
+          if grep -qs '(tail)' /proc/[0-9]*/stat && ! grep -qs '(clamd) [^Z]' /proc/[0-9]*/stat; then kill 1; fi
+          exit 1
+      interval: 30s
+      timeout: 30s
+      retries: 3
+      start_period: 6m
     volumes: ["signatures:/var/lib/clamav"]
     # outside: the source of its signatures
     networks: [inside, outside]
