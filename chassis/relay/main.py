@@ -135,6 +135,8 @@ class Relay:
 def _record_failure(error: Exception) -> None:
     if isinstance(error, psycopg2.Error):
         dependency_health.mark_down(dependency_health.DATABASE, error_code_of(error))
+        # without its database the relay does not connect to the broker, so it would never see that recover
+        dependency_health.forget(dependency_health.BROKER)
         statusz.remove_entry(statusz.UNSENT)
     else:
         is_blocked = isinstance(error, ConnectionBlockedTimeout)

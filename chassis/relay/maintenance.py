@@ -13,6 +13,7 @@ from contextlib import suppress
 
 import httpx2
 import pika
+from pika.exceptions import AMQPError
 
 from chassis.messaging import broker_topology
 from chassis.observability import dependency_health, metrics, statusz
@@ -112,7 +113,10 @@ class Maintenance:
         self._publisher.ready.set()
         self._thread.join(seconds)
         if not self._thread.is_alive() and self._connection.is_open:
-            self._connection.close()
+            # while this thread waits for the database it sends no heartbeats, so the broker may have dropped the
+            # connection. That error must not replace the database's
+            with suppress(AMQPError):
+                self._connection.close()
 
     def _run(self) -> None:
         self._publisher.ready.wait()
