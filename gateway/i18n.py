@@ -252,8 +252,8 @@ CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 
 
 class ApiCatalogue(Catalogue):
-    """The catalogue for API clients, whose programmers have no page to reload and no box to tick. The text with the key
-    `api.KEY` replaces that of `KEY`."""
+    """The catalogue for API clients, whose programmers have no page to reload and no box to tick. A text whose key has
+    the prefix "api." replaces the text without this prefix."""
 
     @cached_property
     def _messages(self) -> dict[str, str]:
