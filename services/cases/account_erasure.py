@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from chassis.db.database import Session
 from services.cases.casework.reminders import store as reminders
+from services.cases.casework.result_entries import store as result_entries
 from services.cases.core.offers import store as offers
 from services.cases.documents.attachments import unsent_files
 from services.cases.documents.evidence.draft_cleanup import end_of_drafts
@@ -19,5 +20,6 @@ def erase_account(session: Session, account: str) -> None:
     end_of_drafts(session, account)
     drafts.delete_all(session, account)
     unsent_files.discard_all(session, account)
+    result_entries.delete_of_ended(session, account)
     offers.move(session, account, None)
     my_cases.forget(session, account)

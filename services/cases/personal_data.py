@@ -137,6 +137,8 @@ TABLES: Final[Tables] = {
     "opinions": _of_case(_INTERNAL, mentions="asked_by officer ended_by"),
     "progress_access": _of_case(Withheld("the state of a secret")),
     "case_file_changes": _of_case(_DERIVED),
+    # An approval deletes the row. So does closing the account, if the case has ended.
+    "result_entries": _of_case(_INTERNAL),
     "second_officer_requests": _of_case(_INTERNAL, mentions="asked_by ended_by"),
     # Only staff's steps have a form. What applicants add to their own steps is in `attachments`.
     "step_records": _of_case(_INTERNAL, mentions="author"),

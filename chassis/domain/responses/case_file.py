@@ -9,7 +9,7 @@ from chassis.domain.responses.earlier_cases import EarlierCases
 from chassis.domain.responses.for_whom import ForWhomQuestion
 from chassis.domain.responses.held_licences import HeldLicenceList
 from chassis.domain.responses.renewals import CaseRenewal
-from chassis.domain.responses.result_drafts import ResultDraft
+from chassis.domain.responses.result_drafts import ResultDraft, TypedEntries
 from onehall.contracts.identity_verification import FiledBy, Party
 from onehall.contracts.responses.form_versions import AnswerChange, AnswersSince
 from onehall.contracts.responses.licences import CaseLicence
@@ -162,3 +162,4 @@ class CaseFile(StaffFields):
     renewal: NotRequired[CaseRenewal]
     granted_before: NotRequired[dict[str, Any]]
     result_draft: NotRequired[ResultDraft]
+    result_entries: NotRequired[TypedEntries]

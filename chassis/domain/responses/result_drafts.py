@@ -100,3 +100,18 @@ class ResultDraft(TypedDict):
     """what a verification will show of the holder"""
     public_titles: list[dict[str, str]]
     """the titles of the values that it will show whole"""
+
+
+class TypedInput(TypedDict):
+    texts: list[str]
+    replaces: str
+    """A checksum of what the draft had proposed, if the applicant can correct that. Otherwise it is empty."""
+
+
+class TypedEntries(TypedDict):
+    """What an officer has typed into a draft and not yet issued. Only their page reads it."""
+
+    digest: str
+    inputs: dict[str, TypedInput]
+    """By the names of the page's inputs."""
+    ticks: list[str]

@@ -11,7 +11,7 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, MAX_LINE, ResultDraft
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_fields, approval_warnings, licence_warnings, result_edits
+from gateway.pages.cases import approval_fields, approval_warnings, licence_warnings, result_edits, saved_entries
 from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
 from gateway.pages.forms.fields import Field, Section, as_posted, build_field, value_of
 from gateway.pages.forms.schema_form import FilledForm
@@ -62,6 +62,9 @@ class ShownDraft:
 def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, faults: Sequence[Fault]) -> ShownDraft:
     draft = file["result_draft"]
     prefilled = _list_prefilled(file)
+    checksum = saved_entries.mark_saved(file, posted)
+    if result_edits.DIGEST not in posted:
+        posted = FormData([*saved_entries.restore(file, prefilled).multi_items(), *posted.multi_items()])
     inputs = _fill_inputs(draft, prefilled, posted)
     of_result = [fault for fault in faults if fault["pointer"].startswith(_POINTER)]
     errors = {_find_input(fault, prefilled): describe_error(fault, translate) for fault in of_result}
@@ -92,6 +95,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
         folded_entries=folded,
         hidden_fields=[
             (result_edits.DIGEST, draft["digest"]),
+            (saved_entries.CHECKSUM, checksum),
             (result_edits.VALUE_KINDS, " ".join(kinds)),
             (result_edits.PREFILLED, " ".join(result_edits.mark_prefilled(*pair) for pair in prefilled.items())),
         ],

@@ -21,7 +21,7 @@ PREFIX: Final = "result."
 VALUE_PREFIX: Final = "result.values."
 STANDARD_TEXT: Final = "result.standard_text"
 
-_FLAGS: Final = ("no_sum", "concerns_nobody", "checked")
+FLAGS: Final = ("no_sum", "concerns_nobody", "checked")
 GROUPS: Final = {"payment": ("amount", "period", "first_month", "last_month"), "concerned": ("name", "id_number")}
 
 
@@ -30,7 +30,7 @@ def read_edits(posted: FormData) -> dict[str, Any]:
     if DIGEST not in posted:
         return {}
     edits: dict[str, Any] = {"digest": text_in(posted, DIGEST)}
-    edits |= {name: True for name in _FLAGS if PREFIX + name in posted}
+    edits |= {name: True for name in FLAGS if PREFIX + name in posted}
     for group, names in GROUPS.items():
         if f"{PREFIX}{group}.{names[0]}" in posted:
             edits[group] = {name: text for name in names if (text := text_in(posted, f"{PREFIX}{group}.{name}"))}

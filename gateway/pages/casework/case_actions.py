@@ -20,6 +20,7 @@ from gateway.pages.cases import (
     refusal_confirmation,
     result_edits,
     result_file,
+    saved_entries,
     second_officer_panel,
     worklist,
 )
@@ -89,9 +90,31 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
 @router.post("/{number:code}/actions")
 async def act_on_case(page: ThisPage, number: str) -> Response:
     posted, file_error = await result_file.read_form(page, number)
+    action = _action_in(posted)
+    if find_form(action).approves:
+        # An approval issues the entries, so they need saving only if it is held up.
+        response = await _handle_button(page, number, action, posted, file_error)
+        if isinstance(response, RedirectResponse):
+            return response
+        return await _save_entries(page, number, posted) or response
+    # After another action, the case may no longer be this officer's.
+    if error_page := await _save_entries(page, number, posted):
+        return error_page
+    return await _handle_button(page, number, action, posted, file_error)
+
+
+async def _save_entries(page: Page, number: str, posted: FormData) -> Response | None:
+    """Return the page with the error if they cannot be saved."""
+    try:
+        await saved_entries.save(page, number, posted)
+    except InvalidInput as error:
+        return await show_page(page, number, 422, posted=posted, errors=error.faults)
+    return None
+
+
+async def _handle_button(page: Page, number: str, action: str, posted: FormData, file_error: str) -> Response:
     if file_error:
         return await show_page(page, number, 422, file_error, result_file.FIELD_ID, posted=posted)
-    action = _action_in(posted)
     if result_file.is_too_late(page):
         file = await read_file(page, number)
         # an approval without a file is a colleague's, and not the first press of this button
@@ -281,6 +304,8 @@ def _note_error(page: Page, error: InvalidInput, action: str = "") -> str:
 @router.post("/{number:code}/notes")
 async def add_note(page: ThisPage, number: str) -> Response:
     posted, file_error = await result_file.read_form(page, number)
+    if error_page := await _save_entries(page, number, posted):
+        return error_page
     if file_error:
         return await show_page(page, number, 422, file_error, result_file.FIELD_ID, posted=posted)
     try:

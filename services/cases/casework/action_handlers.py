@@ -11,6 +11,7 @@ from onehall.contracts.errors import ActionNotAllowed, Fault
 from services.cases.casework import earlier_cases
 from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.renewal_warnings import require_refusal_confirmed
+from services.cases.casework.result_entries import store as result_entries
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.city.cross_region import counter_filing_check as cross_region
 from services.cases.core import store
@@ -127,6 +128,8 @@ class Approve(Handler):
 
     def follow(self, change: Change) -> None:
         issuance.save(self.tx, change, self._draft, self._grounds)
+        if self._draft.basis.found.result_entries:
+            result_entries.delete(self.tx.session, self.case.number)
         verification.begin_check(self.tx, self.item, change.case)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from chassis.domain.responses.case_file import CaseFile
+from services.cases.casework.result_entries.queries import find_entries
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results.composition import load_basis
@@ -23,6 +24,9 @@ def add_draft(tx: Transaction, file: CaseFile, found: LoadedCase, planned: Appro
         return
     planned = replace(planned, is_deemed_granted="renewal" in file and file["renewal"]["is_deemed_granted"])
     basis = load_basis(tx, found, fit_to_holder(tx, planned, found))
-    file["result_draft"] = describe_draft(tx, propose(tx, basis))
+    draft = propose(tx, basis)
+    file["result_draft"] = describe_draft(tx, draft)
+    if entries := find_entries(tx, found, file["history"]):
+        file["result_entries"] = entries
     if found.case.reopened_at:
-        file["granted_before"] = {**planned.kept, **reopened.list_granted(tx, basis)}
+        file["granted_before"] = {**planned.kept, **reopened.list_granted(tx, draft)}

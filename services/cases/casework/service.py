@@ -24,6 +24,7 @@ from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.consultations.service import ConsultationEntrypoints
 from services.cases.casework.progress.service import ProgressEntrypoints
 from services.cases.casework.reminders.service import ReminderEntrypoints
+from services.cases.casework.result_entries.commands import save_entries
 from services.cases.casework.second_officer_confirmation.service import SecondOfficerEntrypoints
 from services.cases.casework.standard_texts.service import StandardTextEntrypoints
 from services.cases.casework.step_records.commands import save_step_record
@@ -101,6 +102,7 @@ class CaseworkEntrypoints(
     ask_applicant = rpc_in_transaction(applicant_questions.ask_applicant)
     answer_question = rpc_in_transaction(applicant_questions.answer_question)
     get_result_draft = rpc_in_transaction(case_file.get_result_draft)
+    save_result_entries = rpc_in_transaction(save_entries)
     get_answer_changes = rpc_in_transaction(case_file.get_answer_changes)
     get_followed_answers = rpc_in_transaction(licence_correction.get_followed_answers)
     get_step_records = rpc_in_transaction(case_file.get_step_records)

@@ -17,6 +17,7 @@ FILERS: Final = "onehall.cases.filers"
 FORMS: Final = "onehall.cases.forms"
 FOR_WHOM: Final = "onehall.cases.for-whom"
 RESULTS: Final = "onehall.cases.results"
+RESULT_ENTRIES: Final = "onehall.cases.result-entries"
 EVIDENCE: Final = "onehall.cases.evidence"
 ADDRESSES: Final = "onehall.cases.addresses"
 STEPS: Final = "onehall.cases.step-records"
@@ -60,6 +61,7 @@ class Ciphers:
     forms: DataCipher
     for_whom: DataCipher
     results: DataCipher
+    result_entries: DataCipher
     evidence: DataCipher
     addresses: DataCipher
     steps: DataCipher
@@ -81,6 +83,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
         forms=DataCipher(key, FORMS, other_key),
         for_whom=DataCipher(key, FOR_WHOM, other_key),
         results=DataCipher(key, RESULTS, other_key),
+        result_entries=DataCipher(key, RESULT_ENTRIES, other_key),
         evidence=DataCipher(key, EVIDENCE, other_key),
         addresses=DataCipher(key, ADDRESSES, other_key),
         steps=DataCipher(key, STEPS, other_key),

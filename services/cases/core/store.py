@@ -165,7 +165,8 @@ _TO_SHOW = f"""
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
-        for_whom, {feature_gates.AS_COLUMN}
+        for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number),
+        {feature_gates.AS_COLUMN}
     FROM cases
 """  # noqa: S608
 _LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
@@ -355,6 +356,8 @@ class LoadedCase(NamedTuple):
     prefilled: origins.Origins = MappingProxyType({})
     for_whom: bytes | None = None
     """The encrypted record of whom it is for."""
+    result_entries: bytes | None = None
+    """What an officer has typed into the draft of its result, encrypted."""
     # Version skew with 0.8: what it cannot read waits for `upgrade finish`
     is_upgraded: bool = True
 
@@ -484,7 +487,7 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
 
 
 def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
-    *row, prefilled, for_whom, releases = row
+    *row, prefilled, for_whom, result_entries, releases = row
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
     case = Case(*columns)
@@ -501,6 +504,7 @@ def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
         company,
         origins.parse(prefilled),
         for_whom,
+        result_entries,
         feature_gates.is_among(releases, "0.9.0"),
     )
 

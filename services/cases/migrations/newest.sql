@@ -1261,6 +1261,11 @@ ALTER TABLE result_downloads ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
+CREATE TABLE result_entries (
+    number text NOT NULL,
+    content bytea NOT NULL
+);
+
 CREATE TABLE result_links (
     item text NOT NULL,
     situation text NOT NULL,
@@ -1579,7 +1584,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0148');
+INSERT INTO alembic_version VALUES ('0149');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1956,6 +1961,9 @@ ALTER TABLE ONLY result_documents
 
 ALTER TABLE ONLY result_downloads
     ADD CONSTRAINT result_downloads_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY result_entries
+    ADD CONSTRAINT result_entries_pkey PRIMARY KEY (number);
 
 ALTER TABLE ONLY result_links
     ADD CONSTRAINT result_links_pkey PRIMARY KEY (item, situation);
@@ -2422,6 +2430,9 @@ ALTER TABLE ONLY result_documents
 
 ALTER TABLE ONLY result_downloads
     ADD CONSTRAINT result_downloads_result_fkey FOREIGN KEY (result) REFERENCES results(id);
+
+ALTER TABLE ONLY result_entries
+    ADD CONSTRAINT result_entries_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY result_seals
     ADD CONSTRAINT result_seals_result_fkey FOREIGN KEY (result) REFERENCES results(id);

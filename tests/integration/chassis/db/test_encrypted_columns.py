@@ -15,6 +15,7 @@ from chassis.crypto.encryption import DataCipher, DecryptionError
 from chassis.db.key_rotation import BATCH_SIZE, EncryptedColumn, reencrypt
 from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encrypted_columns as cases_columns
+from services.cases.casework.result_entries import store as result_entries
 from services.cases.casework.step_records import store as step_records
 from services.cases.core import encryption
 from services.cases.core.for_whom import store as for_whom
@@ -309,6 +310,8 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_d
         session.execute(text("INSERT INTO offer_unread_cells VALUES (:id, :id, 1, :content)"), offer)
         record = step_records.Record(str(uuid.uuid4()), 1, "a", NOW, {})
         step_records.save(session, cipher_for(encryption.STEPS, COOKIE_KEY), result, (2, "inspect"), record)
+        typed = result_entries.SavedEntries({"digest": "", "inputs": {}, "ticks": []}, "a", 1)
+        result_entries.save(session, cipher_for(encryption.RESULT_ENTRIES, COOKIE_KEY), result, typed)
         forms = form_versions.Forms({}, {})
         form_versions.add_for_case(session, cipher_for(encryption.FORM_VERSIONS, COOKIE_KEY), result, 2, forms)
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)

@@ -32,7 +32,7 @@ def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note:
     if entered.get("digest") != proposal.make_digest(shown):
         raise InvalidInput([make_fault("digest", "draftChanged")])
     edits = _read_valid(tx, shown, entered)
-    faults = list(_list_entry_faults(tx, shown, edits))
+    faults = list(_list_entry_faults(tx, shown, edits, client))
     try:
         granted = require_granted(tx, basis.case, basis.plan, sent, client)
     except InvalidInput as error:
@@ -50,11 +50,17 @@ def _keep_restrictions(tx: Transaction, basis: Basis, client: Client) -> Edits |
     if basis.last_approval is None:
         return None
     shown = proposal.propose(tx, basis)
-    last = shown.entries.edits or Edits()
-    # a department's system can send a last day, so it also decides that there is none
-    keeps_day = not client.is_department_system and proposal.list_asked(tx, shown)["valid_until"] != "no"
-    # the amount may be the very error, and such a client could not correct it
-    return replace(last, payment=None, valid_until=last.valid_until if keeps_day else None)
+    # The amount may be the very error, and such a client could not correct it.
+    last = replace(shown.entries.edits or Edits(), payment=None)
+    if client.is_department_system:
+        # It can send a last day, so it also decides that there is none.
+        return replace(last, valid_until=None)
+    if "until" in basis.plan.granted_days and not client.knows_granted and shown.result.valid_until is None:
+        issued, _ = basis.last_approval
+        return replace(last, valid_until=issued.valid_until)
+    if proposal.list_asked(tx, shown)["valid_until"] == "no":
+        return replace(last, valid_until=None)
+    return last
 
 
 def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits:
@@ -64,13 +70,15 @@ def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits
     return replace(edits, values={**edits.values, **values, **removed})
 
 
-def _list_entry_faults(tx: Transaction, shown: Draft, edits: Edits) -> Iterator[Fault]:
+def _list_entry_faults(tx: Transaction, shown: Draft, edits: Edits, client: Client) -> Iterator[Fault]:
     asked = proposal.list_asked(tx, shown)
     for name, asking in asked.items():
         if asking == "no" and getattr(edits, name) != getattr(shown.entries.edits, name):
             yield make_fault(name, "notEditable")
     yield from _list_missing(asked, edits)
-    if edits.valid_until:
+    # A reopened case may repeat a day that has passed. API clients must meet no new refusal for that.
+    is_repeated = edits.valid_until == (shown.entries.edits or Edits()).valid_until
+    if edits.valid_until and (client.is_page or not is_repeated):
         today = shown.result.issued_on
         earliest = max(today, shown.result.valid_from or today)
         if edits.valid_until < earliest:

@@ -5,10 +5,8 @@ from __future__ import annotations
 import hashlib
 import json
 from dataclasses import replace
-from typing import Any
 
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
-from onehall.contracts.doubts.words import is_placeholder
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
@@ -21,25 +19,8 @@ from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
 def propose(tx: Transaction, basis: Basis) -> Draft:
     defaults = find_default_edits(basis)
     draft = compose(tx, basis, Entries(edits=defaults))
-    edits = reopened.repeat_edits(tx, draft) or replace(defaults, values=_keep_unchanged(tx, draft))
+    edits = reopened.repeat_edits(tx, draft) or replace(defaults, values=stated_values.keep_unchanged(tx, draft))
     return draft if edits == defaults else compose(tx, basis, Entries(edits=edits))
-
-
-def _keep_unchanged(tx: Transaction, draft: Draft) -> dict[str, Any]:
-    """Prefill the old value for an answer such as 不变. The draft then lists that answer as not stated."""
-    licence = draft.basis.approval.licence
-    if licence is None:
-        return {}
-    before, after = licence.content.fields, draft.content.fields
-    names = [name for name, value in after.items() if isinstance(value, str) and is_placeholder(value)]
-    editable = stated_values.list_editable(tx, draft) if names else {}
-    # the code of a choice, or a number without its unit, would not read the same in a text
-    texts = {
-        row["name"]
-        for row in views.stated_fields(licence.content, tx.item(licence.result.item, licence.result.item_version))
-        if not (row["labels"] or row["format"] or row.get("unit"))
-    }
-    return {name: before[name] for name in names if name in editable and name in texts}
 
 
 def make_digest(draft: Draft) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from onehall.contracts.doubts.words import is_placeholder
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.questions import held_licence, kind_of
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
@@ -31,7 +32,7 @@ from services.cases.documents.results.holder import NAME_OF_PERSON, is_own_quest
 from services.cases.documents.results.licences import removals, values
 from services.cases.documents.results.licences.values import Stated
 from services.cases.documents.results.plan import ResultPlan
-from services.cases.documents.results.views import describe_values
+from services.cases.documents.results.views import describe_values, stated_fields
 from services.cases.rules import validation
 from services.cases.rules.answer_validation import standalone
 
@@ -91,6 +92,23 @@ def list_editable(tx: Transaction, draft: Draft) -> Fields:
         for name, schema in schemas.items()
         if name not in fixed and f"{name}_other" not in schemas and not _is_fixed(schema)
     }
+
+
+def keep_unchanged(tx: Transaction, draft: Draft) -> dict[str, Any]:
+    """Prefill the old value for an answer such as 不变. The draft then lists that answer as not stated."""
+    licence = draft.basis.approval.licence
+    if licence is None:
+        return {}
+    before, after = licence.content.fields, draft.content.fields
+    names = [name for name, value in after.items() if isinstance(value, str) and is_placeholder(value)]
+    editable = list_editable(tx, draft) if names else {}
+    # the code of a choice, or a number without its unit, would not read the same in a text
+    texts = {
+        row["name"]
+        for row in stated_fields(licence.content, tx.item(licence.result.item, licence.result.item_version))
+        if not (row["labels"] or row["format"] or row.get("unit"))
+    }
+    return {name: before[name] for name in names if name in editable and name in texts}
 
 
 def _is_fixed(schema: Mapping[str, Any]) -> bool:

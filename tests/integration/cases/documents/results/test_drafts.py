@@ -77,6 +77,14 @@ def test_a_verification_shows_what_the_draft_has_said_and_no_private_row(office)
     assert not [word for word in ("因病", "退休", "孙有福", "3200.5") if word in str(verified)]
 
 
+def test_the_draft_of_a_cancellation_has_the_rows_of_its_decision(cases_database):
+    office = Office(cases_database, [*ITEMS, stall("end", "ends")])
+    number = office.apply("end", get_stall(office), **FIRST)
+    shown = office.draft(number)["fields"]
+    assert office.press(number).status_code == 303
+    assert shown == office.call("download_result", number, "zh-Hans")["fields"]
+
+
 def test_only_those_who_can_approve_get_a_draft(office):
     number = office.apply("pension")
     for actor in (office.citizen, CLERK):
