@@ -215,7 +215,8 @@ def test_a_changed_paper_states_its_change_and_a_later_change_can_remove_that(of
     later = office.apply("nurse-change", number, what_changes="离职")
     assert office.press(later, CHECKED).status_code == 422
     assert office.press(later, CHECKED | {"granted.licence_number": ""}).status_code == 422
-    assert office.press(later, CHECKED | {"granted.licence_particulars": ""}).status_code == 303
+    emptied = {"granted.licence_number": number, "granted.licence_particulars": ""}
+    assert office.press(later, CHECKED | emptied).status_code == 303
     assert "载明事项" not in office.rows(later)
 
 

@@ -28,7 +28,6 @@ LIMITS = LINE | {"result.valid_until": "2026-06-01"}
 PAYMENT = {"result.payment.amount": "800", "result.payment.period": "once"}
 NOBODY = {"result.concerns_nobody": "1"}
 CHECKED = {"result.checked": "1"}
-FATHER = {"relation": "deceased", "person": {"name": "孙有富"}}
 COLLEAGUE = replace(SUPERVISOR, subject="dan")
 
 
@@ -160,8 +159,11 @@ def test_only_a_corrected_value_replaces_the_officers(office, is_issued):
 @pytest.mark.parametrize("is_issued", [False, True])
 @pytest.mark.parametrize("is_other_person", [False, True])
 def test_a_corrected_person_replaces_the_officers_and_a_new_account_does_not(office, is_issued, is_other_person):
-    number = office.call("submit_case", "aid", office.form, None, for_whom=FATHER)["number"]
-    typed = PAYMENT | {"result.concerned.name": "孙有福", "result.concerned.id_number": new_id_number()}
+    # A name for which another test has paid would bring a warning.
+    surname = "赵钱周吴"[2 * is_issued + is_other_person]
+    father = {"relation": "deceased", "person": {"name": f"{surname}有富"}}
+    number = office.call("submit_case", "aid", office.form, None, for_whom=father)["number"]
+    typed = PAYMENT | {"result.concerned.name": f"{surname}有福", "result.concerned.id_number": new_id_number()}
     if is_issued:
         assert office.press(number, typed).status_code == 303
         office.act(number, "reopen")
@@ -170,12 +172,12 @@ def test_a_corrected_person_replaces_the_officers_and_a_new_account_does_not(off
     expected = read_inputs(office, number)
     assert expected.keys() == typed.keys()
     if is_other_person:
-        correct(office, number, FATHER | {"person": {"name": "王秀英"}})
+        correct(office, number, father | {"person": {"name": "王秀英"}})
         expected["result.concerned.name"] = "王秀英"
         del expected["result.concerned.id_number"]
     else:
         account = {"number": "6222020200112233445", "holder": "陈大山", "bank": "工商银行"}
-        correct(office, number, FATHER | {"account": account})
+        correct(office, number, father | {"account": account})
     assert read_inputs(office, number) == expected
 
 
