@@ -31,7 +31,7 @@ __all__ = ("base",)
 pytestmark = pytest.mark.long
 
 PAYMENT = {"payment": {"amount": "900", "period": "monthly"}}
-ENTRIES = {ASSISTANCE: PAYMENT | {"concerns_nobody": True}, ORPHAN: PAYMENT}
+ENTRIES = {ASSISTANCE: PAYMENT, ORPHAN: PAYMENT}
 
 
 @pytest.fixture(scope="module")

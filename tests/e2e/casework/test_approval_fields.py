@@ -33,7 +33,6 @@ def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, sc
     with visiting(browser, base, language, scripts=scripts) as officer:
         open_signed_in(officer, f"/cases/{number}", OFFICER)
         amount, approve = officer.locator("[name='granted.amount']"), "button[name=next][value=accept_and_approve]"
-        officer.locator("[name='result.concerns_nobody']").check()
         amount.fill("about 6,000")
         officer.locator("#note").fill("Paid on Friday")
         follow(officer.locator(approve))
