@@ -25,6 +25,7 @@ NOT_OURS: Final = (
     *("SSLSocket.", "ru_maxrss", "scmp_arg_cmp", "trio"),
     # examples, and names that are made at run time
     *("NNNN_", "a.0.b", "invoices.number", "link1_url", "minio.files.svc", "root.pem"),
+    *("gateway/pages/halls/waiting_now", "gateway/pages/halls/templates/waiting_now"),
 )
 """The beginnings of names that look like ours, but are not in the code."""
 
