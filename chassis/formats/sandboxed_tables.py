@@ -61,7 +61,7 @@ def _dump(
                     return None
     if with_highlights:
         # imported here, because the gateway must not load xlrd
-        from chassis.formats.spreadsheets.highlights.reader import add_highlights
+        from chassis.formats.spreadsheets.highlight_readers.workbook import add_highlights
 
         found = add_highlights(content, found)
     dumped = [dump_table(table, table.rows) for table in found]

@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Final
 
 from chassis.formats.spreadsheets import ods_reader, xlsx_reader
-from chassis.formats.spreadsheets.highlights.model import Highlights
+from chassis.formats.spreadsheets.highlights import Highlights
 from chassis.formats.spreadsheets.xlsx_reader import Cells, Sheet
 from onehall.contracts.encodings import decode
 
@@ -45,7 +45,7 @@ class Table:
     is_hidden: bool = False
     knows_marks: bool = True
     highlights: Highlights = field(default_factory=Highlights)
-    """Empty until `highlights.reader` has read them."""
+    """Empty until `highlight_readers.workbook` has read them."""
 
 
 def tables(content: bytes) -> Iterator[Table]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from chassis.formats.spreadsheets.highlights.model import CellColours, Comment, Highlights
+from chassis.formats.spreadsheets.highlights import CellColours, Comment, Highlights
 from chassis.formats.spreadsheets.marks import Cell, Mark, mark
 from chassis.formats.spreadsheets.table_reader import Row, Table
 

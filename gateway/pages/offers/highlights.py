@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from chassis.domain.responses.offers import RowColour
 from chassis.formats.spreadsheets.column_choice import name_column
-from chassis.formats.spreadsheets.highlights.model import CellColours
+from chassis.formats.spreadsheets.highlights import CellColours
 from chassis.formats.spreadsheets.marks import Mark, get_marks, get_merged_from
 from chassis.formats.spreadsheets.sheet_reader import SheetReader, SheetRow
 from gateway.pages.offers.unread_cells import UnreadColumn, Value, show_cell

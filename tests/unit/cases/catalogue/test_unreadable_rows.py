@@ -25,6 +25,11 @@ def test_an_error_in_any_column_leaves_the_whole_service_unchanged(column, other
     assert any(f"cell {'ABCDEFG'[column]}3 " in warning for warning in found.report.warnings)
 
 
+def test_a_picture_in_a_cell_is_not_published_as_text():
+    found = read([HEADINGS, CARD, DOG + '"=DISPIMG(""ID_A"",1)"'])
+    assert (list(found.lines), found.unchanged) == (["B1"], {"A1"})
+
+
 def test_a_row_of_errors_may_be_any_service():
     found = read([HEADINGS, CARD, ",".join(["#REF!"] * 7)])
     assert (list(found.lines), found.unchanged) == (["B1"], {"A1", "B1"})

@@ -15,7 +15,7 @@ from openpyxl.formatting.rule import CellIsRule
 from openpyxl.styles import Color, Font, PatternFill
 
 from chassis.formats.sandboxed_tables import MAX_BYTES, read_tables
-from chassis.formats.spreadsheets.highlights.reader import add_highlights
+from chassis.formats.spreadsheets.highlight_readers.workbook import add_highlights
 from chassis.formats.spreadsheets.table_reader import tables
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.marked_sheets import MarkedSheet, as_ods, as_xls, as_xlsx

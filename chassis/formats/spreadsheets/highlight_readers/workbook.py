@@ -9,8 +9,8 @@ from dataclasses import replace
 from typing import Final
 
 from chassis.formats.spreadsheets import ods_reader, xlsx_reader
-from chassis.formats.spreadsheets.highlights import ods, xls, xlsx
-from chassis.formats.spreadsheets.highlights.model import Area, Highlights
+from chassis.formats.spreadsheets.highlight_readers import ods, xls, xlsx
+from chassis.formats.spreadsheets.highlights import Area, Highlights
 from chassis.formats.spreadsheets.table_reader import Table
 
 _MAX_WIDTH: Final = 320

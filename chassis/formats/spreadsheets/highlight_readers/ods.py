@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Final
 from xml.etree.ElementTree import Element
 
-from chassis.formats.spreadsheets.highlights.model import PLAIN, Area, CellColours, Comment, Highlights, make_colours
+from chassis.formats.spreadsheets.highlights import PLAIN, Area, CellColours, Comment, Highlights, make_colours
 from chassis.formats.spreadsheets.ods_reader import NAMED_STYLES, OFFICE, STYLE, TABLE, TEXT, parse_part, read_count
 
 _FO: Final = "{urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0}"

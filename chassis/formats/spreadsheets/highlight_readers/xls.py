@@ -7,7 +7,7 @@ from typing import Final
 
 import xlrd
 
-from chassis.formats.spreadsheets.highlights.model import (
+from chassis.formats.spreadsheets.highlights import (
     Area,
     CellColours,
     Comment,

@@ -11,7 +11,7 @@ from xml.etree.ElementTree import Element
 
 from xlrd.formatting import excel_default_palette_b8
 
-from chassis.formats.spreadsheets.highlights.model import (
+from chassis.formats.spreadsheets.highlights import (
     PLAIN,
     Area,
     CellColours,
