@@ -162,18 +162,25 @@ def test_the_editors_guide(window: Window, private: Window, language: str) -> No
         window.find_field(label).fill(value)
     window.expect_texts(*limits.quotes)
 
+    def edit(*labels: str) -> None:
+        """These buttons save the draft without loading a page."""
+        for label in labels:
+            window.find_control(label).click()
+            window.expect_texts(*limits.quotes)
+
     tab, heading, add, confirm = questions.labels
     window.press(tab)
     window.expect_texts(heading)
     window.page.locator("textarea:visible").last.fill(*questions.blocks)
-    window.press(add, confirm)
+    edit(add, confirm)
 
     tab, add, when_needed = documents.labels
     [condition] = documents.quotes
     window.press(tab)
     window.page.locator("textarea:visible").last.fill(*documents.blocks)
-    window.press(add, *documents.inputs)
+    edit(add, *documents.inputs)
     window.find_field(when_needed).select_option(label=condition)
+    window.expect_texts(*limits.quotes)
 
     window.press(*submit.labels)
     window.expect_texts(*submit.quotes)
