@@ -18,7 +18,7 @@ from playwright.sync_api import Browser, expect
 from cli.local.platform import Platform
 from tests.conftest import PORT, STATE
 from tests.support.e2e.guides import Step, Terminal, Window, read_sections, read_steps
-from tests.support.e2e.pages import base, browser, visiting
+from tests.support.e2e.pages import base, browser, speak, visiting
 from tests.support.repository import ROOT
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
@@ -109,7 +109,7 @@ def test_the_staff_guide(window: Window, private: Window, language: str) -> None
     private.open(find)
     private.press(officer)
     private.expect_texts(next_case)
-    private.page.get_by_role("searchbox").first.fill(number)
+    private.page.get_by_role("search").get_by_role("textbox").first.fill(number)
     private.page.keyboard.press("Enter")
     private.page.wait_for_url(re.compile(f"/{number}"))
 
@@ -152,8 +152,8 @@ def test_the_editors_guide(window: Window, private: Window, language: str) -> No
     [name] = begin.inputs
     window.press(new_service)
     window.page.locator("main").get_by_role("textbox").first.fill(name)
-    window.expect_texts(region, template, audience)
-    window.choose(people)
+    window.expect_texts(region, template)
+    window.find_field(audience).select_option(label=people)
     window.press(start)
 
     tab, *fields = limits.labels
@@ -200,12 +200,12 @@ def apply_online(window: Window, path: str, labels: list[str]) -> str:
     return window.read_case_number()
 
 
-def test_the_operators_guide(window: Window, private: Window, terminal: Terminal, language: str) -> None:
+def test_the_operators_guide(window: Window, private: Window, terminal: Terminal, base: str, language: str) -> None:
     _, all_well, stop, doctor, apply, trace, start, backup = read_steps("operate", language)
     language_name, operator, title, _ = all_well.labels
+    speak(window.page.context, base, "zh-Hant")
     window.open(all_well)
-    window.expect_texts(language_name)
-    window.press(operator)
+    window.press(language_name, operator)
     window.expect_texts(title, all_well.quotes[0])
 
     *headings, runbook = stop.labels
@@ -240,16 +240,16 @@ def test_the_operators_guide(window: Window, private: Window, terminal: Terminal
 
 
 @only_in_english
-def test_the_contributors_guide(window: Window, private: Window, terminal: Terminal) -> None:
+def test_the_contributors_guide(window: Window, private: Window, terminal: Terminal, base: str) -> None:
     """Its first and last steps are the set-up and the checks, which CI runs itself."""
     _, problem, find, write_test, change, see, _ = read_steps("develop")
     *filing, number_label, language_name, operator, field, follow_case = problem.labels
     service, login = problem.paths
     number = apply_online(window, service, filing)
     window.expect_texts(number_label)
+    speak(private.page.context, base, "zh-Hans")
     private.page.goto(login)
-    private.expect_texts(language_name)
-    private.press(operator)
+    private.press(language_name, operator)
     private.find_field(field).fill(f"{number[:8]}/{number[8:]}")
     private.press(follow_case)
     expect(private.page.locator(".govuk-error-message")).to_be_visible()

@@ -55,7 +55,7 @@ class Window:
 
     def find_control(self, label: str) -> Locator:
         """A label may be followed by a count or a hint, but an exact match comes first."""
-        for name in (f"^\\s*{re.escape(label)}\\s*$", f"^\\s*{re.escape(label)}\\s"):
+        for name in (f"^\\s*{re.escape(label)}\\s*$", f"^\\s*{re.escape(label)}[\\s:]"):
             button = self.page.get_by_role("button", name=re.compile(name))
             link = self.page.get_by_role("link", name=re.compile(name))
             for found in (button, link):
@@ -68,7 +68,7 @@ class Window:
             follow(self.find_control(label))
 
     def find_field(self, label: str) -> Locator:
-        return self.page.get_by_label(label).filter(visible=True).first
+        return self.page.locator("main").get_by_label(label).filter(visible=True).first
 
     def choose(self, label: str) -> None:
         self.page.get_by_label(label, exact=True).check()
