@@ -253,6 +253,8 @@ def test_a_document_of_an_earlier_case_is_reused_with_one_tap(browser, base, peo
 def test_choosing_a_child_empties_and_retitles_the_parents_answers_at_once(browser, base, people):  # noqa: F811
     with visiting(browser, base) as page:
         open_signed_in(page, f"/items/{ITEM}/apply?anew=1", "citizen2")
+        expect(page.get_by_label("A child or ward")).to_be_hidden()
+        page.get_by_label("Somebody else").check()
         page.get_by_label("A child or ward").check()
         name = page.get_by_role("textbox", name="Full name (child or ward)")
         expect(name).to_have_value("")
