@@ -27,11 +27,13 @@ require_keys() {
 	copy=$(cat "$folder/key-file" 2>/dev/null || echo secrets/env)
 	held=$(sh deploy/compose/key-ids.sh) ||
 		fail "the keys cannot be checked. Nothing was changed. Build the image, and if .env is lost, copy $copy there"
+	# check_small_files has reported a damaged line, which is no missing key
+	sed -n '/^[a-z]*|[0-9a-f]\{12\}$/p' "$folder/key-ids" >"$scratch/key-ids"
 	missing=
 	while IFS= read -r key; do
 		case ,${ONEHALL_LOST_KEYS:-}, in *,"${key#*|}",*) continue ;; esac
 		echo "$held" | grep -qxF "$key" || missing="$missing $key"
-	done <"$folder/key-ids"
+	done <"$scratch/key-ids"
 	[ -z "$missing" ] || fail ".env lacks keys that this backup needs:$missing. Nothing was changed. Take them from $copy"
 }
 

@@ -235,5 +235,5 @@ class Compose(Restorable):
 def _run(command: list[Any], environment: dict[str, str]) -> Completed:
     output = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     return subprocess.run(
-        command, env=environment, text=True, start_new_session=True, timeout=300, check=False, **output
+        command, env=environment, errors="replace", start_new_session=True, timeout=300, check=False, **output
     )
