@@ -82,7 +82,7 @@ _LOCK: Final = text(
 )
 _HOLD: Final = text("SELECT number FROM cases WHERE number = ANY (:numbers) FOR SHARE SKIP LOCKED")
 _FORMS: Final = text(
-    f"SELECT number, item_version, applicant, {form_loader.of_case()} AS form, joint, for_whom"
+    f"SELECT number, item_version, applicant, {form_loader.of_case()} AS form, joint, for_whom, reopened_at"
     " FROM cases WHERE number = ANY (:numbers)"
 )
 
@@ -94,6 +94,8 @@ class FiledForm:
     answers: Mapping[str, Any]
     joint: str | None
     for_whom: ForWhom = field(default_factory=ForWhom)
+    reopened_case: str | None = None
+    """The number of the case, if it was reopened."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,5 +226,6 @@ def _load_forms(
         if answers is None:
             continue
         for_whom = for_whom_store.decrypt(for_whom_cipher, row.number, row.for_whom) if for_whom_cipher else ForWhom()
-        forms[row.number] = FiledForm(row.item_version, row.applicant, answers, row.joint, for_whom)
+        reopened = row.number if row.reopened_at else None
+        forms[row.number] = FiledForm(row.item_version, row.applicant, answers, row.joint, for_whom, reopened)
     return forms

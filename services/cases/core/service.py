@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from typing import Final
 
-from chassis.db import feature_gates
+from chassis.db import feature_gates, job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain import staff_posts
@@ -18,6 +18,7 @@ from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoin
 from services.cases.core.external_references.commands import add_reference
 from services.cases.core.forms import conversion
 from services.cases.core.handling import assignable_officers, staff_departure
+from services.cases.core.holdings.index import REINDEX
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies, stated_company
@@ -62,4 +63,8 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
 
     @on_due(feature_gates.FINISHED)
     def on_upgrade_finished(self, session: Session, due: Due) -> None:
-        stated_company.backfill(self.within(session), due)
+        tx = self.within(session)
+        # the backfill of companies repeats this event with its position
+        if not due.data:
+            job_scheduler.at(session, tx.now, REINDEX, due.key, {})
+        stated_company.backfill(tx, due)

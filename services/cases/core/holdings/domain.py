@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, Final
 
@@ -29,6 +29,10 @@ class Holder:
     """Such a person's number is missing here, because only an uploaded blank has it."""
     paid_for: tuple[ConcernedPerson, ...] = ()
     """Those for whom a payment is said to be. Their names count where one of two cases has no number."""
+    concerned_numbers: tuple[str, ...] = ()
+    """The numbers of those among them who are not the applicant. They are also looked for in the rows of tables."""
+    approved_for: tuple[ConcernedPerson, ...] = ()
+    """Those for whom the case was approved before it was reopened."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +57,8 @@ class Holding:
     """Its form has one of the holder's ID numbers, or it is for a person with one."""
     is_by_name: bool = False
     """It is for a person of the same name. With neither, only the account or the company is the same."""
+    is_indirect: bool = False
+    """The person is only in a row of its form, or only in an earlier approval of one of the two cases."""
 
     @property
     def was_granted(self) -> bool:
@@ -68,6 +74,9 @@ class Holdings:
     """False while older cases are being indexed, or if only an upload has a number. More may exist then."""
     is_truncated: bool = False
     """Older cases are left out. Every revocation is here, and so are the newest grants, however old they are."""
+
+    def without_indirect(self) -> Holdings:
+        return replace(self, cases=tuple(case for case in self.cases if not case.is_indirect))
 
     @property
     def grants(self) -> list[Holding]:
@@ -102,6 +111,40 @@ def normalize_number(answer: object) -> str | None:
 def list_numbers(questions: Iterable[str], answers: Mapping[str, Any]) -> list[str]:
     numbers = (normalize_number(answers.get(name)) for name in questions)
     return list(dict.fromkeys(filter(None, numbers)))
+
+
+def list_id_numbers(people: Iterable[ConcernedPerson]) -> list[str]:
+    return list(filter(None, (normalize_number(person.id_number) for person in people)))
+
+
+def list_row_numbers(answers: Mapping[str, Any]) -> list[str]:
+    """Return the ID numbers in all tables. Every cell is tried, because a column for them is often a plain text."""
+    numbers = []
+    for answer in answers.values():
+        if not isinstance(answer, list):
+            continue
+        for row in answer:
+            if isinstance(row, dict):
+                numbers += _list_documents(row.values())
+    return numbers
+
+
+def _list_documents(cells: Iterable[object]) -> list[str]:
+    numbers = []
+    for cell in cells:
+        if isinstance(cell, str) and (document := identity_documents.recognized(cell)):
+            numbers.append(document[1])
+    return numbers
+
+
+def make_mentioned_text(number: str) -> str:
+    """A table may list a whole household, so its numbers match only a person whom another case says it is for."""
+    return f"holder\0mentioned\0{number}"
+
+
+def make_previous_text(text: str) -> str:
+    """This stands for a text that the case had at an approval, and no longer has. It matches no licence."""
+    return f"previous\0{text}"
 
 
 def make_person_text(number: str) -> str:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections import defaultdict
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final
 
+from chassis.db import job_scheduler
 from chassis.db.database import Database, Session
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.cache import VERSIONS
@@ -18,6 +20,7 @@ from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom
 from services.cases.core.form_index import FiledForm, FormIndex, Rule
 from services.cases.core.holdings import domain, named_people, store
+from services.cases.core.holdings.earlier_approvals import load_approved_subjects
 from services.cases.core.holdings.questions import (
     list_company_questions,
     list_other_questions,
@@ -33,7 +36,11 @@ from services.cases.rules.workflow.case import Case
 
 _INDEX: Final = FormIndex("case_holders")
 _TEXT_VERSION: Final = 4
-"""Raise it whenever the same form gives other texts: older cases are then read again."""
+"""Raise it whenever the same form gives other texts: older cases are then read again, and automatic approvals
+pause meanwhile. If only a few cases gain texts, `reindex_batch` adds them without a pause."""
+
+REINDEX: Final = "reindex-holders"
+"""The scheduled event that runs `reindex_batch`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +112,8 @@ def index_holder(
     may_be_paid = scope.is_unknown and (is_forced or for_whom != ForWhom())
     subject = Subject(tx.item(case.item, case.item_version), answers, for_whom)
     if scope.is_indexed or may_be_paid or named_people.list_numbers(subject):
-        form = FiledForm(case.item_version, case.applicant, answers, case.joint, for_whom)
+        reopened = case.number if case.reopened_at else None
+        form = FiledForm(case.item_version, case.applicant, answers, case.joint, for_whom, reopened)
         _INDEX.save(tx.session, tx.ciphers.answers, _make_rule(tx.catalogue, tx.ciphers, case.item), case.number, form)
 
 
@@ -138,6 +146,25 @@ def _rotate(database: Database, ciphers: Ciphers, rule: Rule, keys: Collection[s
         after = numbers[-1]
 
 
+def reindex_batch(tx: Transaction, due: job_scheduler.Due) -> None:
+    """Releases up to 0.8 hashed neither tables nor earlier approvals. Add these to a batch, and schedule the next."""
+    rows = store.list_indexed(tx.session, due.data.get("after", ""))
+    if not rows:
+        return
+    by_item = defaultdict(list)
+    for row in rows:
+        scope = find_scope(tx.catalogue, row.item)
+        if not scope.compares_payments:
+            continue
+        if row.reopened_at or scope.is_unknown or tx.item(row.item, row.item_version).form.groups:
+            by_item[row.item].append(row.number)
+    for code, numbers in by_item.items():
+        rule = _make_rule(tx.catalogue, tx.ciphers, code)
+        # the backfill reads those of other rules, in an order that tells whether it has finished
+        _INDEX.rehash(tx.session, tx.ciphers, rule, store.lock_indexed_by(tx.session, numbers, rule.version))
+    job_scheduler.at(tx.session, tx.now, REINDEX, due.key, {"after": rows[-1].number})
+
+
 def make_rules(catalogue: Catalogue, ciphers: Ciphers, codes: Collection[str]) -> list[Rule]:
     return [_make_rule(catalogue, ciphers, code) for code in codes if find_scope(catalogue, code).is_indexed]
 
@@ -150,21 +177,34 @@ def _make_rule(catalogue: Catalogue, ciphers: Ciphers, code: str) -> Rule:
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
     read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
     # once the effect is known, the few cases with hashes must not look like a finished backfill
-    version = hashlib.sha256(read.encode()).hexdigest()[:8] if find_scope(catalogue, code).is_indexed else "unknown"
-    return Rule(item, version, partial(_list_texts, catalogue, code), ciphers.for_whom)
+    version = "unknown" if find_scope(catalogue, code).is_unknown else hashlib.sha256(read.encode()).hexdigest()[:8]
+    return Rule(item, version, partial(_list_texts, catalogue, ciphers, code), ciphers.for_whom)
 
 
-def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledForm) -> list[str]:
+def _list_texts(catalogue: Catalogue, ciphers: Ciphers, code: str, session: Session, form: FiledForm) -> list[str]:
     filed = VERSIONS.get(session, catalogue, code, form.item_version)
-    numbers = read_numbers(catalogue, filed, form.answers)
     subject = Subject(filed, form.answers, form.for_whom)
     scope = find_scope(catalogue, code)
     if not (scope.is_indexed or scope.is_unknown):
         return named_people.list_texts(subject)
-    may_be_handler = is_company(form.applicant) and not subject.has_other_in_form
+    texts = _list_subject_texts(catalogue, subject, form.applicant)
+    if form.reopened_case and scope.compares_payments:
+        for approved in load_approved_subjects(session, ciphers, form.reopened_case, subject):
+            for text in _list_subject_texts(catalogue, approved, form.applicant):
+                if text not in texts:
+                    texts.append(domain.make_previous_text(text))
+    if _may_hide_beneficiary(catalogue, filed, form):
+        texts.append(domain.make_unread_text(code))
+    texts += named_people.list_texts(subject)
+    return list(dict.fromkeys(texts))
+
+
+def _list_subject_texts(catalogue: Catalogue, subject: Subject, applicant: str) -> list[str]:
+    numbers = read_numbers(catalogue, subject.item, subject.answers)
+    may_be_handler = is_company(applicant) and not subject.has_other_in_form
     make_own_text = domain.make_member_text if may_be_handler else domain.make_person_text
     texts = [*map(make_own_text, numbers.own), *map(domain.make_person_text, numbers.others)]
-    for person in list_paid_for(catalogue, subject, form.applicant):
+    for person in list_paid_for(catalogue, subject, applicant):
         number = domain.normalize_number(person.id_number)
         texts.append(domain.make_name_text(person.name, has_number=number is not None))
         if number:
@@ -172,7 +212,16 @@ def _list_texts(catalogue: Catalogue, code: str, session: Session, form: FiledFo
     if numbers.credit_code:
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
-    if _may_hide_beneficiary(catalogue, filed, form):
-        texts.append(domain.make_unread_text(code))
-    texts += named_people.list_texts(subject)
-    return list(dict.fromkeys(texts))
+    texts += map(domain.make_mentioned_text, _list_mentioned(catalogue, subject))
+    return texts
+
+
+def _list_mentioned(catalogue: Catalogue, subject: Subject) -> list[str]:
+    """Return the ID numbers in a claim that count only against a case which names that person."""
+    scope = find_scope(catalogue, subject.item.code)
+    if not scope.compares_payments:
+        return []
+    numbers = domain.list_row_numbers(subject.answers)
+    if scope.is_unknown:
+        numbers += domain.list_numbers(list_other_questions(subject.item), subject.answers)
+    return numbers

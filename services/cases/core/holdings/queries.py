@@ -15,9 +15,10 @@ from sqlalchemy import Row
 
 from onehall.contracts.actors import is_company
 from services.cases.core import form_index
-from services.cases.core.for_whom.domain import ForWhom
+from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom
 from services.cases.core.holdings import domain, index, store
 from services.cases.core.holdings.domain import Holder, Holding, Holdings
+from services.cases.core.holdings.earlier_approvals import load_approved_subjects
 from services.cases.core.holdings.questions import names_employee
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.holdings.subject import Subject
@@ -50,14 +51,19 @@ def find_holder(tx: Transaction, case: Case, subject: Subject, *, pays: bool = F
         # an earlier form may have another of the applicant's documents, which only their own calls bring along
         own = list(dict.fromkeys([*own, *(number for _, number in tx.account.get("documents", ()))]))
     paid_for = index.list_paid_for(tx.catalogue, subject, case.applicant)
-    of_paid = filter(None, (domain.normalize_number(person.id_number) for person in paid_for))
+    approved_for: list[ConcernedPerson] = []
+    if case.reopened_at and scope.compares_payments:
+        for approved in load_approved_subjects(tx.session, tx.ciphers, case.number, subject):
+            approved_for += approved.list_others()
     return Holder(
-        id_numbers=(*own, *numbers.others, *of_paid),
+        id_numbers=(*own, *numbers.others, *domain.list_id_numbers(paid_for)),
         credit_codes=tuple(dict.fromkeys(filter(None, codes))),
         accounts=accounts,
         names_others=bool(numbers.others),
         hides_person=index.hides_person(tx.catalogue, item, answers, case.joint),
         paid_for=tuple(paid_for),
+        concerned_numbers=tuple(domain.list_id_numbers(subject.list_others())),
+        approved_for=tuple(approved_for),
     )
 
 
@@ -84,6 +90,9 @@ def load_holdings(
     scope = find_scope(tx.catalogue, item)
     rules = index.make_rules(tx.catalogue, tx.ciphers, scope.codes)
     keys = [_Keys(tx, holder) for holder in holders]
+    if scope.compares_payments:
+        for own, holder in zip(keys, holders, strict=True):
+            own.add_indirect(tx, holder)
     unread = []
     if any(holder.names_others for holder in holders):
         unread = [hashed for code in scope.codes for hashed in tx.ciphers.answers.hashes(domain.make_unread_text(code))]
@@ -139,8 +148,28 @@ class _Keys:
         self.of_company = [hashed for code in holder.credit_codes for hashed in hashes(domain.make_company_text(code))]
         names = [text for person in holder.paid_for for text in domain.list_namesake_texts(person)]
         self.of_name = [hashed for text in names for hashed in hashes(text)]
-        self.of_holder = (*self.of_person, *self.of_company, *self.of_name)
+        self.of_holder = [*self.of_person, *self.of_company, *self.of_name]
         self.plain = (*holder.accounts, *holder.credit_codes)
+        self.indirect_numbers: list[str] = []
+        self.indirect_names: list[str] = []
+        self._number_texts = [
+            *map(domain.make_person_text, numbers),
+            *map(domain.make_company_text, holder.credit_codes),
+        ]
+        self._name_texts = names
+
+    def add_indirect(self, tx: Transaction, holder: Holder) -> None:
+        """Add the keys of `Holding.is_indirect`, which count only for payments."""
+        numbers = list(map(domain.make_mentioned_text, holder.concerned_numbers))
+        numbers += map(domain.make_person_text, domain.list_id_numbers(holder.approved_for))
+        for text in [*numbers, *map(domain.make_previous_text, [*self._number_texts, *numbers])]:
+            self.indirect_numbers += tx.ciphers.answers.hashes(text)
+        names = []
+        for person in holder.approved_for:
+            names += domain.list_namesake_texts(person)
+        for text in [*names, *map(domain.make_previous_text, [*self._name_texts, *names])]:
+            self.indirect_names += tx.ciphers.answers.hashes(text)
+        self.of_holder += [*self.indirect_numbers, *self.indirect_names]
 
 
 def _collect(tx: Transaction, keys: _Keys, by_key: Mapping[str, list[Row[Any]]]) -> tuple[Holding, ...]:
@@ -154,9 +183,15 @@ def _collect(tx: Transaction, keys: _Keys, by_key: Mapping[str, list[Row[Any]]])
             named[number] = row
     namesakes = find(keys.of_name)
     found = find([*keys.plain, *keys.of_company]) | namesakes | named
-    return tuple(
-        _make_holding(found[number], number in named, number in namesakes) for number in sorted(found, reverse=True)
-    )
+    holdings = {number: _make_holding(row, number in named, number in namesakes) for number, row in found.items()}
+    by_number = find(keys.indirect_numbers)
+    by_name = find(keys.indirect_names)
+    for number, row in (by_name | by_number).items():
+        if row.granted_at and number not in holdings:
+            holding = _make_holding(row, number in by_number, number in by_name)
+            # its payment counts, but what has become of the case since is about somebody else
+            holdings[number] = replace(holding, is_indirect=True, is_open=False, was_refused=False, was_revoked=False)
+    return tuple(holdings[number] for number in sorted(holdings, reverse=True))
 
 
 def _make_holding(row: Row[Any], is_by_id_number: bool, is_by_name: bool) -> Holding:

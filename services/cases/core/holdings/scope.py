@@ -25,10 +25,15 @@ class Scope:
     is_unknown: bool = False
     """Nobody has said what it does, so an officer may enter an amount. Only cases that say for whom they are, or
     that got an amount, have hashes."""
+    is_listed: bool = False
 
     @property
     def codes(self) -> list[str]:
         return [item.code for item in self.items]
+
+    @property
+    def compares_payments(self) -> bool:
+        return self.pays or self.is_unknown or self.is_listed
 
 
 _SCOPES: Final[WeakKeyDictionary[Catalogue, dict[str, Scope]]] = WeakKeyDictionary()
@@ -49,7 +54,7 @@ def find_scope(catalogue: Catalogue, code: str) -> Scope:
         is_listed = any(item.automatic and item.automatic.is_listed for item in items)
         is_indexed = is_listed or any(stake.pays_or_licenses for stake in stakes)
         is_unknown = not is_indexed and find_stake(catalogue.get(code)) is Stake.UNKNOWN
-        scopes[code] = Scope(items, Stake.PAYS in stakes, is_indexed, is_unknown)
+        scopes[code] = Scope(items, Stake.PAYS in stakes, is_indexed, is_unknown, is_listed)
     return scopes[code]
 
 

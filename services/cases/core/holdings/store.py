@@ -122,6 +122,19 @@ _OUTDATED: Final = text(
     ORDER BY number LIMIT 100 FOR SHARE OF cases
     """
 )
+_INDEXED: Final = text(
+    """
+    SELECT number, item, item_version, reopened_at FROM (
+        SELECT number FROM case_holders WHERE number > :after ORDER BY number LIMIT 500
+    ) AS batch JOIN cases USING (number) ORDER BY number
+    """
+)
+_INDEXED_BY: Final = text(
+    """
+    SELECT number FROM cases JOIN case_holders USING (number)
+    WHERE number = ANY (:numbers) AND split_part(made_by, '.', 2) = :rule ORDER BY number FOR SHARE OF cases
+    """
+)
 # the first grant is from before the question, if any is; API clients may still omit the answer
 _HAS_UNNAMED: Final = Prepared(
     "unnamed_grants",
@@ -193,6 +206,14 @@ def has_unnamed_grants(session: Session, items: Collection[str]) -> bool:
 def lock_outdated(session: Session, item: str, keys: Collection[str], after: str) -> list[str]:
     """Return the next few cases whose hashes were made with none of these keys."""
     return list(session.execute(_OUTDATED, {"item": item, "keys": list(keys), "after": after}).scalars())
+
+
+def list_indexed(session: Session, after: str) -> Sequence[Row[Any]]:
+    return session.execute(_INDEXED, {"after": after}).all()
+
+
+def lock_indexed_by(session: Session, numbers: Collection[str], rule: str) -> list[str]:
+    return list(session.execute(_INDEXED_BY, {"numbers": list(numbers), "rule": rule}).scalars())
 
 
 def list_items_with_cases(session: Session, codes: Collection[str]) -> list[str]:

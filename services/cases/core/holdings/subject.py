@@ -104,10 +104,17 @@ class Subject:
 
     def list_named(self, applicant: str) -> list[ConcernedPerson]:
         """Return everybody for whom it is said to be. An officer's correction hides nobody from a check."""
-        people = [self.for_whom.person, self.for_whom.officers_person]
+        people = self.list_others()
         # without a number, all namesakes who apply for themselves would match each other
         is_own = self.relation is Relation.SELF and self._find_answer(facts.ID_NUMBER) and not is_company(applicant)
-        if self.has_other_in_form or is_own:
+        if is_own and self.form_applicant:
+            people.append(self.form_applicant)
+        return people
+
+    def list_others(self) -> list[ConcernedPerson]:
+        """Return those of `list_named` who are not the applicant."""
+        people = [self.for_whom.person, self.for_whom.officers_person]
+        if self.has_other_in_form:
             people.append(self.form_applicant)
         return list(filter(None, people))
 
