@@ -90,4 +90,6 @@ REASON: Final = "confirmed_reason"
 PRINT_REASON: Final = "print-reason"
 """No warning. In `confirmed`, it says that the officer has written the reason for the case file, which applicants may
 read."""
+ALL_WARNINGS: Final = "all-warnings"
+"""No warning. In `confirmed`, it asks for every warning about a payment, also for those that newer releases add."""
 NEED_REASON: Final = frozenset((NOT_PASSED, DEREGISTERED, STATED_COMPANY))

@@ -745,6 +745,9 @@ class Case(TypedDict):
     delivered_by: str | None
     is_automatic: NotRequired[bool | None]
     """true if its approval was automatic, so that no person has decided it"""
+    unconfirmed: NotRequired[list[str] | None]
+    """in the response to the approval of a payment: the warnings that nobody has confirmed, such as
+    `granted-before:NUMBER`, and `person-missing`. Check them before you pay"""
     collection: NotRequired[str | None]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment`
     if there is no paper. Without it, the result is ready at the approval"""
@@ -966,7 +969,8 @@ class CaseAction(TypedDict):
     confirmed: NotRequired[list[str] | None]
     """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
     `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,
-    `not-listed` and, after a correction, `form-missing` stop the approval"""
+    `not-listed` and, after a correction, `form-missing` stop the approval. Add `all-warnings` to be asked
+    about every doubtful payment. Otherwise the response lists some as `unconfirmed`"""
     confirmed_reason: NotRequired[str | None]
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""

@@ -10,7 +10,12 @@ KINDS = {
     "renewal-gap", "renewal-undated", "repeat", "revoked-before", "same-licence", "shortens-licence", "stated-company",
     "unknown-limit", "unknown-value", "unread-form", "unused-answer", "unverified",
 }  # fmt: skip
-NO_WARNINGS = {approval_warnings.POINTER, approval_warnings.REASON, approval_warnings.PRINT_REASON}
+NO_WARNINGS = {
+    approval_warnings.POINTER,
+    approval_warnings.REASON,
+    approval_warnings.PRINT_REASON,
+    approval_warnings.ALL_WARNINGS,
+}
 
 
 def list_declared():

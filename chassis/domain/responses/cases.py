@@ -71,6 +71,9 @@ class CaseView(TypedDict):
     delivered_by: str | None
     is_automatic: NotRequired[bool]
     """true if its approval was automatic, so that no person has decided it"""
+    unconfirmed: NotRequired[list[str]]
+    """in the response to the approval of a payment: the warnings that nobody has confirmed, such as
+    `granted-before:NUMBER`, and `person-missing`. Check them before you pay"""
     collection: NotRequired[str]
     """of an approved case: `unannounced` until `announce_collection` makes it `ready`, and `none` or `payment` if there
     is no paper. Without it, the result is ready at the approval"""

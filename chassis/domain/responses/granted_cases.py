@@ -9,8 +9,12 @@ from onehall.contracts.responses.offers import Field, Names
 
 MAX_CASES: Final = 50_000
 BATCH_SIZE: Final = 500
+PERSON_MISSING: Final = "person-missing"
+"""Stands among unconfirmed warnings if a service concerns somebody else, and the approval names nobody."""
 
-RowKind = Literal["new", "correction", "replaced", "revoked", "offer", "change", "no-amount", "unreadable"]
+RowKind = Literal[
+    "new", "correction", "replaced", "revoked", "offer", "change", "no-amount", "unreadable", "unconfirmed"
+]
 """Only `new` can be paid without a check."""
 
 
@@ -66,6 +70,7 @@ class GrantedRow(TypedDict):
     granted_line: str | None
     payment: GrantedPayment | None
     account: PaidAccount | None
+    unconfirmed: list[str]
 
 
 class GrantedRows(TypedDict):

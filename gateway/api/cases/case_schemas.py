@@ -200,7 +200,8 @@ class CaseAction(Body):
         max_length=100,
         description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
         " `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,"
-        " `not-listed` and, after a correction, `form-missing` stop the approval",
+        " `not-listed` and, after a correction, `form-missing` stop the approval. Add `all-warnings` to be asked about"
+        " every doubtful payment. Otherwise the response lists some as `unconfirmed`",
         examples=[["unverified"]],
     )
     confirmed_reason: Note | None = Field(

@@ -1,4 +1,4 @@
-"""The workbook by which a department pays. Only its first sheet has what was granted, so nobody has to filter."""
+"""The workbook by which a department pays. Its first sheet has only what can be paid, so nobody has to filter."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from starlette.responses import Response
 from chassis.formats.xlsx import workbooks
 from gateway.files.download_names import dated_attachment
 from gateway.i18n import Catalogue
+from gateway.pages.results.unconfirmed import describe_unconfirmed
 from gateway.questions.answer_table import AnswerTable
 from gateway.web.page import Page
 from onehall.contracts.responses.offers import ExportedRow, Field
@@ -34,6 +35,9 @@ class Table:
         if row["state"] == "granted" and not row["answers"]:
             state = translate("list-offer.withheld")
         has_account = translate("form.yes" if row["has_account"] else "form.no")
+        if row["unconfirmed"]:
+            warnings = describe_unconfirmed(row["unconfirmed"], translate)
+            state = f"{translate('granted-kind.unconfirmed')}\n{warnings}"
         self._table.add([row["line"], row["name"], row["number"], state, row["case"], has_account], fields)
 
     def to_sheet(self) -> workbooks.Sheet:

@@ -84,15 +84,22 @@ async def cancel_offer(page: ThisPage, offer_list: str, line: Line) -> Response:
 async def export_offer_list(page: ThisPage, offer_list: str) -> Response:
     granted = Table(page.translate.word("offer-state", "granted"), page.translate)
     others = Table(page.translate("list-offer.not-granted"), page.translate)
+    to_check = Table(page.translate("granted-column.unconfirmed"), page.translate)
     line = 0
     while rows := await page.call(cases.get_offer_export, offer_list, line):
         for row in rows:
-            if row["state"] == "granted":
+            if row["unconfirmed"]:
+                to_check.add(row, [*row["granted"], *row["answers"]])
+            elif row["state"] == "granted":
                 granted.add(row, [*row["granted"], *row["answers"]])
             else:
                 others.add(row, row["listed"])
         line = rows[-1]["line"] + 1
-    return await send_workbook(page, granted.to_sheet(), others.to_sheet())
+    sheets = [granted.to_sheet(), others.to_sheet()]
+    unconfirmed = to_check.to_sheet()
+    if unconfirmed.rows:
+        sheets.append(unconfirmed)
+    return await send_workbook(page, *sheets)
 
 
 def _ask(page: Page, offer_list: str, about: str, action: str) -> Response:

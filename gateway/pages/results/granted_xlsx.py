@@ -9,10 +9,11 @@ from typing import Final
 from chassis.domain.responses.granted_cases import GrantedRow, GrantedRows, PaidAccount
 from chassis.formats.xlsx.workbooks import Amount, Cell, Sheet
 from gateway.i18n import Catalogue
+from gateway.pages.results.unconfirmed import describe_unconfirmed
 from gateway.questions.answer_table import AnswerTable
 from onehall.contracts.responses.offers import Field
 
-_BEFORE_FIELDS: Final = ("kind", "case", "document", "issued-on", "revoked-on", "end-reason", "corrects")
+_BEFORE_FIELDS: Final = ("kind", "unconfirmed", "case", "document", "issued-on", "revoked-on", "end-reason", "corrects")
 _AFTER_FIELDS: Final = (
     *("situation", "concerned-name", "concerned-number", "granted-line", "valid-from", "valid-until"),
     *("amount", "period", "first-month", "last-month"),
@@ -74,6 +75,7 @@ class _Table:
 
 def _make_cells(row: GrantedRow, translate: Catalogue) -> dict[str, Cell]:
     cells: dict[str, Cell] = {
+        "unconfirmed": describe_unconfirmed(row["unconfirmed"], translate),
         "case": row["case"],
         "document": row["document"],
         "issued-on": _parse_day(row["issued_on"]),

@@ -84,6 +84,7 @@ class ExportedRow(OfferRow):
 
     granted: list[Field]
     answers: list[Field]
+    unconfirmed: list[str]
 
 
 class Overlap(TypedDict):

@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
+from chassis.domain.responses.cases import CaseView
 from onehall.contracts.errors import ActionNotAllowed, Fault
-from services.cases.casework import earlier_cases
+from services.cases.casework import earlier_payments
 from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.renewal_warnings import require_refusal_confirmed
 from services.cases.casework.result_entries import store as result_entries
@@ -79,6 +80,9 @@ class Handler:
     def follow(self, change: Change) -> None:
         """Apply the side effects of the saved change."""
 
+    def add_to_response(self, response: CaseView) -> None:
+        """Add what only the sender of this action learns."""
+
 
 class Accept(Handler):
     def prepare(self, change: Change) -> Change:
@@ -115,14 +119,13 @@ class Approve(Handler):
         case = self.case
         sent = self.details
         person = read_edits(sent.result or {}, Edits()).concerned
-        earlier_cases.lock_for_approval(tx, case, person=person)
+        earlier_payments.lock_for_approval(tx, case, person=person)
         found = _load_locked(tx, case)
         approval = require_approval(tx, self.item, case, sent.granted or {}, self.client)
         approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.plan, case)
         self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
-        if particulars := self._draft.content.particulars:
-            earlier_cases.index_approval(tx, found, particulars.concerned, pays=self._draft.pays)
+        earlier_payments.index_approval(tx, self._draft)
         change, self._grounds = require_confirmed(tx, change, self._draft, sent, self.client)
         return add_collection(self.item, self._draft, change)
 
@@ -131,6 +134,11 @@ class Approve(Handler):
         if self._draft.basis.found.result_entries:
             result_entries.delete(self.tx.session, self.case.number)
         verification.begin_check(self.tx, self.item, change.case)
+
+    def add_to_response(self, response: CaseView) -> None:
+        # the response to an automatic approval goes to the applicant
+        if self._grounds.unconfirmed and self.tx.automatic_grounds is None:
+            response["unconfirmed"] = list(self._grounds.unconfirmed)
 
 
 class NotAccept(Handler):

@@ -17,7 +17,6 @@ from onehall.contracts.approval_warnings import (
     NOT_RECORDED,
     OTHER_PERSON,
     PERIOD_OVER,
-    REPEAT,
     STATED_COMPANY,
     UNKNOWN_LIMIT,
     UNKNOWN_VALUE,
@@ -26,21 +25,16 @@ from onehall.contracts.approval_warnings import (
 )
 from onehall.contracts.doubts.numbers import find_negative
 from onehall.contracts.identity_verification import Status
-from services.cases.casework import earlier_cases, renewal_warnings
+from services.cases.casework import earlier_payments, renewal_warnings
+from services.cases.casework.earlier_payments import Finding, Findings
 from services.cases.casework.offer_approval import lacks_offer, list_name_warnings
 from services.cases.casework.step_records.queries import list_not_passed
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
-from services.cases.core import store
-from services.cases.core.duplicate_claims.queries import list_repeats
-from services.cases.core.for_whom.domain import ForWhom, Relation
-from services.cases.core.holdings.domain import Holdings
-from services.cases.core.holdings.scope import is_payment, may_pay
-from services.cases.core.holdings.subject import load_subject
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
-from services.cases.documents.applicant_identity.beneficiary import asks_for_handler, has_beneficiary
+from services.cases.documents.applicant_identity.beneficiary import has_beneficiary
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
@@ -64,12 +58,8 @@ class Review:
     draft: Draft
     client: Client
     obstacles: Obstacles
-    has_amount: bool
-    """Whether an officer has entered an amount to pay."""
     identity: Status
-    earlier: Holdings | None
-    """The holder's other cases. None if the service does not compare them."""
-    repeat_warnings: list[str]
+    payments: Findings
     licence_warnings: list[str]
 
 
@@ -91,11 +81,8 @@ def load_obstacles(tx: Transaction, item: ServiceItem, case: Case) -> Obstacles:
 def load_review(tx: Transaction, case: Case, draft: Draft, client: Client, obstacles: Obstacles) -> Review:
     """The locks are taken here, so that their order does not depend on the order of the checks."""
     item = tx.item(case.item, case.item_version)
-    # A client without a draft sends only an item's own amount, and must meet no new refusal for it.
-    has_amount = draft.pays and client.has_seen_draft
     identity = lock_identity_status(tx, case)
-    repeat_warnings = _repeat_warnings(tx, item, case)
-    earlier = earlier_cases.load_for_approval(tx, item, case, pays=has_amount)
+    payments = earlier_payments.check(tx, case, draft)
     return Review(
         tx=tx,
         case=case,
@@ -103,18 +90,15 @@ def load_review(tx: Transaction, case: Case, draft: Draft, client: Client, obsta
         draft=draft,
         client=client,
         obstacles=obstacles,
-        has_amount=has_amount,
         identity=identity,
-        earlier=earlier,
-        repeat_warnings=repeat_warnings,
-        licence_warnings=list_licence_warnings(tx, draft, earlier),
+        payments=payments,
+        licence_warnings=list_licence_warnings(tx, draft, payments.holdings),
     )
 
 
 def check_earlier_cases(review: Review) -> list[str]:
-    named_elsewhere = [*review.repeat_warnings, *review.licence_warnings]
-    answers = review.draft.basis.found.form
-    return earlier_cases.list_warnings(review.tx, review.case, answers, review.earlier, named_elsewhere)
+    warnings = _select_for_client(review, review.payments.earlier_cases)
+    return [warning for warning in warnings if warning not in review.licence_warnings]
 
 
 def check_steps(review: Review) -> list[str]:
@@ -137,17 +121,10 @@ def check_other_person(review: Review) -> list[str]:
     tx = review.tx
     case = review.case
     if review.identity == "verified" and _demands_identity(review) and _names_other_person(tx, review.item, case):
-        if _names_employee(tx, review.item, case):
+        if is_company(case.applicant) and has_beneficiary(tx, review.item, review.draft.basis.found):
             return [EMPLOYEE]
         return [OTHER_PERSON]
-    # API clients without a draft must meet no new refusal.
-    if not (review.client.is_page or review.client.has_seen_draft):
-        return []
-    if not _pays_for_other(tx, review.item, case, has_amount=review.has_amount):
-        return []
-    if is_company(case.applicant):
-        return [EMPLOYEE]
-    return [OTHER_PERSON]
+    return _select_for_client(review, review.payments.other_person)
 
 
 def check_company(review: Review) -> list[str]:
@@ -173,7 +150,7 @@ def check_negative_values(review: Review) -> list[str]:
 
 
 def check_repeats(review: Review) -> list[str]:
-    return review.repeat_warnings
+    return _select_for_client(review, review.payments.repeats)
 
 
 def check_unknown_values(review: Review) -> list[str]:
@@ -246,32 +223,13 @@ def list_warnings(review: Review) -> list[str]:
     return warnings
 
 
+def _select_for_client(review: Review, findings: list[Finding]) -> list[str]:
+    return [finding.warning for finding in findings if finding.audience.includes(review.client)]
+
+
 def _demands_identity(review: Review) -> bool:
     tx = review.tx
     return review.case.item in tx.catalogue and is_required(tx.catalogue, review.case.item, tx.verified_identity)
-
-
-def _pays_for_other(tx: Transaction, item: ServiceItem, case: Case, *, has_amount: bool) -> bool:
-    """Return whether money is claimed for another living person. Under a mandate, the principal is the applicant."""
-    if not (has_amount or may_pay(tx.catalogue, item)):
-        return False
-    subject = load_subject(tx, case.number)
-    if not (has_amount or subject.for_whom.account or is_payment(tx.catalogue, item)):
-        return False
-    if subject.relation in (Relation.CHILD, Relation.ADULT, Relation.EMPLOYEE):
-        return True
-    if subject.for_whom == ForWhom() and not has_amount:
-        # requests of releases up to 0.7 meet no new refusal
-        return False
-    if is_company(case.applicant):
-        return subject.differs_from_account and not asks_for_handler(item)
-    is_dead = subject.relation is Relation.DECEASED and subject.has_other_in_form
-    return subject.differs_from_account and not is_dead
-
-
-def _names_employee(tx: Transaction, item: ServiceItem, case: Case) -> bool:
-    found = store.load_to_show(tx, case.number) if is_company(case.applicant) else None
-    return found is not None and has_beneficiary(tx, item, found)
 
 
 def _names_other_person(tx: Transaction, item: ServiceItem, case: Case) -> bool:
@@ -280,17 +238,3 @@ def _names_other_person(tx: Transaction, item: ServiceItem, case: Case) -> bool:
     differing = load_differing(tx.session, case.joint or case.number, case.item)
     questions = filter(None, map(item.form.question, differing))
     return any(question.schema.get(MARK) == ID_NUMBER or question.kind == "id-number" for question in questions)
-
-
-def _repeat_warnings(tx: Transaction, item: ServiceItem, case: Case) -> list[str]:
-    """One person often applies twice for a good reason, such as a lost card. So the same ID number is a warning only
-    where money is paid."""
-    if not tx.catalogue.counts_once(case.item):
-        return []
-    warnings = []
-    for repeat in list_repeats(tx, case, store.load_form(tx, case.number)):
-        questions = [item.form.question(key) for key in repeat["answers"]]
-        is_same_person = any(question and question.kind == "id-number" for question in questions)
-        if is_payment(tx.catalogue, item) or not is_same_person:
-            warnings.append(f"{REPEAT}:{repeat['number']}")
-    return warnings

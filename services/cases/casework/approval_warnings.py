@@ -20,6 +20,7 @@ from onehall.contracts.approval_warnings import (
     UNVERIFIED,
 )
 from onehall.contracts.errors import Fault, InvalidInput
+from services.cases.casework import earlier_payments
 from services.cases.casework.approval_checks import Obstacles, list_warnings, load_obstacles, load_review
 from services.cases.casework.offer_approval import claim_free_row
 from services.cases.catalogue.in_memory import ServiceItem
@@ -57,16 +58,23 @@ def require_confirmed(
     case = change.case
     item = tx.item(case.item, case.item_version)
     obstacles = load_obstacles(tx, item, case)
+    is_paid = earlier_payments.is_paid(tx, draft)
     if not client.asks_for_warnings and not _stops_every_client(tx, item, case, obstacles):
-        return change, _begin_grounds(tx, item, case)
+        grounds = _begin_grounds(tx, item, case)
+        if is_paid:
+            grounds = replace(grounds, unconfirmed=earlier_payments.check(tx, case, draft).list_unconfirmed(()))
+        return change, grounds
 
     _require_visit(item, change)
-    warnings = list_warnings(load_review(tx, case, draft, client, obstacles))
+    review = load_review(tx, case, draft, client, obstacles)
+    warnings = list_warnings(review)
     _require_all_confirmed(warnings, sent, client)
     claim_free_row(tx, draft.basis.found)
 
     kinds = list_kinds(warnings)
     grounds = replace(_begin_grounds(tx, item, case), warnings=kinds, steps_not_passed=obstacles.steps_not_passed)
+    if is_paid:
+        grounds = replace(grounds, unconfirmed=review.payments.list_unconfirmed(sent.confirmed or ()))
     if _NEED_REASON.intersection(kinds):
         grounds = replace(grounds, printed_reason=_save_reason(tx, case, sent))
     return _add_to_history(change, kinds), grounds

@@ -123,7 +123,12 @@ def act_on_case(
     moved = change.case
     if moved.status != case.status:
         moved = conditional_steps.follow_answers(tx, item, moved)
-    return {**case_view(moved, tx.catalogue), **assignable_officers.assignment_for_system(moved, tx.actor)}
+    response: CaseView = {
+        **case_view(moved, tx.catalogue),
+        **assignable_officers.assignment_for_system(moved, tx.actor),
+    }
+    handler.add_to_response(response)
+    return response
 
 
 def _unmasked(tx: Transaction, item: ServiceItem, case: Case, form: object) -> object:

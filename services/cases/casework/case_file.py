@@ -429,7 +429,9 @@ def _for_staff(
         **assignable_officers.system_view(tx, case),
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
         "repeats": duplicate_claims.list_repeats(tx, case, form),
-        "earlier_cases": earlier_cases.describe_for_officer(tx, case, form, earlier) if earlier else None,
+        "earlier_cases": earlier_cases.describe_for_officer(tx, case, find_subject(tx, found), earlier)
+        if earlier
+        else None,
         "differs_from_account": list(found.differing),
         "origins": {
             name: {"source": origin.source, "state": origin.state.value} for name, origin in found.prefilled.items()

@@ -14,6 +14,7 @@ from services.cases.core.handling.staff_version_conflicts import reporting_chang
 from services.cases.core.transaction import Transaction
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import photos
+from services.cases.documents.results import store as results
 from services.cases.rules import validation
 from services.cases.rules.workflow import one_step_decision_path, roles, states
 from services.cases.rules.workflow.case import Case
@@ -80,9 +81,21 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
 def present_after(tx: Transaction, number: str, action: str) -> CaseView:
     """Return the case as it is now, as the response to an action that is done."""
     case = idempotency.current_view(tx, number)
+    if one_step_decision_path.DECISIONS.get(action, action) == "approve":
+        _add_unconfirmed(tx, case)
     if action != photos.ASK:
         return case
     return case | {"photo": photos.list_states(tx, store.load_cases(tx.session, [number]).values()).get(number)}
+
+
+def _add_unconfirmed(tx: Transaction, response: CaseView) -> None:
+    """The first response, which had them, may have been lost."""
+    issued = results.load_newest(tx.session, tx.ciphers.results, response["number"])
+    if issued is None:
+        return
+    _, content = issued
+    if content.unconfirmed:
+        response["unconfirmed"] = content.unconfirmed
 
 
 def decide_at_once(

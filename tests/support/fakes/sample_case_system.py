@@ -37,7 +37,9 @@ def decide_all():
     document, paper = os.environ["DOCUMENT"], Path(os.environ["PAPER"])
     while True:
         for [number] in database.execute("SELECT number FROM desk").fetchall():
-            sample.decide(database, number, "accept_and_approve", official, "checked", document, paper)
+            # these cases repeat one example, and this official reads no warnings
+            details = {"confirmed": None}
+            sample.decide(database, number, "accept_and_approve", official, "checked", document, paper, details=details)
         time.sleep(0.05)
 
 threading.Thread(target=decide_all, daemon=True).start()

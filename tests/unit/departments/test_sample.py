@@ -213,3 +213,15 @@ def test_run_retries_while_the_platform_is_down_and_exits_on_wrong_credentials(
     who = ["--issuer", "https://hall.example", "--client-id", "a-system", "--amqp-uri", "amqps://broker.hall.example"]
     done = CliRunner().invoke(main, ["run", *who])
     assert (done.exit_code, "wrong secret" in done.output, errors) == (1, True, [])
+
+
+def test_an_approval_asks_for_warnings_and_the_official_confirms_them(database: sqlite3.Connection, api: Any) -> None:
+    warning = Problem(422, {"errors": [{"pointer": "/confirmed", "detail": "confirm it: granted-before:N-0"}]})
+    answer, api.answer = api.answer, refuse(warning)
+    decide(database, "N-1", "approve", OFFICIAL)
+    assert not send(database, api)
+    assert "granted-before:N-0" in str(desk(database))
+    api.answer = answer
+    decide(database, "N-1", "approve", OFFICIAL, details={"confirmed": ["granted-before:N-0"]})
+    assert send(database, api)
+    assert [action["confirmed"] for action in api.actions] == [["all-warnings"], ["all-warnings", "granted-before:N-0"]]

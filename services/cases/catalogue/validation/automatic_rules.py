@@ -40,6 +40,7 @@ NEVER_APPROVES: Final = (
     "automatic-effect",
     "automatic-holder",
     "automatic-other-holder",
+    "automatic-concerns",
     "automatic-unread-licence",
     "automatic-unprovable",
     "automatic-seen",
@@ -71,6 +72,7 @@ def list_obstacles(item: ServiceItem, rule: Automatic) -> list[str]:
         "unread-licence": bool(rule.unread) and stake is not Stake.PAYS and not may_leave_unread(item),
         "effect": not _is_effect_said(item),
         "other-holder": stake is Stake.LICENSES and _states_only_others(item),
+        "concerns": stake is Stake.PAYS and item.result is not None and item.result.concerns == "other",
         "holder": not _asks_for_holder(item, stake),
     }
     return [obstacle for obstacle, applies in found.items() if applies]

@@ -226,6 +226,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "自動審批要能核對申請人、查到以往的辦件。請在表單中詢問證件號碼或統一社會信用代碼，或取消自動審批",
         "applicants are known by the ID number or credit code; ask for it, or switch automatic approval off",
     ),
+    "automatic-concerns": (
+        "这项给付涉及他人，须由审批人员确认是谁。请取消自动审批，或改为只涉及申请表中的人",
+        "這項給付涉及他人，須由審批人員確認是誰。請取消自動審批，或改為只涉及申請表中的人",
+        "an officer must name whom this payment concerns; change that, or switch automatic approval off",
+    ),
     "automatic-other-holder": (
         "证照只载明他人的证件号码，查不到此人已有的证照。如果申请人就是持证人，请在证照上也载明申请人的证件号码；否则请取消自动审批",
         "證照只載明他人的證件號碼，查不到此人已有的證照。如果申請人就是持證人，請在證照上也載明申請人的證件號碼；否則請取消自動審批",

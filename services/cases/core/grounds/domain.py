@@ -1,4 +1,4 @@
-"""What a decision rests on. Applicants may read the case file, so this names no other person's case."""
+"""What a decision rests on. Applicants may read the case file, so it prints no other person's case."""
 
 from __future__ import annotations
 
@@ -90,4 +90,6 @@ class Grounds:
     steps_not_passed: Sequence[str] = ()
     printed_reason: str | None = None
     """Why the officer has approved all the same. Its field has said that the case file prints it."""
+    unconfirmed: Sequence[str] = ()
+    """The findings about a payment that nobody has confirmed. They name other cases, so no case file has them."""
     is_lost: bool = False

@@ -43,6 +43,8 @@ def decrypt(cipher: DataCipher, result: str, content: bytes) -> Grounds:
         warnings=saved["warnings"],
         steps_not_passed=saved["steps_not_passed"],
         printed_reason=saved["printed_reason"],
+        # releases up to 0.8 recorded none
+        unconfirmed=saved.get("unconfirmed", ()),
     )
 
 

@@ -130,11 +130,8 @@ def list_row_numbers(answers: Mapping[str, Any]) -> list[str]:
 
 
 def _list_documents(cells: Iterable[object]) -> list[str]:
-    numbers = []
-    for cell in cells:
-        if isinstance(cell, str) and (document := identity_documents.recognized(cell)):
-            numbers.append(document[1])
-    return numbers
+    documents = [identity_documents.recognized(cell) for cell in cells if isinstance(cell, str)]
+    return [number for _, number in filter(None, documents)]
 
 
 def make_mentioned_text(number: str) -> str:

@@ -177,7 +177,7 @@ def _make_rule(catalogue: Catalogue, ciphers: Ciphers, code: str) -> Rule:
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
     read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
     # once the effect is known, the few cases with hashes must not look like a finished backfill
-    version = "unknown" if find_scope(catalogue, code).is_unknown else hashlib.sha256(read.encode()).hexdigest()[:8]
+    version = hashlib.sha256(read.encode()).hexdigest()[:8] if find_scope(catalogue, code).is_indexed else "unknown"
     return Rule(item, version, partial(_list_texts, catalogue, ciphers, code), ciphers.for_whom)
 
 

@@ -7,7 +7,7 @@ choice it has only the form. Nothing here proves who somebody is.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from chassis.domain.name_comparison import is_same_name
@@ -87,6 +87,25 @@ class Subject:
         if len(numbers) != 1:
             return self.for_whom.account
         return BankAccount(numbers.pop(), bank=self._find_answer(facts.BANK))
+
+    def has_account_in_other_name(self, company: str | None) -> bool:
+        """Return whether the account's holder is nobody whom the case names. `company` is its company's name."""
+        account = self.account
+        applicant = self.form_applicant
+        # such a form lacks the name of whoever has applied, who may well hold the account
+        if applicant is None or self.has_other_in_form:
+            return False
+        if account is None or account.holder is None:
+            return False
+        names = [applicant.name, company, self._find_answer(facts.COMPANY_NAME)]
+        names += [person.name for person in self.list_others()]
+        return not any(is_same_name(account.holder, name) for name in names if name)
+
+    def with_approved(self, person: ConcernedPerson | None) -> Subject:
+        """Return the subject after an approval whose result names this person."""
+        if person == self.for_whom.person:
+            person = None
+        return replace(self, for_whom=replace(self.for_whom, officers_person=person))
 
     @property
     def has_other_in_form(self) -> bool:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from onehall.contracts.actors import Actor
+from onehall.contracts.approval_warnings import ALL_WARNINGS
 from services.cases.documents.results.licences.choices import is_page
 from services.cases.rules.workflow.action_context import Details
 
@@ -23,6 +24,8 @@ class Client:
     """It has sent `granted`, even an empty one, so it can be asked for the required values and the photo."""
     asks_for_warnings: bool
     """It has sent `confirmed`, even an empty one, so a warning that is not in this list stops the decision."""
+    asks_for_all_warnings: bool
+    """It can also confirm the warnings that release 0.9 or a later one has added."""
     has_seen_draft: bool
     """It has sent `result`, so somebody has read the draft with its notes, and could edit it."""
 
@@ -33,5 +36,6 @@ def identify_client(actor: Actor, sent: Details) -> Client:
         is_department_system=actor.program is not None,
         knows_granted=sent.granted is not None,
         asks_for_warnings=sent.confirmed is not None,
+        asks_for_all_warnings=is_page(actor) or ALL_WARNINGS in (sent.confirmed or ()),
         has_seen_draft=sent.result is not None,
     )

@@ -83,6 +83,11 @@ class Content:
     """They have a row of their own. Releases up to 0.6 recorded none."""
 
     @property
+    def unconfirmed(self) -> list[str]:
+        """Only the office may read these."""
+        return list(self.grounds.unconfirmed) if self.grounds else []
+
+    @property
     def named(self) -> str | None:
         first = next(iter(self.fields.values()), None)
         return first if isinstance(first, str) else None

@@ -14,6 +14,8 @@ _LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 _TITLES: Final = {
     "situation": ("办理情形", "辦理情形", "Applied for"),
     "concerned": ("涉及人员", "涉及人員", "Person concerned"),
+    "concerned_number": ("涉及人员证件号码", "涉及人員證件號碼", "ID number of the person concerned"),
+    "terms": ("给付方式", "給付方式", "Paid as"),
     "granted_line": ("准予内容", "准予內容", "What is approved"),
     "amount": ("给付金额", "給付金額", "Amount"),
     "months": ("给付期间", "給付期間", "Period"),
@@ -53,6 +55,26 @@ def list_rows(content: Content) -> list[dict[str, Any]]:
     if particulars.corrects:
         rows.append(_make_row("corrects", particulars.corrects))
     return rows
+
+
+def list_entry_columns(content: Content) -> list[dict[str, Any]]:
+    """Return the officer's entries for a sheet, in which each value has a cell and the amount is a number."""
+    particulars = content.particulars
+    if particulars is None:
+        return []
+    columns = []
+    if person := particulars.concerned:
+        columns.append(_make_row("concerned", person.name))
+        if person.id_number:
+            columns.append(_make_row("concerned_number", person.id_number))
+    if particulars.granted_line:
+        columns.append(_make_row("granted_line", particulars.granted_line))
+    if payment := particulars.payment:
+        in_words, *months = _describe_payment(payment)
+        columns.append(_make_row("amount", payment.amount) | {"format": "amount"})
+        columns.append(_make_row("terms", payment.amount, in_words["labels"][payment.amount]))
+        columns += months
+    return columns
 
 
 def _describe_payment(payment: Payment) -> list[dict[str, Any]]:

@@ -29,7 +29,7 @@ def list_reasons(tx: Transaction, case: Case, subject: Subject, rule: Automatic)
     found = {
         "refused-before": earlier.refusals,
         "open-case": [other for other in earlier.open_cases if not (rule.is_listed and _lacks_row(case, other))],
-        "paid-before": list_paid(tx, case, form, earlier),
+        "paid-before": list_paid(tx, case, subject, earlier),
     }
     # another department's officer must not read what became of a case
     reasons = [

@@ -33,6 +33,7 @@ from services.cases.core.offers.matching import takes_lists
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import store as results
 from services.cases.documents.results.domain import Content
+from services.cases.documents.results.particular_rows import list_entry_columns
 from services.cases.documents.results.value_grounds import is_answer_stated
 from services.cases.documents.results.views import describe_values
 from services.cases.item_editing.access import is_editor
@@ -112,13 +113,15 @@ def get_offer_export(tx: Transaction, list_id: str, first_line: int = 0) -> list
     _log_access(tx, [offer for offer in offers if offer.case not in readable], readable.values())
     rows = []
     for offer in sliced(offers):
-        row: ExportedRow = {**_describe_row(tx, offer, ()), "granted": [], "answers": []}
+        row: ExportedRow = {**_describe_row(tx, offer, ()), "granted": [], "answers": [], "unconfirmed": []}
         if case := readable.get(offer.case or ""):
             item = tx.item(case.item, case.item_version)
             asked = {name: question.schema for name, question in item.form.questions.items() if not question.columns}
             row["answers"] = describe_values(asked, forms[case.number])
             if content := contents.get(case.number):
                 row["granted"] = describe_values(granted_in(item.description), content.fields)
+                row["granted"] += list_entry_columns(content)
+                row["unconfirmed"] = content.unconfirmed
                 for answer in row["answers"]:
                     answer["is_statement"] = is_answer_stated(content, answer["name"], asked[answer["name"]])
                 row["answers"] += _describe_account(content, forms[case.number])

@@ -55,6 +55,7 @@ def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
         "granted_line": particulars.granted_line,
         "payment": _describe_payment(particulars.payment),
         "account": _describe_account(tx, case, grant),
+        "unconfirmed": grant.content.unconfirmed,
     }
 
 
@@ -69,14 +70,15 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
         return "unreadable"
     if find_corrected(grant, case.grants):
         return "correction"
+    usual: RowKind = "unconfirmed" if grant.content.unconfirmed else "new"
     has_amount = states_amount(ResultPlan.of(case.item), grant.content)
     has_account = grant.content.particulars and grant.content.particulars.account
     if not (has_amount or has_account or may_pay(tx.catalogue, case.item)):
-        return "new"
+        return usual
     # such a result repeats or alters the amount of an earlier case
     if case.item.result and case.item.result.effect_for(case.loaded.form) in ("replaces", "ends"):
         return "change"
-    return "new" if has_amount else "no-amount"
+    return usual if has_amount else "no-amount"
 
 
 def _describe_fields(item: ServiceItem, grant: Grant) -> list[Field]:

@@ -113,7 +113,7 @@ def test_an_amount_makes_the_id_number_count_in_a_service_of_unknown_effect(offi
 
 @pytest.mark.parametrize("item", ["benefit", "unknown"])
 @pytest.mark.parametrize("edits", [{}, {"concerned": {"name": ""}, "concerns_nobody": True}])
-def test_a_reopened_case_counts_for_the_person_whom_its_new_result_names(office, item, edits):
+def test_a_reopened_case_counts_for_everybody_whom_its_results_have_named(office, item, edits):
     person = {"name": "李老", "id_number": new_id_number()}
     first = file(office, item)
     approve(office, first, payment=PAYMENT, concerned=person)
@@ -121,7 +121,7 @@ def test_a_reopened_case_counts_for_the_person_whom_its_new_result_names(office,
     approve(office, first, "approve", **edits)
     office.become("李小")
     second = file(office, item, {"relation": "deceased", "person": person})
-    assert approve(office, second, payment=PAYMENT) == ([] if edits else [f"granted-before:{first}"])
+    assert approve(office, second, payment=PAYMENT) == [f"granted-before:{first}"]
 
 
 @pytest.mark.parametrize("item", ["funeral", "settled-funeral"])

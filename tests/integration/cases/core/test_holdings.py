@@ -9,21 +9,22 @@ from threading import Barrier
 import pytest
 from sqlalchemy import text
 
+from chassis.db import feature_gates, job_scheduler
 from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
-from services.cases.casework import earlier_cases
+from services.cases.casework import earlier_payments
+from services.cases.casework.one_step_decision import act_or_decide
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import form_index
 from services.cases.core import store as cases
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.for_whom.domain import ConcernedPerson
-from services.cases.core.holdings import queries
+from services.cases.core.holdings import index, queries
 from services.cases.core.holdings.domain import Holder
 from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.holdings.scope import find_scope
 from services.cases.filing.automatic import approval
-from tests.support.cases.driver import CLERK, SUPERVISOR, LiveDriver
+from tests.support.cases.driver import CLERK, SUPERVISOR, Driver, LiveDriver
 from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.transactions import opened, transaction
 from tests.support.checks.sql_counter import counting
@@ -58,6 +59,8 @@ GUIDES = [
     guide("instant-refund", **PAYS, **INVOICE, **ON),
     guide("issue", result=STALL | {"effect": "issues"}, **ON),
     guide("change", result=STALL | {"effect": "replaces"}),
+    guide("household", **PAYS, asks={"家庭": {"members": {"title": "成员", "rows": {"number": "号码"}}}}),
+    guide("instant-funeral", result=PAYS["result"] | {"concerns": "other"}, **ON),
     guide("later"),
     guide("unsaid"),
     guide("funeral", **PAYS),
@@ -203,7 +206,7 @@ def test_of_two_simultaneous_approvals_one_is_warned(city, monkeypatch):
     ann = Person(city)
     first, second = ann.file("aid"), ann.again().file("aid")
     calls = [lambda: city.approve(first), lambda: city.approve(second, actor=replace(SUPERVISOR, subject="sam"))]
-    warnings = at_once(city, monkeypatch, earlier_cases, calls)
+    warnings = at_once(city, monkeypatch, earlier_payments, calls)
     assert warnings in ([[], [f"granted-before:{first}"]], [[f"granted-before:{second}"], []])
 
 
@@ -483,26 +486,27 @@ def test_naming_another_person_removes_no_warning(city):
     assert city.approve(second) == [f"granted-before:{first}"]
 
 
-def warn_of_payment(city, number, person=None, **fields):
-    with city.transaction(SUPERVISOR) as begun:
-        tx = replace(begun, **fields)
-        case = cases.load_case(tx.session, number)
-        earlier_cases.lock_for_approval(tx, case, person=person)
-        earlier_cases.index_approval(tx, cases.load_to_show(tx, number), person, pays=True)
-        earlier = earlier_cases.load_for_approval(tx, tx.item(case.item, case.item_version), case, pays=True)
-        return earlier_cases.list_warnings(tx, case, cases.load_form(tx, number), earlier, [])
+def pay(city, number, person=None, **fields):
+    """Approve with an amount. Return the warnings that stop it."""
+    draft = city.call("get_result_draft", number, actor=SUPERVISOR)
+    result = {"digest": draft["digest"], "payment": {"amount": "100", "period": "once"}, "concerned": person or {}}
+    try:
+        with city.transaction(SUPERVISOR) as tx:
+            act_or_decide(replace(tx, **fields), number, "accept_and_approve", details={"result": result}, versions="*")
+    except InvalidInput as error:
+        return [fault["value"] for fault in error.faults]
+    return []
 
 
 @pytest.mark.parametrize("item", ["aid", "unsaid"])
 def test_a_person_whom_the_officer_names_is_found_also_with_a_new_key(city, item):
-    father = ConcernedPerson("吴老", new_id_number())
+    father = {"name": "吴老", "id_number": new_id_number()}
     sons, daughters = Person(city).file(item), Person(city).file(item)
-    city.grant(sons)
-    assert warn_of_payment(city, sons, father) == []
+    assert pay(city, sons, father) == []
     rotating = ciphers_of("B" * 43, KEY)
     city.backfill(rotating, [rotating.answers.id])
     new_hashes = replace(CIPHERS, answers=ciphers_of("B" * 43).answers)
-    warnings = warn_of_payment(city, daughters, father, ciphers=new_hashes)
+    warnings = pay(city, daughters, father, ciphers=new_hashes)
     city.backfill(keys=[CIPHERS.answers.id])
     assert warnings == [f"granted-before:{sons}"]
 
@@ -511,7 +515,7 @@ def test_a_service_of_unknown_effect_shows_an_earlier_approval_and_warns_only_of
     ann = Person(city)
     first, second, _ = city.grant(ann.file("unsaid")), ann.file("unsaid"), ann.file("unsaid")
     assert city.earlier(second) == [(first, "granted")]
-    assert warn_of_payment(city, second) == [f"granted-before:{first}"]
+    assert pay(city, second) == [f"granted-before:{first}"]
     assert city.approve(second) == []
 
 
@@ -546,3 +550,58 @@ def test_a_member_who_is_also_the_employee_is_not_paid_again_in_person(city):
     assert city.approve(first) == ["employee"]
     city.grant(first)
     assert city.approve(ann.file("injury")) == [f"granted-before:{first}"]
+
+
+def test_the_end_of_an_upgrade_adds_what_release_0_8_has_not_hashed(city, monkeypatch):
+    ann, child = Person(city), new_id_number()
+    with monkeypatch.context() as patch:
+        patch.setattr(index, "_list_mentioned", lambda *_: [])
+        patch.setattr(index, "load_approved_subjects", lambda *_: [])
+        in_row = city.grant(Person(city).file("household", members=[{"number": child}]))
+        corrected = city.grant(ann.file("aid"))
+        city.act(corrected, "reopen")
+        city.act(corrected, "request_correction", missing=[{"field": "id_number"}])
+        form = {"full_name": "陈小山", "id_number": new_id_number()}
+        city.act(corrected, "correct", ann.actor, form=form, account=ann.account)
+
+    def find():
+        found = city.load("household", Holder(concerned_numbers=(child,))) + city.load("aid", Holder((ann.number,)))
+        return [grant.number for holdings in found for grant in holdings.grants]
+
+    assert find() == []
+    with city.database.transaction() as session:
+        job_scheduler.at(session, clock.now(), feature_gates.FINISHED, "0.9.0", {})
+    timers = ((feature_gates.FINISHED, "on_upgrade_finished"), (index.REINDEX, "on_reindex_holders"))
+    jobs = Driver(city.database).given(catalogue=city.catalogue, now=None, timers=timers)
+    while jobs.pass_time():
+        pass
+    assert find() == [in_row, corrected]
+    assert city.load("household", Holder((child,)))[0].cases == ()
+
+
+def test_no_payment_is_automatic_without_its_person_or_into_a_strangers_account(city):
+    assert city.reasons(Person(city).file("instant-funeral")) == ["service"]
+    ann = Person(city)
+    form = {"full_name": "陈大山", "id_number": ann.number}
+    for_whom = {"relation": "self", "account": {"number": "6222020200112233446", "holder": "王秀英"}}
+    number = city.call("submit_case", "instant", form, for_whom=for_whom, account=ann.account, actor=ann.actor)[
+        "number"
+    ]
+    assert city.reasons(number) == ["warning"]
+    assert city.approve(number) == ["other-person"]
+
+
+@pytest.mark.parametrize("sends", ["nothing", "confirmed", "result"])
+def test_a_released_client_is_told_of_a_new_finding_and_not_refused(city, sends):
+    father, daughter = ("孙有福", new_id_number()), Person(city)
+    sons = city.grant(say_for_whom(city, Person(city).file("refund", invoice=f"{sends}1"), "deceased", *father))
+    hers = say_for_whom(city, daughter.file("refund", invoice=f"{sends}2"), "deceased", *father)
+    program = replace(SUPERVISOR, client="registry-office")
+    assert city.approve(hers, ["all-warnings"], program) == [f"granted-before:{sons}"]
+    result = {"digest": city.call("get_result_draft", hers, actor=program)["digest"], "no_sum": True}
+    details = {"nothing": None, "confirmed": {"confirmed": []}, "result": {"result": result}}[sends]
+    for _ in ("first", "retry"):
+        request = {"details": details, "versions": "*", "idempotency_key": hers, "actor": program}
+        response = city.call("act_on_case", hers, "accept_and_approve", **request)
+        assert response["unconfirmed"] == [f"granted-before:{sons}"]
+    assert sons not in json.dumps([city.read_case(hers, daughter.actor), city.history(hers, daughter.actor)])

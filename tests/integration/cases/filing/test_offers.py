@@ -540,3 +540,14 @@ def test_an_offer_ends_with_its_last_day_and_unused_rows_go_90_days_later(city):
         city.run_jobs(jobs.CLEAN_UP, jobs.clean_up, timedelta(days=days))
         assert city.read(offer_list)["counts"] == counts
     assert not city.sql("SELECT 1 FROM offer_lists WHERE status = 'uploading'")
+
+
+def test_a_row_whose_warning_nobody_has_confirmed_is_not_on_the_sheet_to_pay(city):
+    ann = Person(city)
+    city.offer(ann)
+    first = ann.file()["number"]
+    again = city.offer(ann)
+    city.act(ann.file()["number"], "accept_and_approve", granted={"amount": "600"})
+    download = open_pages(city, EDITOR).get(f"/department/offers/{again}/export.xlsx")
+    [_], [_], [_, row] = read_workbook(download.content)
+    assert first in row[3]

@@ -20,6 +20,7 @@ from tests.support.cases.driver import CLERK, NOW, OFFICER, SUPERVISOR
 from tests.support.cases.results import ResultDriver
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import RESULTS
+from tests.support.factories.id_numbers import new_id_number
 
 WEEKS = itertools.count()
 INVOICES = itertools.count(10_000_000)
@@ -33,6 +34,7 @@ class Office(ResultDriver):
 
     def __init__(self, database):
         super().__init__(database)
+        self.patient = new_id_number()
         self.now = NOW + timedelta(weeks=next(WEEKS))
 
     @property
@@ -46,7 +48,7 @@ class Office(ResultDriver):
         return self.on(day).date().isoformat()
 
     def grant(self, amount="100"):
-        number = self.file(invoice_number=str(next(INVOICES)))
+        number = self.file(invoice_number=str(next(INVOICES)), id_number=self.patient)
         self.act(number, "accept")
         self.approve(number, 0, amount)
         return number
@@ -279,3 +281,12 @@ def test_the_list_of_services_costs_one_statement(office):
     with counting(office.database) as statements:
         assert len(office.call("list_granted_services", actor=office.officer)["services"]) > 1
     assert len(statements) == 1
+
+
+def test_a_payment_whose_warning_nobody_has_confirmed_is_to_be_checked(office):
+    first = office.grant()
+    second = office.given(citizen=offers.Person(office).actor).grant()
+    book = download(offers.OfferDriver(office.database), office.officer, office.item, office.date(0), office.date(0))
+    [new], [apart] = map(read_rows, book)
+    assert (new["办件编号"], apart["办件编号"]) == (first, second)
+    assert apart["未确认的提示"] == f"其他办件已经批准过这项给付。 {first}"

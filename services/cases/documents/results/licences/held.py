@@ -95,6 +95,7 @@ def load_held(
     searched = replace(holder, id_numbers=tuple(filter(None, (*holder.id_numbers, on_paper, *mentioned))))
     if not (holdings and holdings.is_truncated):
         holdings = load_for_case(tx, case, searched, may_truncate=True)
+    holdings = holdings.without_indirect()
     if on_paper:
         holder = replace(holder, id_numbers=(on_paper,))
     grants = {grant.number for grant in holdings.grants}
@@ -118,6 +119,7 @@ def load_newest_held(
 ) -> HeldLicences:
     """For a page that has read the `holdings`. A long history is searched only if its newest grants have all ended."""
     if holdings and holdings.is_truncated:
+        holdings = holdings.without_indirect()
         holder = find_holder(tx, case, Subject(tx.item(case.item, case.item_version), answers))
         grants = [grant.number for grant in holdings.grants]
         named = [grant.number for grant in holdings.grants if grant.is_by_id_number]
