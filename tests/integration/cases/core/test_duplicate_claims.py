@@ -38,6 +38,7 @@ from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS, KEY
+from tests.support.factories.id_numbers import new_id_number
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 REFUND, BIRTH, PERMIT = "medical-reimbursement", "birth-registration", "residence-permit"
@@ -53,6 +54,8 @@ class Claims(Driver):
 
     def file(self, item, citizen=None, **answers):
         """Each claim is another citizen's, unless the test names one."""
+        if item == REFUND and citizen is None:
+            answers.setdefault("id_number", new_id_number())
         return super().file(item, replace(citizen or Actor(str(uuid.uuid4()), "web"), acr=3), **answers)
 
     def decide(self, number, action, actor, **options):
@@ -105,7 +108,8 @@ def list_warnings(city, number, confirmed):
 
 def test_an_officer_confirms_each_case_with_the_same_invoice_and_the_applicant_does_not_learn_it(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
-    first, own = city.file(REFUND, invoice_number=invoice), city.file(REFUND, citizen, invoice_number=invoice)
+    first = city.file(REFUND, invoice_number=invoice)
+    own = city.file(REFUND, citizen, invoice_number=invoice, id_number=new_id_number())
     city.act(own, "accept", OFFICER)
     shown = list_warnings(city, own, [])
     assert shown == [f"repeat:{first}"]

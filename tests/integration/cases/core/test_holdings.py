@@ -488,10 +488,11 @@ def test_naming_another_person_removes_no_warning(city):
 
 def pay(city, number, person=None, **fields):
     """Approve with an amount. Return the warnings that stop it."""
-    draft = city.call("get_result_draft", number, actor=SUPERVISOR)
+    driver = Driver(city.database).given(catalogue=city.catalogue, now=None)
+    draft = driver.call("get_result_draft", number, actor=SUPERVISOR)
     result = {"digest": draft["digest"], "payment": {"amount": "100", "period": "once"}, "concerned": person or {}}
     try:
-        with city.transaction(SUPERVISOR) as tx:
+        with driver.transaction(SUPERVISOR) as tx:
             act_or_decide(replace(tx, **fields), number, "accept_and_approve", details={"result": result}, versions="*")
     except InvalidInput as error:
         return [fault["value"] for fault in error.faults]

@@ -1,0 +1,359 @@
+"""Whatever a family and an office do, in any order: nobody is paid for twice unless an officer was warned or the row is
+marked, and every reader shows the person, the account and the entries that the ledger has."""
+
+import json
+import re
+import uuid
+from dataclasses import replace
+from datetime import timedelta
+from itertools import count
+
+import pytest
+from hypothesis import HealthCheck, Phase, settings
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
+
+from chassis.util import clock
+from onehall.contracts.errors import InvalidInput
+from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source.file_validation import check_files
+from tests.support.cases.bundles import bundle_source
+from tests.support.cases.claim_ledger import Claim, Human, Ledger
+from tests.support.cases.driver import Driver
+from tests.support.cases.offers import AMOUNT, SUPERVISOR, OfferDriver, Person, open_pages
+from tests.support.factories.companies import new_credit_code
+from tests.support.factories.id_numbers import new_id_number
+from tests.support.gateway.item_editing import PageForm
+
+PAYS = {"name": "核定书", "effect": "pays", "asks": {"amount": AMOUNT}}
+BY_RECEIPT = {"counts_once": [{"answers": ["receipt"]}]}
+SERVICES = {
+    "plain": {},
+    "refund": BY_RECEIPT,
+    "personal": {"counts_once": [{"answers": ["id_number"]}]},
+    "funeral": BY_RECEIPT | {"result": PAYS | {"concerns": "other"}},
+    "instant": {"automatic": {}, "result": {"name": "核定书", "effect": "pays"}},
+    "listed": {"automatic": {"listed": True}},
+}
+ROWS = {"title": "家属", "optional": True, "rows": {"who": "姓名", "number": {"title": "号码", "kind": "id-number"}}}
+PROGRAM = replace(SUPERVISOR, client="registry-office")
+OPEN = ("submitted", "accepted")
+SERIALS = count(20481731)
+WHOM = st.sampled_from(["father", "father", None, "twin", "other twin"])
+WHICH = st.integers(0, 3)
+
+
+@pytest.fixture(scope="module")
+def city(cases_database, tmp_path_factory):
+    common = {"department": "civil-affairs", "region": "511602", "promised_days": 5, "statutory_days": 20}
+    common |= {"audience": "any", "result": PAYS, "asks": {"票据": {"receipt": "发票号码", "family": ROWS}}}
+    sources = [common | {"code": code, "name": f"事项{code}"} | keys for code, keys in SERVICES.items()]
+    sources.append(common | {"code": "second-part", "name": "另一事项", "asks": {}})
+    sources.append(bundle_source([{"item": "plain"}, {"item": "second-part"}]))
+    folder = tmp_path_factory.mktemp("items")
+    for source in sources:
+        (folder / f"{source['code']}.yaml").write_text(json.dumps(source))
+    report = check_files(sorted(folder.iterdir()), [])
+    assert not report.errors
+    city = OfferDriver(cases_database).given(officer=SUPERVISOR)
+    city.apply(publishing.plan_files(cases_database, report.files))
+    city.pages = open_pages(city, SUPERVISOR)
+    # the table of granted cases has only completed days
+    city.later = Driver(cases_database, SUPERVISOR).given(catalogue=city.catalogue, now=clock.now() + timedelta(days=3))
+    return city
+
+
+def new_name():
+    return "孙" + "".join("甲乙丙丁戊己庚辛壬癸"[int(digit)] for digit in str(next(SERIALS))[-5:])
+
+
+def new_account():
+    return f"62220202001{next(SERIALS)}"
+
+
+def describe(human):
+    return {"name": human.name} | ({"id_number": human.number} if human.number else {})
+
+
+class Family(RuleBasedStateMachine):
+    """Two siblings, their dead father, twins without numbers, and the son's employer."""
+
+    def __init__(self, city):
+        super().__init__()
+        self.city = city
+        self.humans = {None: None, "twin": Human(new_name()), "other twin": Human(new_name())}
+        self.humans["father"] = Human(new_name(), new_id_number(), is_dead=True)
+        self.users = {}
+        for who in ("son", "daughter", "company"):
+            user = Person(city)
+            user.form = {"full_name": new_name(), "id_number": user.row["number"]}
+            user.row["name"] = user.account["name"] = user.form["full_name"]
+            if who == "company":
+                user.act_for(new_credit_code())
+                user.account["company"]["representative"] = user.account["name"]
+            self.humans[who] = Human(user.row["name"], user.row["number"])
+            self.users[self.humans[who]] = user
+        self.lists = []
+
+    @initialize(item=st.sampled_from(list(SERVICES)))
+    def choose(self, item):
+        self.item = item
+        self.ledger = Ledger(pays_by_receipt=item in ("refund", "funeral"))
+
+    def pick(self, which, *states):
+        claims = self.ledger.in_state(*states)
+        return claims[-1 - which % len(claims)]
+
+    def find_person(self, applicant, whom):
+        return self.humans["son" if applicant == self.humans["company"] else whom]
+
+    def make_answer(self, claim):
+        answer = {"relation": "self"}
+        if claim.stated:
+            relations = {self.humans["father"]: "deceased", self.humans["son"]: "employee"}
+            answer = {"relation": relations.get(claim.stated, "child"), "person": describe(claim.stated)}
+        if claim.account:
+            answer["account"] = {"number": claim.account, "holder": self.users[claim.applicant].form["full_name"]}
+        return answer
+
+    @precondition(lambda self: len(self.ledger.in_state(*OPEN)) < 2)
+    @rule(
+        who=st.sampled_from(["son", "daughter", "company"]),
+        whom=WHOM,
+        way=st.sampled_from(["api", "row", "same receipt", "bundle", "draft"]),
+    )
+    def file(self, who, whom, way="api"):
+        applicant = self.humans[who]
+        user = self.users[applicant]
+        claim = Claim("", applicant, self.find_person(applicant, whom), new_account(), str(next(SERIALS)))
+        if way == "same receipt" and self.ledger.claims:
+            claim.receipt = self.ledger.claims[0].receipt
+        form = user.form | {"receipt": claim.receipt}
+        if way == "row":
+            claim.in_row = self.humans["father"]
+            form["family"] = [{"who": claim.in_row.name, "number": claim.in_row.number}]
+        options = {"account": user.account, "for_whom": self.make_answer(claim)}
+        if way == "draft" and claim.stated is None and not self.lists:
+            case = self.file_after_switching(user, form)
+            claim.account = None
+        elif way == "bundle" and self.item == "plain" and who != "company":
+            case = user.call("submit_joint_case", "restaurant", form, **options)["parts"][0]
+        else:
+            case = user.call("submit_case", self.item, form, **options)
+        claim.number = case["number"]
+        self.ledger.claims.append(claim)
+        if case["decision"] == "approved":
+            assert claim.stated is None
+            assert not self.ledger.is_paid_before(claim), "paid twice automatically"
+            self.record_grant(claim, [], [])
+        self.check_title(claim)
+
+    def file_after_switching(self, user, form):
+        """Begin for a newborn, with their account, and then choose "myself"."""
+        name = self.humans["twin"].name
+        typed = {"forWhom": "newborn", "concernedName": name, "payeeAccount": new_account(), "payeeHolder": name}
+        draft = user.call("begin_draft", str(uuid.uuid4()), self.item, user.account, form | typed)["id"]
+        user.call("save_draft", draft, None, {"forWhom": "self"}, None)
+        return user.file(draft)
+
+    @precondition(lambda self: self.item == "listed" and len(self.lists) < 2)
+    @rule()
+    def approve_list(self):
+        siblings = [self.users[self.humans[who]] for who in ("son", "daughter")]
+        self.lists.append(self.city.offer(*siblings, item=self.item))
+
+    def read_page(self, claim):
+        page = self.city.pages.get(f"/cases/{claim.number}").raise_for_status()
+        fields = PageForm(page.text, "acts").fields
+        assert fields["result.granted_line"] == [claim.typed_line or ""], "an entry is lost"
+        return fields
+
+    def press(self, claim, fields):
+        return self.city.pages.post(f"/cases/{claim.number}/actions", data=fields)
+
+    @precondition(lambda self: self.ledger.in_state("submitted"))
+    @rule(which=WHICH)
+    def type_and_accept(self, which=0):
+        claim = self.pick(which, "submitted")
+        fields = self.read_page(claim) | {"result.granted_line": "仅限本年", "action": "accept"}
+        assert self.press(claim, fields).status_code == 303
+        claim.typed_line = "仅限本年"
+        claim.state = "accepted"
+
+    @precondition(lambda self: self.ledger.in_state(*OPEN))
+    @rule(which=WHICH, whom=st.sampled_from([None, None, "father"]), line=st.sampled_from([None, "分两次发放"]))
+    def approve_on_page(self, which=0, whom=None, line=None):
+        claim = self.pick(which, *OPEN)
+        fields = self.read_page(claim) | {"action": self.name_approval(claim)}
+        if whom or (self.item == "funeral" and not claim.concerned):
+            father = claim.named_by_officer = self.humans["father"]
+            fields |= {"result.concerned.name": father.name, "result.concerned.id_number": father.number}
+        fields["result.concerns_nobody"] = [] if claim.concerned else "true"
+        if line:
+            fields["result.granted_line"] = claim.typed_line = line
+        if self.item == "instant":
+            fields |= {"result.payment.amount": "600", "result.payment.period": "once"}
+        else:
+            fields["granted.amount"] = "600"
+        response = self.press(claim, fields)
+        warnings = re.findall('name="_confirmed" value="([^"]+)"', response.text)
+        if warnings:
+            response = self.press(claim, fields | {"_confirmed": warnings})
+        assert response.status_code == 303, re.findall("(?s)error-summary__list.*?</ul>", response.text)
+        claim.issued_line = claim.typed_line
+        self.record_grant(claim, warnings, [])
+
+    @precondition(lambda self: self.ledger.in_state(*OPEN))
+    @rule(which=WHICH, confirmed=st.sampled_from([None, [], ["all-warnings"]]))
+    def approve_by_api(self, which=0, confirmed=None):
+        claim = self.pick(which, *OPEN)
+        request = (claim.number, self.name_approval(claim), PROGRAM)
+        granted = None if self.item == "instant" else {"amount": "600"}
+        warnings = []
+        try:
+            case = self.city.act(*request, granted=granted, confirmed=confirmed)
+        except InvalidInput as refusal:
+            warnings = [fault["value"] for fault in refusal.faults]
+            assert confirmed is not None or "not-listed" in warnings
+            case = self.city.act(*request, granted=granted, confirmed=[*(confirmed or ()), *warnings])
+        unconfirmed = case.get("unconfirmed", [])
+        if confirmed:
+            assert set(unconfirmed) <= {"person-missing"}
+        claim.typed_line = claim.issued_line
+        self.record_grant(claim, warnings, unconfirmed)
+
+    def name_approval(self, claim):
+        return "accept_and_approve" if claim.state == "submitted" else "approve"
+
+    def record_grant(self, claim, warnings, unconfirmed):
+        found = {warning.partition(":")[2] for warning in (*warnings, *unconfirmed)} - {""}
+        if self.ledger.is_paid_before(claim):
+            assert any(other.paid_for and other.number in found for other in self.ledger.claims), "paid twice"
+        if self.ledger.is_unrelated(claim):
+            assert not found
+        assert ("person-missing" in unconfirmed) == (self.item == "funeral" and not claim.concerned), "nobody is named"
+        claim.grant()
+        self.check_tables(claim, unconfirmed)
+        self.check_title(claim)
+
+    def check_tables(self, claim, unconfirmed):
+        days = [str(clock.now().date() + timedelta(days=offset)) for offset in (-1, 1)]
+        row = self.city.later.call("list_granted_rows", [claim.number], *days)["rows"][-1]
+        assert row["concerned_name"] == (claim.concerned and claim.concerned.name)
+        assert row["granted_line"] == claim.issued_line
+        assert not (unconfirmed and row["kind"] == "new")
+        if row["kind"] == "offer":
+            self.check_offer_sheet(claim, unconfirmed)
+        else:
+            assert (row["account"] and row["account"]["number"]) == claim.account, "another account"
+        assert row["unconfirmed"] == unconfirmed
+
+    def check_offer_sheet(self, claim, unconfirmed):
+        rows = []
+        for offer_list in self.lists:
+            rows += self.city.call("get_offer_export", offer_list, actor=SUPERVISOR)
+        [row] = [row for row in rows if row["case"] == claim.number]
+        values = [field["value"] for field in (*row["granted"], *row["answers"])]
+        for expected in (claim.account, claim.issued_line, claim.concerned and claim.concerned.name):
+            assert expected is None or expected in values, "the offers' sheet lacks a value"
+        assert row["unconfirmed"] == unconfirmed
+
+    def check_title(self, claim):
+        assert self.users[claim.applicant].call("get_case", claim.number)["named"] == claim.person.name
+
+    @precondition(lambda self: any(claim.may_be_corrected for claim in self.ledger.in_state(*OPEN)))
+    @rule(whom=WHOM)
+    def correct(self, whom):
+        claim = [claim for claim in self.ledger.in_state(*OPEN) if claim.may_be_corrected][-1]
+        user = self.users[claim.applicant]
+        claim.correct(self.find_person(claim.applicant, whom), new_account())
+        self.city.act(claim.number, "request_correction")
+        self.city.act(claim.number, "correct", user.actor, account=user.account, for_whom=self.make_answer(claim))
+        self.check_title(claim)
+
+    @precondition(lambda self: self.ledger.in_state("granted"))
+    @rule(which=WHICH)
+    def reopen(self, which=0):
+        claim = self.pick(which, "granted")
+        self.city.act(claim.number, "reopen")
+        claim.state = "accepted"
+
+    @precondition(lambda self: len(self.ledger.in_state("granted")) > 1)
+    @rule(which=WHICH)
+    def revoke(self, which):
+        claim = self.pick(which, "granted")
+        self.city.call("revoke_result", claim.number, "misused", "理由", actor=SUPERVISOR)
+        claim.state = "revoked"
+
+
+@pytest.mark.parametrize("histories", [8, pytest.param(120, marks=pytest.mark.long)])
+def test_any_history_agrees_with_the_ledger(city, histories):
+    limits = settings(max_examples=histories, stateful_step_count=15, suppress_health_check=list(HealthCheck))
+    # shrinking a failure would take many minutes, and a history is short enough to read
+    limits = settings(limits, phases=[Phase.generate], report_multiple_bugs=False)
+    run_state_machine_as_test(lambda: Family(city), settings=limits)
+
+
+def begin(city, item):
+    family = Family(city)
+    family.choose(item)
+    return family
+
+
+@pytest.mark.parametrize(("item", "second"), [("funeral", "daughter"), ("personal", "daughter"), ("refund", "son")])
+def test_a_second_receipt_excuses_no_second_payment_for_a_death(city, item, second):
+    family = begin(city, item)
+    for who in ("son", second):
+        family.file(who, "father")
+        family.approve_on_page()
+
+
+@pytest.mark.parametrize(("item", "whom"), [("plain", "twin"), ("funeral", None)])
+def test_what_a_client_has_not_confirmed_is_marked(city, item, whom):
+    family = begin(city, item)
+    for who in ("son", "daughter"):
+        family.file(who, whom)
+        family.approve_by_api()
+
+
+@pytest.mark.parametrize("whom", ["father", "twin"])
+def test_a_corrected_case_remembers_whom_it_has_paid(city, whom):
+    family = begin(city, "plain")
+    family.file("son", whom)
+    family.approve_by_api()
+    family.reopen()
+    family.correct("other twin")
+    family.file("daughter", whom)
+    family.approve_on_page()
+
+
+def test_the_officers_person_is_found_in_a_row(city):
+    family = begin(city, "plain")
+    family.file("son", None, "row")
+    family.approve_by_api()
+    family.file("daughter", None)
+    family.approve_on_page(whom="father")
+
+
+def test_entries_survive_a_button_a_reopening_and_a_correction(city):
+    family = begin(city, "plain")
+    family.file("son", None, "bundle")
+    family.type_and_accept()
+    family.approve_on_page(whom="father")
+    family.reopen()
+    family.correct(None)
+    family.approve_by_api()
+
+
+def test_nobody_is_paid_into_the_account_of_the_person_for_whom_they_began(city):
+    family = begin(city, "plain")
+    family.file("daughter", None, "draft")
+    family.approve_by_api()
+
+
+def test_the_offers_sheet_has_the_officers_entries(city):
+    family = begin(city, "listed")
+    family.approve_list()
+    family.file("son", None)
+    family.reopen()
+    family.approve_on_page(whom="father", line="分两次发放")
