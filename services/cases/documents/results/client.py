@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.approval_warnings import ALL_WARNINGS
-from services.cases.documents.results.licences.choices import is_page
+from services.cases.rules.online_forms import is_on_pages
 from services.cases.rules.workflow.action_context import Details
 
 
@@ -32,10 +32,10 @@ class Client:
 
 def identify_client(actor: Actor, sent: Details) -> Client:
     return Client(
-        is_page=is_page(actor),
+        is_page=is_on_pages(actor),
         is_department_system=actor.program is not None,
         knows_granted=sent.granted is not None,
         asks_for_warnings=sent.confirmed is not None,
-        asks_for_all_warnings=is_page(actor) or ALL_WARNINGS in (sent.confirmed or ()),
+        asks_for_all_warnings=is_on_pages(actor) or ALL_WARNINGS in (sent.confirmed or ()),
         has_seen_draft=sent.result is not None,
     )
