@@ -188,7 +188,10 @@ def test_the_editors_guide(window: Window, private: Window, language: str) -> No
     *presses, apply = publish.labels
     private.page.goto(window.page.url)
     private.press(*presses)
-    private.expect_texts(name, apply, *documents.inputs)
+    question, _ = condition.split(" = ")
+    private.expect_texts(name, apply, question)
+    # only tenants are asked for the lease
+    expect(private.page.locator("main")).not_to_contain_text(*documents.inputs, use_inner_text=True)
 
 
 def apply_online(window: Window, path: str, labels: list[str]) -> str:
