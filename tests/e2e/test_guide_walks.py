@@ -84,7 +84,7 @@ def reset_rate_limits() -> None:
 
 @pytest.fixture
 def window(browser: Browser, base: str, language: str) -> Iterator[Window]:
-    with visiting(browser, base, language) as page:
+    with visiting(browser, base, language, news=True) as page:
         yield Window(page)
 
 
