@@ -14,6 +14,7 @@ from typing import Any, Final, TypedDict
 from sqlalchemy import text
 
 from chassis.db.prepared_statements import Prepared
+from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import handler_id_masking
 from services.cases.core.authorization_sql import Scope, in_scope
 from services.cases.core.for_whom import store as for_whom_store
@@ -37,14 +38,22 @@ def name_source(case: str = "cases", form: str = "") -> str:
     return f"jsonb_build_array({columns}, {company}, {stored})"
 
 
-def read_name(tx: Transaction, source: Sequence[Any]) -> str | None:
-    """Return the name that a case has in lists."""
+def read_name(tx: Transaction, source: Sequence[Any], item: ServiceItem | None = None) -> str | None:
+    """Return the name that a case has in lists. `item` is the version to read it by, if not the published one."""
     number, code, version, applicant, company, stored_form, stored_for_whom = source
     form = form_loader.read_or_none(tx.ciphers.forms, stored_form)
     if form is None:
         return None
     for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, number, bytes.fromhex(stored_for_whom or ""))
-    return _find_name(tx, Subject(tx.item(code, version), form, for_whom), applicant, company)
+    subject = Subject(item or _find_item(tx, code, version), form, for_whom)
+    return _find_name(tx, subject, applicant, company)
+
+
+def _find_item(tx: Transaction, code: str, version: int) -> ServiceItem:
+    """An earlier version may cost a statement, so lists load it only if the service has no form any more."""
+    if code in tx.catalogue and "form" in tx.catalogue.get(code).description:
+        return tx.catalogue.get(code)
+    return tx.item(code, version)
 
 
 def _find_name(tx: Transaction, subject: Subject, applicant: str, company: str | None) -> str | None:
@@ -115,15 +124,15 @@ def named_view(tx: Transaction, found: LoadedCase) -> NamedForm:
 
 def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
     """Map the numbers of cases to partly masked names, for messages that others may read, too."""
-    numbers = [case.number for case in cases]
-    if not numbers:
+    items = tx.find_items(list(cases))
+    if not items:
         return {}
     masked = {}
-    for row in _BESIDE.execute(tx.session, {"numbers": numbers}).all():
-        name = read_name(tx, row.named)
+    for row in _BESIDE.execute(tx.session, {"numbers": list(items)}).all():
+        name = read_name(tx, row.named, items[row.number])
         # a company's messages have its whole name already
         if name and name != row.company:
-            others = (read_name(tx, other) for other in row.others)
+            others = (read_name(tx, other, items[row.number]) for other in row.others)
             masked[row.number] = mask_name(name, [other for other in others if other])
     return masked
 
