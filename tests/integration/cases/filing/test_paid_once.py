@@ -181,6 +181,16 @@ class Family(RuleBasedStateMachine):
         claim.state = "accepted"
 
     @precondition(lambda self: self.ledger.in_state(*OPEN))
+    @rule(which=WHICH, line=st.sampled_from([None, "凭票报销"]))
+    def type_and_press_enter(self, which=0, line=None):
+        """In a reopened case, this changes or empties the issued line without issuing that."""
+        claim = self.pick(which, *OPEN)
+        fields = self.read_page(claim) | {"result.granted_line": line or "", "action": ""}
+        assert self.press(claim, fields).status_code == 200
+        claim.typed_line = line
+        self.read_page(claim)
+
+    @precondition(lambda self: self.ledger.in_state(*OPEN))
     @rule(which=WHICH, whom=st.sampled_from([None, None, "father"]), line=st.sampled_from([None, "分两次发放"]))
     def approve_on_page(self, which=0, whom=None, line=None):
         claim = self.pick(which, *OPEN)
@@ -341,8 +351,11 @@ def test_entries_survive_a_button_a_reopening_and_a_correction(city):
     family.type_and_accept()
     family.approve_on_page(whom="father")
     family.reopen()
+    family.type_and_press_enter(line=None)
     family.correct(None)
     family.approve_by_api()
+    family.reopen()
+    family.approve_on_page()
 
 
 def test_nobody_is_paid_into_the_account_of_the_person_for_whom_they_began(city):
