@@ -9,8 +9,8 @@ from typing import Final
 from chassis.domain.responses.granted_cases import GrantedRow, GrantedRows, PaidAccount
 from chassis.formats.xlsx.workbooks import Amount, Cell, Sheet
 from gateway.i18n import Catalogue
-from gateway.pages.results.unconfirmed import describe_unconfirmed
 from gateway.questions.answer_table import AnswerTable
+from gateway.questions.unconfirmed_warnings import describe_unconfirmed
 from onehall.contracts.responses.offers import Field
 
 _BEFORE_FIELDS: Final = ("kind", "unconfirmed", "case", "document", "issued-on", "revoked-on", "end-reason", "corrects")

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 
+from chassis.domain.for_whom import ACCOUNT_REQUEST
 from onehall.contracts.errors import InvalidInput, NotFound, VersionNeeded
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core.transaction import Transaction
@@ -157,7 +158,8 @@ def test_an_answer_that_the_approval_needs_can_be_requested_after_the_first_corr
     number = city.file_uploaded("stated", portal, **UNANSWERED)
     city.request_answer(number)
     city.correct(number, None, portal)
-    assert [thing["field"] for thing in city.read_case(number, city.officer)["again"]] == ["full_name", "employer"]
+    again = city.read_case(number, city.officer)["again"]
+    assert {thing.get("field") or thing["text"] for thing in again} == {"full_name", "employer", ACCOUNT_REQUEST}
     city.act(number, "request_correction", missing=[{"field": "employer"}])
     city.correct(number, city.example("stated"), confirmations=[FORM])
     assert city.act(number, "accept_and_approve")["status"] == "closed"
@@ -225,7 +227,8 @@ def test_an_approval_warns_of_an_optional_answer_that_only_the_upload_may_have(c
     city.correct(number, None, portal)
     with pytest.raises(InvalidInput, match="unread-form"):
         city.act(number, "accept_and_approve", confirmed=["unverified"])
-    assert [thing["field"] for thing in city.read_case(number, city.officer)["again"]] == ["full_name", "employer"]
+    again = city.read_case(number, city.officer)["again"]
+    assert {thing.get("field") or thing["text"] for thing in again} == {"full_name", "employer", ACCOUNT_REQUEST}
     assert city.act(number, "accept_and_approve")["status"] == "closed"
 
 

@@ -549,5 +549,5 @@ def test_a_row_whose_warning_nobody_has_confirmed_is_not_on_the_sheet_to_pay(cit
     again = city.offer(ann)
     city.act(ann.file()["number"], "accept_and_approve", granted={"amount": "600"})
     download = open_pages(city, EDITOR).get(f"/department/offers/{again}/export.xlsx")
-    [_], [_], [_, row] = read_workbook(download.content)
+    [_], [_], [_, row] = read_workbook(download)
     assert first in row[3]
