@@ -141,6 +141,10 @@ class WrongPlace(BaseModel):
     pointer: str | None = Field(default=None, description="the place in the body, as a JSON pointer (RFC 6901)")
     parameter: str | None = None
     detail: str
+    warning: str | None = Field(
+        default=None,
+        description="the code of a warning that has stopped an approval. To approve anyway, add it to `confirmed`",
+    )
 
 
 class CaseChange(BaseModel):

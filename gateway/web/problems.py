@@ -336,10 +336,14 @@ def _describe_cause(error: Exception, translate: ApiCatalogue) -> str | None:
 
 
 def translate_errors(field_errors: list[Fault], translate: Catalogue) -> list[dict[str, str]]:
-    return [
-        {"pointer": field_error["pointer"], "detail": _describe_for_api(field_error, translate)}
-        for field_error in field_errors
-    ]
+    translated = []
+    for field_error in field_errors:
+        entry = {"pointer": field_error["pointer"], "detail": _describe_for_api(field_error, translate)}
+        if field_error["rule"] == "confirm":
+            # Clients written for 0.8 read the code from the end of `detail`, so it must stay there too.
+            entry["warning"] = str(field_error["value"])
+        translated.append(entry)
+    return translated
 
 
 def _describe_for_api(field_error: Fault, translate: Catalogue) -> str:

@@ -78,6 +78,11 @@ class Problem(BusError):
         self.detail = str(members.get("detail", ""))
         self.errors: list[dict[str, str]] = members.get("errors") or []
 
+    @property
+    def warnings(self) -> list[str]:
+        """The codes of the warnings that have stopped an approval. To approve anyway, add them to `confirmed`."""
+        return [error["warning"] for error in self.errors if "warning" in error]
+
     def __str__(self) -> str:
         details = (f"{each.get('pointer') or each.get('parameter') or '/'}: {each['detail']}" for each in self.errors)
         return " ".join(filter(None, (f"{self.title} ({self.type.rpartition(':')[2]}).", self.detail, *details)))

@@ -175,7 +175,7 @@ def send(database: sqlite3.Connection, api: Api) -> bool:
         with database:
             if isinstance(error, Problem) and error.status < SERVER_ERROR:
                 # it was refused, for example because the applicant has changed the case: an official decides again
-                database.execute("UPDATE cases SET refusal = ? WHERE number = ?", [str(error), number])
+                database.execute("UPDATE cases SET refusal = ? WHERE number = ?", [describe_refusal(error), number])
                 database.execute("DELETE FROM decisions WHERE number = ?", [number])
             else:
                 # it stays, and the others are sent first
@@ -189,6 +189,13 @@ def send(database: sqlite3.Connection, api: Api) -> bool:
     if unconfirmed := case.get("unconfirmed"):
         log.warning("%s: check before you pay: %s", number, ", ".join(unconfirmed))
     return True
+
+
+def describe_refusal(problem: Problem) -> str:
+    if not problem.warnings:
+        return str(problem)
+    details = json.dumps({"confirmed": problem.warnings}, ensure_ascii=False)
+    return f"{problem} To approve anyway, add to --details: {details}"
 
 
 def tell(api: Api, decision: sqlite3.Row, note_key: str | None = None, file_key: str | None = None) -> Case:

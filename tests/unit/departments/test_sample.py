@@ -216,11 +216,12 @@ def test_run_retries_while_the_platform_is_down_and_exits_on_wrong_credentials(
 
 
 def test_an_approval_asks_for_warnings_and_the_official_confirms_them(database: sqlite3.Connection, api: Any) -> None:
-    warning = Problem(422, {"errors": [{"pointer": "/confirmed", "detail": "confirm it: granted-before:N-0"}]})
+    error = {"pointer": "/confirmed", "detail": "There is a warning.", "warning": "granted-before:N-0"}
+    warning = Problem(422, {"errors": [error]})
     answer, api.answer = api.answer, refuse(warning)
     decide(database, "N-1", "approve", OFFICIAL)
     assert not send(database, api)
-    assert "granted-before:N-0" in str(desk(database))
+    assert '{"confirmed": ["granted-before:N-0"]}' in str(desk(database))
     api.answer = answer
     decide(database, "N-1", "approve", OFFICIAL, details={"confirmed": ["granted-before:N-0"]})
     assert send(database, api)

@@ -273,3 +273,17 @@ def test_the_error_for_an_invalid_cursor_says_what_to_send(language: str) -> Non
     [error] = response.json()["errors"]
     assert (response.status_code, error["pointer"]) == (422, "/cursor")
     assert "next" in error["detail"]
+
+
+@pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant", "en"])
+def test_a_warning_has_its_code_in_a_member(language: str) -> None:
+    faults = [
+        errors.Fault(pointer="/confirmed", rule="confirm", value="repeat:N-0"),
+        errors.Fault(pointer="/confirmed", rule="type", value="array"),
+    ]
+    client = make_gateway_client(FakeRpc({"cases.get_case": errors.InvalidInput(faults)}))
+    response = client.get("/api/v1/cases/OH-1", headers=bearer() | {"Accept-Language": language})
+    warning, wrong_type = response.json()["errors"]
+    assert warning["warning"] == "repeat:N-0"
+    assert warning["detail"].endswith("repeat:N-0")
+    assert "warning" not in wrong_type
