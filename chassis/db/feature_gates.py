@@ -5,7 +5,6 @@ A feature that replicas of the previous release would handle wrongly stays off u
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import Final
 
 from sqlalchemy import text
@@ -16,19 +15,13 @@ from onehall.contracts.release import release_of
 FINISHED: Final = "upgrade-finished"
 """The scheduled event with which a service begins the work that has waited for the end of an upgrade."""
 
-AS_COLUMN: Final = "ARRAY(SELECT version FROM finished_releases)"
-"""Saves a statement. Pass its value to `is_among`."""
-
 _LIST: Final = text("SELECT version FROM finished_releases")
 _ADD: Final = text("INSERT INTO finished_releases (version) VALUES (:version) ON CONFLICT DO NOTHING")
 
 
 def is_finished(session: Session, version: str) -> bool:
     """Return whether the upgrade to this release, or to a later one, is finished."""
-    return is_among(session.execute(_LIST).scalars(), version)
-
-
-def is_among(finished: Iterable[str], version: str) -> bool:
+    finished = session.execute(_LIST).scalars()
     return any(release_of(release) >= release_of(version) for release in finished)
 
 

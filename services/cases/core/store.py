@@ -37,7 +37,6 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.types import TypeEngine
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.messaging import outbox
@@ -165,8 +164,7 @@ _TO_SHOW = f"""
         OR EXISTS (SELECT FROM attachments WHERE joint = cases.joint),
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
-        for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number),
-        {feature_gates.AS_COLUMN}
+        for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number)
     FROM cases
 """  # noqa: S608
 _LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
@@ -358,8 +356,6 @@ class LoadedCase(NamedTuple):
     """The encrypted record of whom it is for."""
     result_entries: bytes | None = None
     """What an officer has typed into the draft of its result, encrypted."""
-    # Version skew with 0.8: what it cannot read waits for `upgrade finish`
-    is_upgraded: bool = True
 
 
 def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -487,7 +483,7 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
 
 
 def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
-    *row, prefilled, for_whom, result_entries, releases = row
+    *row, prefilled, for_whom, result_entries = row
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
     case = Case(*columns)
@@ -505,7 +501,6 @@ def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
         origins.parse(prefilled),
         for_whom,
         result_entries,
-        feature_gates.is_among(releases, "0.9.0"),
     )
 
 
