@@ -9,7 +9,7 @@ from chassis.util.timestamps import time_view
 from onehall.contracts.approval_warnings import (
     DEREGISTERED,
     EMPLOYEE,
-    NOT_PASSED,
+    NEED_REASON,
     NOT_RECORDED,
     OTHER_PERSON,
     POINTER,
@@ -47,7 +47,6 @@ _HISTORY_KEYS: Final = {
     UNKNOWN_LIMIT: "unknown_limit",
 }
 """The confirmations that a case's history keeps. Applicants read it, so it has none about other people's cases."""
-_NEED_REASON: Final = frozenset({NOT_PASSED, DEREGISTERED, STATED_COMPANY})
 
 
 def require_confirmed(
@@ -75,7 +74,7 @@ def require_confirmed(
     grounds = replace(_begin_grounds(tx, item, case), warnings=kinds, steps_not_passed=obstacles.steps_not_passed)
     if is_paid:
         grounds = replace(grounds, unconfirmed=review.payments.list_unconfirmed(sent.confirmed or ()))
-    if _NEED_REASON.intersection(kinds):
+    if NEED_REASON.intersection(kinds):
         grounds = replace(grounds, printed_reason=_save_reason(tx, case, sent))
     return _add_to_history(change, kinds), grounds
 
