@@ -14,6 +14,7 @@ from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import database_of
 from cli.common.unfinished_upgrade import list_unfinished_services
 from onehall.contracts.release import VERSION
+from services.cases.catalogue import cache
 
 
 @click.group()
@@ -44,8 +45,11 @@ def finish(yes: bool) -> None:
             job_scheduler.at(session, clock.now(), feature_gates.FINISHED, VERSION, {})
             note_change(session, "upgrade", service, f"to {VERSION} finished")
     click.echo(f"The upgrade to {VERSION} is finished. No restart is needed.")
-    # releases up to 0.6 have waived the ID card of whoever files also where it means other people's
     if "cases" in services:
+        # shipped items with keys of this release have waited
+        with database_of("cases").transaction() as session:
+            cache.seed_shipped(session)
+        # releases up to 0.6 have waived the ID card of whoever files also where it means other people's
         document_links.publish_links()
 
 

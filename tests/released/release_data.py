@@ -114,8 +114,17 @@ def upgraded(release: str, since_then: Mapping[str, str], only: Collection[str] 
         yield platform
 
 
-def require_own_services(people: People, platform: Platform) -> None:
-    """Check that the upgrade has left the city's own service items as they were, and has renewed the shipped ones."""
+def require_own_services(people: People, platform: Platform, waiting: Collection[str] = ()) -> None:
+    """Check that the upgrade has left the city's own service items as they were, and has renewed the shipped ones,
+    except those that are `waiting` for the end of the upgrade."""
+    _require_shipped_renewed(platform, waiting)
+    citizen = people.sign_in("citizen")
+    items = {code: citizen.get(f"/api/v1/items/{code}").raise_for_status().json() for code in (CHANGED, CLOSED, OWN)}
+    assert items[CHANGED]["region"] == OWN_REGION
+    assert [items[code]["online"] for code in (CHANGED, CLOSED, OWN)] == [True, False, True]
+
+
+def _require_shipped_renewed(platform: Platform, waiting: Collection[str] = ()) -> None:
     published = (
         "SELECT code, version, digest = sha256('a city') FROM published_items JOIN item_versions USING (code, version)"
     )
@@ -124,14 +133,11 @@ def require_own_services(people: People, platform: Platform) -> None:
         cursor.execute(published)
         found = {code: (version, is_own) for code, version, is_own in cursor.fetchall()}
     assert {code for code, (_, is_own) in found.items() if is_own} == {CHANGED, CLOSED, OWN}
-    newest = {item.code: item.version for item in shipped().all()}
-    assert {code: version for code, (version, is_own) in found.items() if code in newest and not is_own} == {
-        code: version for code, version in newest.items() if code not in (CHANGED, CLOSED)
-    }
-    citizen = people.sign_in("citizen")
-    items = {code: citizen.get(f"/api/v1/items/{code}").raise_for_status().json() for code in (CHANGED, CLOSED, OWN)}
-    assert items[CHANGED]["region"] == OWN_REGION
-    assert [items[code]["online"] for code in (CHANGED, CLOSED, OWN)] == [True, False, True]
+    for item in shipped().all():
+        if item.code in (CHANGED, CLOSED):
+            continue
+        version, _ = found[item.code]
+        assert (version == item.version) == (item.code not in waiting), item.code
 
 
 def require_same_places(people: People, platform: Platform, folder: Path) -> None:
@@ -179,6 +185,7 @@ def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[
         patch.setattr("chassis.diagnostics.process_status._local_ports", lambda: ports)
         run_command(platform.environment, "upgrade", "finish")
     require_open(gates)
+    _require_shipped_renewed(platform)
 
 
 def require_case_files(platform: Platform) -> None:

@@ -192,7 +192,8 @@ def test_external_logins_keep_their_people(platform: Platform) -> None:
 
 
 def test_customized_service_items_survive_the_upgrade(people: People, platform: Platform) -> None:
-    require_own_services(people, platform)
+    # Version skew with 0.8: the new versions of these shipped items have a key that it does not know.
+    require_own_services(people, platform, waiting=("elderly-card", "residence-permit"))
 
 
 def test_access_log_passes_verification(platform: Platform) -> None:

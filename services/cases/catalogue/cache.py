@@ -78,13 +78,18 @@ class LiveCatalogue:
         known.prepare()
 
 
+def seed_shipped(session: Session) -> None:
+    """Only the demo gets items that it does not have yet."""
+    publishing.seed(session, yaml_loader.read_shipped(), clock.now(), adds_items=is_demo())
+
+
 def published(
     database: Database, referrals: Sequence[ServiceReferral] = (), pool: InternPool | None = None
 ) -> Catalogue:
     """Publish the shipped items that are newer than the published ones, and load the catalogue without its search
-    index. Only the demo gets items that it does not have yet."""
+    index."""
     with database.transaction() as session:
-        publishing.seed(session, yaml_loader.read_shipped(), clock.now(), adds_items=is_demo())
+        seed_shipped(session)
     with database.transaction() as session:
         return load(session, referrals=referrals, pool=pool)
 

@@ -11,7 +11,7 @@ from chassis.diagnostics import process_status
 from chassis.diagnostics.process_status import ProcessStatus
 from chassis.diagnostics.table_checks import find_unfinished_upgrade
 from cli.common import unfinished_upgrade
-from onehall.contracts.release import VERSION
+from onehall.contracts.release import PREVIOUS, VERSION
 from services.cases.catalogue import backward_compatibility, publishing, yaml_loader
 from services.cases.catalogue.source import joint_proposal
 from services.cases.catalogue.source.file_validation import check_files
@@ -59,10 +59,10 @@ def onehall(cases_database, identity_database, monkeypatch):
 def unfinished(cases_database, monkeypatch):
     monkeypatch.setitem(backward_compatibility.NEW_KEYS, VERSION, NEW_KEYS)
     with cases_database.transaction() as session:
-        session.execute(text("UPDATE finished_releases SET version = '0.4.0'"))
+        session.execute(text("UPDATE finished_releases SET version = :version"), {"version": PREVIOUS})
     yield
     with cases_database.transaction() as session:
-        session.execute(text("DELETE FROM finished_releases WHERE version <> '0.4.0'"))
+        session.execute(text("DELETE FROM finished_releases WHERE version <> :version"), {"version": PREVIOUS})
         session.execute(text("UPDATE finished_releases SET version = :version"), {"version": VERSION})
 
 
