@@ -80,7 +80,7 @@ check: setup-check ## check format, lint, types, imports, stale names, templates
 	@$(BIN)/ruff check .
 	@$(BIN)/python -m tests.node.lint
 	@$(BIN)/mypy
-	@$(BIN)/lint-imports --config deploy/check/import_contracts.toml
+	@$(BIN)/lint-imports deploy/check/import_contracts.toml
 	@$(BIN)/python -m deploy.check.imports
 	@$(BIN)/python -m deploy.check.references
 	@$(BIN)/python -m deploy.check.version_skew

@@ -1,6 +1,6 @@
 """For whom a reopened case was approved. They may have been paid, whomever the case names after a correction.
 
-Results and form versions already record this, also for the cases of earlier releases. Their stores depend on this
+Results and form versions already record this, also for the cases of releases up to 0.8. Their stores depend on this
 package, so the few keys are read here.
 """
 
