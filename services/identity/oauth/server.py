@@ -128,7 +128,6 @@ class Provider(AuthorizationServer):
         scope: str | None = None,
         expires_in: int | None = None,
         include_refresh_token: bool = True,
-        request: ProviderRequest | None = None,
     ) -> dict[str, Any]:
         registered, jkt = client.registration, self.dpop_jkt
         if user is None:

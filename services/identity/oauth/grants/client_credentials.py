@@ -24,10 +24,6 @@ class ClientCredentialsGrant(BaseGrant):
         if is_for_broker(self.request.payload):
             self._require_events(requested)
 
-    def resolve_scope(self, scope: str | None) -> str:
-        """Keep the validated scopes. Authlib would apply the rules of a person's sign-in, which has no default."""
-        return str(self.request.scope)
-
     def _require_events(self, scopes: list[str]) -> None:
         if not self.client.registration.may_subscribe:
             raise InvalidTarget(
