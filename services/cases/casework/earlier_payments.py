@@ -133,7 +133,7 @@ def index_approval(tx: Transaction, draft: Draft) -> None:
     is_changed = subject.for_whom != draft.basis.for_whom
     if is_changed:
         for_whom_store.save(tx.session, tx.ciphers.for_whom, case.number, subject.for_whom)
-    if is_changed or _is_undeclared_payment(tx, draft):
+    if is_changed or (draft.pays and _is_undeclared_payment(tx, draft)):
         index_holder(tx, case, subject.answers, subject.for_whom, is_forced=True)
 
 
@@ -141,7 +141,7 @@ def is_paid(tx: Transaction, draft: Draft) -> bool:
     """Return whether the office may pay on this result. Otherwise nobody needs findings that were not asked for."""
     case = draft.basis.case
     item = tx.item(case.item, case.item_version)
-    return draft.pays or is_payment(tx.catalogue, item) or is_listed(tx.catalogue, item)
+    return _states_payment(draft) or is_payment(tx.catalogue, item) or is_listed(tx.catalogue, item)
 
 
 def check(tx: Transaction, case: Case, draft: Draft) -> Findings:
@@ -150,7 +150,7 @@ def check(tx: Transaction, case: Case, draft: Draft) -> Findings:
     holdings = _load_holdings(tx, case, subject, draft)
     earlier_cases = []
     if holdings is not None:
-        earlier_cases = _check_earlier_cases(tx, case, subject, holdings, repeats)
+        earlier_cases = _check_earlier_cases(tx, case, subject, holdings, repeats, _find_audience(tx, draft))
     return Findings(
         holdings=holdings,
         earlier_cases=earlier_cases,
@@ -175,7 +175,13 @@ def _counts_invoices(tx: Transaction, case: Case) -> bool:
 
 
 def _is_undeclared_payment(tx: Transaction, draft: Draft) -> bool:
-    return draft.pays and find_scope(tx.catalogue, draft.basis.case.item).is_unknown
+    return _states_payment(draft) and find_scope(tx.catalogue, draft.basis.case.item).is_unknown
+
+
+def _states_payment(draft: Draft) -> bool:
+    """A department that calculates the amount in its own system pays on a result that has only the account."""
+    particulars = draft.content.particulars or Particulars()
+    return draft.pays or particulars.account is not None
 
 
 def _load_holdings(tx: Transaction, case: Case, subject: Subject, draft: Draft) -> Holdings | None:
@@ -185,7 +191,7 @@ def _load_holdings(tx: Transaction, case: Case, subject: Subject, draft: Draft) 
     item = subject.item
     if item.result and item.result.effect_for(subject.answers) == "ends":
         return None
-    holder = find_holder(tx, case, subject, pays=draft.pays)
+    holder = find_holder(tx, case, subject, pays=_states_payment(draft))
     if is_undeclared:
         # such a service has locked no offer and no certificate, so the order of locks holds
         lock_holder(tx, holder)
@@ -204,14 +210,19 @@ def _check_repeats(tx: Transaction, case: Case, subject: Subject) -> list[Findin
     return findings
 
 
+def _find_audience(tx: Transaction, draft: Draft) -> Audience:
+    if not find_scope(tx.catalogue, draft.basis.case.item).is_unknown:
+        return Audience.EVERY_CLIENT
+    if draft.pays:
+        return Audience.WITH_DRAFT
+    return Audience.WITH_ALL_WARNINGS
+
+
 def _check_earlier_cases(
-    tx: Transaction, case: Case, subject: Subject, holdings: Holdings, repeats: list[Finding]
+    tx: Transaction, case: Case, subject: Subject, holdings: Holdings, repeats: list[Finding], usual: Audience
 ) -> list[Finding]:
     """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
     granted meanwhile."""
-    usual = Audience.EVERY_CLIENT
-    if find_scope(tx.catalogue, case.item).is_unknown:
-        usual = Audience.WITH_DRAFT
     matches = []
     for match in list_matches(tx, case, subject, holdings):
         is_repeat = Finding(f"{REPEAT}:{match.holding.number}") in repeats

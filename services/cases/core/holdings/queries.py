@@ -32,7 +32,7 @@ MAX_RECENT: Final = 30
 def find_holder(tx: Transaction, case: Case, subject: Subject, *, pays: bool = False) -> Holder:
     """Return whom a case is about: those whom it names, and its applicant. A company's costs a statement.
 
-    `pays` says that an officer has entered an amount.
+    `pays` says that the result states an amount or an account.
     """
     accounts = tuple(filter(None, (case.applicant, case.stated_company)))
     scope = find_scope(tx.catalogue, case.item)
