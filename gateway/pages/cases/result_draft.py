@@ -56,6 +56,7 @@ class ShownDraft:
     open_entries: list[str]
     folded_entries: list[str]
     hidden_fields: list[tuple[str, str]]
+    may_request_account: bool
     max_line: int = MAX_LINE
 
 
@@ -93,6 +94,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
         errors=errors,
         open_entries=[name for name in asked if name not in folded],
         folded_entries=folded,
+        may_request_account=file.get("may_request_account", False) and "request_correction" in file["actions"],
         hidden_fields=[
             (result_edits.DIGEST, draft["digest"]),
             (saved_entries.CHECKSUM, checksum),

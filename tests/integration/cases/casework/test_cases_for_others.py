@@ -34,6 +34,7 @@ ITEMS = [
     service("permit", result=PERMIT | {"fields": ["full_name", "id_number"], "replaces_by": ["id_number"]}),
     service("benefit", generated=True, kind="benefit"),
     service("unknown", generated=True, kind="public-service"),
+    service("unknown-grant", name="丧葬补助金申领", generated=True, kind="public-service"),
     service("own-amount", kind="public-service", result={"asks": {"sum": {"title": "补贴", "kind": "amount"}}}),
     service("decides", kind="public-service", result={"effect": "decides"}),
     service("approval", generated=True, kind="licence"),
@@ -214,3 +215,30 @@ def test_a_services_own_amount_is_compared_with_earlier_payments(office):
         office.act(paid, "accept_and_approve", program, confirmed=[], granted={"sum": "100"})
     office.become("陈小山")
     assert f"granted-before:{paid}" in approve(office, file(office, "own-amount", **father), granted={"sum": "100"})
+
+
+def test_a_result_with_an_account_but_no_amount_is_checked_in_a_service_of_unknown_effect(office):
+    father = {"relation": "deceased", "person": {"name": "沈大山", "id_number": new_id_number()}}
+    numbers = []
+    for name in ("沈一", "沈二"):
+        office.become(name)
+        account = {"number": "6222020200112233446", "holder": name}
+        numbers.append(file(office, "unknown-grant", father | {"account": account}))
+    first, second = numbers
+    assert office.press(first, {"result.no_sum": "1"}).status_code == 303
+    warning = f"granted-before:{first}"
+    assert warning in office.press(second, {"result.no_sum": "1"}).text
+
+    program = replace(office.officer, client="own-system")
+    with pytest.raises(InvalidInput):
+        office.act(second, "accept_and_approve", program, confirmed=["all-warnings"])
+    result = {"digest": office.draft(second, program)["digest"], "no_sum": True}
+    assert office.act(second, "accept_and_approve", program, result=result)["unconfirmed"] == [warning]
+
+
+@pytest.mark.parametrize("item", ["benefit", "unknown"])
+def test_whoever_can_enter_an_amount_reads_how_to_request_the_missing_account(office, item):
+    hint = translate("result-draft.request-account")
+    assert office.open(file(office, item, SELF)).text.count(hint) == 1
+    account = {"number": "6222020200112233446", "holder": "陈大山"}
+    assert hint not in office.open(file(office, item, SELF | {"account": account})).text
