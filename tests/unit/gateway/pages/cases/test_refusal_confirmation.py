@@ -112,14 +112,15 @@ def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
     question = gateway.post(SENT_TO, data=typed(action="approve"), headers={"Accept-Language": "en"}).text
     for sentence in ("it is not known whether", "was not checked against it", "Case 202603020000017 has the same"):
         assert sentence in question
-    assert "not that of the verified account" in question
+    assert "its ID number or bank account is not" in question
     assert "will be issued without it" in question
     shown = re.findall(r'name="_confirmed" value="([^"]+)"', question)
     assert gateway.post(SENT_TO, data=typed(action="approve") | {"_confirmed": shown}).status_code == 303
 
 
 @pytest.mark.parametrize(
-    ("warning", "title"), [("employee", "Approve for this employee?"), ("other-person", "Approve for another person?")]
+    ("warning", "title"),
+    [("employee", "Approve for this employee?"), ("other-person", "Approve for another person or payee?")],
 )
 def test_a_question_about_the_person_in_the_form_does_not_call_the_account_unverified(warning: str, title: str) -> None:
     _, gateway = officer(act_on_case=InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": warning}]))
