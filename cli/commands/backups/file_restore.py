@@ -5,6 +5,7 @@ Objects that the store already has stay in place, so a restore needs no room for
 
 from __future__ import annotations
 
+import errno
 import os
 import shutil
 from collections.abc import Collection, Iterator
@@ -21,6 +22,7 @@ from cli.commands.backups.sources import Source, SourceDamaged, list_file_ids, l
 from cli.common.i18n import translate
 
 ASIDE_PREFIX: Final = "before-restore-"
+_NO_HARD_LINKS: Final = (errno.EXDEV, errno.EPERM, errno.ENOTSUP, errno.ENOSYS)
 
 
 class FileRestore:
@@ -35,10 +37,26 @@ class FileRestore:
                 self._install_object(name, chunks)
 
         self._store.mkdir(exist_ok=True)
+        self._link_aside()
         if not source.visit(add) and not allows_damage:
             raise click.ClickException(translate("The archive or folder of files is missing, cut off or damaged."))
         # one flush for all, because millions of single ones would take hours
         os.sync()
+
+    def _link_aside(self) -> None:
+        """Keep a hard link to every object. The restored platform may delete one that the previous databases need, such
+        as a document of an expired draft that had become a case after the backup."""
+        for name in list_objects(self._store, list_file_ids(self._store)):
+            link = self._aside / name
+            link.parent.mkdir(parents=True, exist_ok=True)
+            try:
+                os.link(self._store / name, link)
+            except FileExistsError:
+                continue
+            except OSError as error:
+                if error.errno in _NO_HARD_LINKS:
+                    return
+                raise
 
     def _install_object(self, name: str, chunks: Iterator[bytes]) -> None:
         new = self._store / ".restoring"
@@ -53,6 +71,7 @@ class FileRestore:
     def put_back(self, earlier: Path) -> None:
         """Return the files that a restore has set aside. Its databases may also name files that other restores have
         set aside, so those fill the gaps. `set_aside_unnamed` then removes the surplus."""
+        self._link_aside()
         for folder in chain([earlier], sorted(earlier.parent.glob(f"{ASIDE_PREFIX}*"))):
             files = folder / "files"
             for name in list_objects(files, list_file_ids(files)):
@@ -79,7 +98,7 @@ class FileRestore:
 
     def _set_aside(self, name: str) -> None:
         if (self._aside / name).exists():
-            # the platform's own version is there, so this one has come from a backup
+            # the platform's own version is there, so this is a link to it or has come from a backup
             (self._store / name).unlink()
         else:
             _move(self._store / name, self._aside / name)

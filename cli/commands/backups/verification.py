@@ -80,6 +80,9 @@ class Verification:
         named = facts[Kind.NAMED]
         self.files += bool(present)
         self.named_files += bool(named)
+        if stored:
+            # the folder for its hard links in the previous data
+            self.bytes_to_write += _BYTES_PER_ENTRY
 
         def report(message: str, part: str) -> None:
             self.report_damage(message.format(file=describe_file(f"{file_id}/{part}", named)))

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import errno
 import io
 import os
 import shutil
 import subprocess
 import tracemalloc
 from pathlib import Path
+from unittest.mock import Mock
 from uuid import UUID
 
 import click
@@ -108,3 +110,27 @@ def test_a_broken_archive_without_a_list_replaces_no_file() -> None:
     versions = (Fact(IDS[0], Kind.FOUND, "part", 1, "one"), Fact(IDS[0], Kind.STORED, "part", 1, "another"))
     assert verify(*versions).rejected == set()
     assert verify(*versions, Fact("", Kind.BROKEN)).rejected == {f"{IDS[0]}/part"}
+
+
+def test_an_undo_returns_files_that_the_restored_platform_has_deleted(tmp_path: Path) -> None:
+    """In an older backup, the documents of a later case still belong to a draft, which then expires."""
+    store = tmp_path / "store"
+    archive = pack(store, b"a paper")
+    (store / IDS[0] / "later").write_text("in no backup")
+    before = list_lines(Folder(store))
+    FileRestore(store, tmp_path / "before-restore-1").install(Archive(io.BytesIO(archive)), (), allows_damage=False)
+    shutil.rmtree(store / IDS[0])
+    FileRestore(store, tmp_path / "before-restore-2").put_back(tmp_path / "before-restore-1")
+    assert list_lines(Folder(store)) == before
+
+
+def test_a_disk_without_hard_links_is_restored_and_undone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "link", Mock(side_effect=OSError(errno.EXDEV, "Invalid cross-device link")))
+    store = tmp_path / "store"
+    archive = pack(store, b"a paper")
+    changed = store / IDS[0] / "part"
+    changed.write_text("changed since")
+    FileRestore(store, tmp_path / "before-restore-1").install(Archive(io.BytesIO(archive)), (), allows_damage=False)
+    assert changed.read_text() == "a paper"
+    FileRestore(store, tmp_path / "before-restore-2").put_back(tmp_path / "before-restore-1")
+    assert changed.read_text() == "changed since"
