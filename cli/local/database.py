@@ -132,7 +132,8 @@ def as_ordinary_user(state: State) -> list[str]:
 def _chown_to_server(path: Path) -> None:
     if os.getuid() == 0:
         shutil.chown(path, UNPRIVILEGED)
-        path.chmod(0o700 if path.is_dir() else 0o600)
+    # a copy has the permissions of the backup's disk, and PostgreSQL refuses open or read-only ones
+    path.chmod(0o700 if path.is_dir() else 0o600)
 
 
 def connect(port: int, password: str, name: str = "postgres") -> psycopg2.extensions.connection:

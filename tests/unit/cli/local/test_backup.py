@@ -134,3 +134,14 @@ def test_a_restore_changes_nothing_until_it_has_every_key(platform, copy, tmp_pa
 def test_keys_inside_the_backup_are_refused(platform: Platform, tmp_path: Path) -> None:
     with pytest.raises(Failure, match="inside the backup"):
         back_up(platform, tmp_path / "copy", tmp_path / "copy" / "keys")
+
+
+@pytest.mark.parametrize("mode", [0o777, 0o500], ids=["network share", "write-protected"])
+def test_restored_databases_get_the_permissions_that_postgresql_requires(platform, copy, monkeypatch, mode) -> None:
+    monkeypatch.setattr("os.getuid", lambda: 1000)
+    for path in (copy / "databases/PG_VERSION", copy / "databases"):
+        path.chmod(mode)
+    database.install_copy(platform.state, copy / "databases")
+    data = platform.state.database / "data"
+    assert data.stat().st_mode & 0o777 == 0o700
+    assert (data / "PG_VERSION").stat().st_mode & 0o777 == 0o600
