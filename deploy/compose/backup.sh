@@ -74,7 +74,8 @@ file:*)
 *) lost= ;;
 esac
 rm -f "$folder/named" "$folder/copied" "$folder/all" "$folder/now"
-cp -Rp deploy/compose/own "$folder/own"
+cp -Rp deploy/compose/own "$folder/own" ||
+	fail "deploy/compose/own was not copied. Run the backup as a user who can read all of it, such as root"
 
 # the same session names the keys of forms and files, which also proves that it has held the lock until now
 interrupted="the connection to the databases was lost; make the backup again"

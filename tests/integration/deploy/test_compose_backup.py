@@ -214,3 +214,12 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
     assert not (tmp_path / "asked").exists(), "nothing was stopped"
     assert "holds its keys" in script("backup.sh", tmp_path / "as-released", given).stdout
     assert (tmp_path / "as-released/secrets/env").read_text() == saved.read_text()
+
+
+@pytest.mark.usefixtures("stub_database_copy")
+def test_a_backup_that_cannot_copy_your_own_files_leaves_no_folder(composed, tmp_path) -> None:
+    (SCRIPTS / "own").rmdir()
+    failed = script("backup.sh", tmp_path / "backup", composed)
+    assert failed.returncode == 1
+    assert not (tmp_path / "backup").exists()
+    assert "deploy/compose/own was not copied" in failed.stderr
