@@ -20,7 +20,7 @@ import click
 
 from chassis.crypto.key_ids import describe
 from chassis.util.state_folder import state_folder
-from cli.commands.backups.after_restore import SKIP_OPTION, describe_checklist
+from cli.commands.backups.after_restore import SKIP_OPTION, describe_checklist, describe_undo_checklist
 from cli.common.i18n import translate
 from cli.common.suggestions import find_meant
 from cli.common.tables import (
@@ -379,7 +379,9 @@ def restore(
         print_line(describe_checklist(moment))
         _print_next_steps(aside)
     elif undo:
-        _print_next_steps(undo_restore(platform, undo, skip))
+        aside = undo_restore(platform, undo, skip)
+        print_line(describe_undo_checklist())
+        _print_next_steps(aside)
     else:
         delete_previous_data(platform)
         print_line(translate("All data that restores have set aside is deleted."))

@@ -126,6 +126,8 @@ def finish(volume: Volume, aside: str, moment: str, allow_damaged: bool, skip: s
     after_restore.save_marks(volume.work, marks)
     if moment:
         click.echo(after_restore.describe_checklist(moment))
+    else:
+        click.echo(after_restore.describe_undo_checklist())
 
 
 @steps.command()

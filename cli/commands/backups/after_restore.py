@@ -72,6 +72,15 @@ def describe_checklist(moment: str) -> str:
     lost = translate(
         "Everything that was saved after {moment} is lost. Tell departments: their programs may have later events."
     )
+    return f"{lost.format(moment=moment)}\n{_describe_tasks()}"
+
+
+def describe_undo_checklist() -> str:
+    lost = translate("Everything that was saved after that restore is now set aside. Tell departments.")
+    return f"{lost}\n{_describe_tasks()}"
+
+
+def _describe_tasks() -> str:
     tasks = (
         translate("disable the accounts and clients that were disabled, and remove the roles that were removed"),
         translate("revoke the results, consents, agreements, sessions and keys that were revoked"),
@@ -80,7 +89,7 @@ def describe_checklist(moment: str) -> str:
         translate("record the payments that were made: they now look unpaid, and could be paid twice"),
     )
     heading = translate("Before you let people in, repeat what was done since then:")
-    return "\n  - ".join([f"{lost.format(moment=moment)}\n{heading}", *tasks])
+    return "\n  - ".join([heading, *tasks])
 
 
 def parse_skip(text: str | None) -> int:

@@ -97,7 +97,7 @@ def test_a_backup_is_tried_refused_when_damaged_restored_despite_a_kill_and_undo
     new_number = draw_number(site)
     assert lost_number + 500 <= new_number < lost_number + 1000
 
-    undo(site, output)
+    assert "disable" in undo(site, output)
     assert site.read_data() == current
     assert draw_number(site) > new_number
     assert not site.refuses_to_start()
