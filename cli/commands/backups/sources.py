@@ -54,21 +54,29 @@ class Archive:
         is_whole = self._members.open_next()
         while self._members.open_next():
             try:
-                self._visit_member(visitor)
+                if not self._visit_member(visitor):
+                    is_whole = False
             except (SourceDamaged, tarfile.TarError):
                 is_whole = False
                 self._members.skip_to_header()
         return is_whole
 
-    def _visit_member(self, visitor: Visitor) -> None:
+    def _visit_member(self, visitor: Visitor) -> bool:
+        is_whole = True
         member = cast(IO[bytes], self._members)
         with tarfile.open(fileobj=member, mode="r|", bufsize=CHUNK, ignore_zeros=True) as archive:
             while entry := archive.next():
                 # `tarfile` would keep millions of headers
                 archive.members.clear()  # type: ignore[attr-defined]
                 name = entry.name.removeprefix("./")
-                if entry.isfile() and _is_object(name):
+                if not _is_object(name):
+                    continue
+                if entry.isfile():
                     visitor(name, _read_stream(cast(IO[bytes], archive.extractfile(entry))))
+                else:
+                    # a stream cannot follow a link, such as 0.8's `tar` writes to the data that a restore has set aside
+                    is_whole = False
+        return is_whole
 
 
 class _GzipMembers:

@@ -59,6 +59,19 @@ def test_an_archive_without_files_is_whole_but_an_empty_one_is_not(tmp_path: Pat
     assert not inventory.write_list(Archive(io.BytesIO()), io.StringIO())
 
 
+def test_an_archive_that_has_an_object_only_as_a_hard_link_is_not_whole(tmp_path: Path) -> None:
+    pack(tmp_path, b"a paper")
+    aside = tmp_path / ".restore/before-restore-1"
+    FileRestore(tmp_path, aside).install(Folder(tmp_path / "empty"), (), allows_damage=False)
+
+    def is_whole(*names: str) -> bool:
+        archive = subprocess.check_output(["tar", "cz", "-C", tmp_path, *names])
+        return inventory.write_list(Archive(io.BytesIO(archive)), io.StringIO())
+
+    assert is_whole(*IDS, ".restore")
+    assert not is_whole(".restore", *IDS)
+
+
 def test_a_damaged_byte_costs_at_most_one_file(tmp_path: Path) -> None:
     archive = pack(tmp_path, b"a paper")
     whole = set(list_lines(Folder(tmp_path)))
