@@ -62,11 +62,7 @@ def back_up(platform: Platform, folder: Path, keys: Path | None = None) -> Backu
         with _pausing_reencryption(platform):
             _copy_databases(platform, folder / DATABASES)
             # copy the files after the databases, which refer to them
-            lost = (
-                file_backup.copy(platform.state.files, folder / FILES, *_admin_access(platform))
-                if platform.state.files.exists()
-                else []
-            )
+            lost = _copy_files(platform, folder / FILES)
             needed = key_backup.list_needed(platform)
         _list_files(folder)
         secrets = key_backup.save(platform, folder, keys)
@@ -108,6 +104,17 @@ def _copy_databases(platform: Platform, copy: Path) -> None:
     run_program(
         [str(programs / "pg_verifybackup"), "--quiet", str(copy)], "the copy of the databases is not complete: {cause}"
     )
+
+
+def _copy_files(platform: Platform, copy: Path) -> list[str]:
+    """Return the ids of the files that the platform has lost."""
+    if not platform.state.files.exists():
+        return []
+    lost = file_backup.copy(platform.state.files, copy, *_admin_access(platform))
+    if is_store_elsewhere(platform):
+        # the folder is left from a restore, or from the time before the bucket
+        return []
+    return lost
 
 
 def is_store_elsewhere(platform: Platform) -> bool:

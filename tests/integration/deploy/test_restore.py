@@ -16,6 +16,7 @@ from pathlib import Path
 
 import pytest
 
+from cli.local.backup import back_up
 from tests.support.servers.restorable import Completed, Compose, Local, Restorable
 
 pytestmark = pytest.mark.slow
@@ -209,6 +210,17 @@ def test_a_drill_finds_what_cannot_be_decrypted_and_previous_data_is_in_no_backu
     assert "Files read: 2 " in output
     for archive in site.backup.glob("*.tar.gz"):
         assert b"before-restore" not in subprocess.check_output(["tar", "tzif", archive])
+
+
+@pytest.mark.long
+def test_files_in_a_bucket_are_not_reported_as_lost(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    site = Local(tmp_path)
+    # the empty folder of the store stays, as after a restore
+    shutil.rmtree(site.upload().parent)
+    site.state.settings.write_text('{"ONEHALL_FILES_URL": "s3://bucket"}')
+    monkeypatch.setattr(site.platform, "is_running", lambda: True)
+    with site.serving():
+        assert back_up(site.platform, site.backup).lost_files == []
 
 
 @pytest.mark.long
