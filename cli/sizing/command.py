@@ -142,7 +142,8 @@ def _restore(
     document_times = [(each["documents"], each["files"]) for each in measured.values()]
     return {
         "databases": (stored / copied + _extrapolate(databases, stored / GB) + start) / 3600,
-        "files": (files / copied + _extrapolate(document_times, documents)) / 3600,
+        # files are read twice: to verify them, and to restore them. The measured ones are too small to show that
+        "files": (2 * files / copied + _extrapolate(document_times, documents)) / 3600,
     }
 
 

@@ -83,9 +83,9 @@ def test_sessions_are_not_stored_for_a_year() -> None:
 
 
 def test_copying_a_backup_back_takes_its_time() -> None:
-    """A million people hand in 3,000 GB a year, which take eight hours at 100 MB in a second."""
+    """A million people hand in 3,000 GB a year, which take eight hours at 100 MB/s. They are read twice."""
     copied, at_once = (compute(1_000_000, use, COSTS).restore for use in (Use(), Use(copied=math.inf)))
-    assert copied["files"] - at_once["files"] == pytest.approx(3_000_000 / 100 / 3_600)
+    assert copied["files"] - at_once["files"] == pytest.approx(2 * 3_000_000 / 100 / 3_600)
 
 
 def test_custom_costs_file_changes_the_result(tmp_path: Path) -> None:
@@ -99,7 +99,7 @@ def test_custom_costs_file_changes_the_result(tmp_path: Path) -> None:
     )
     assert theirs == pytest.approx(2 * ours)
     output = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")]).output
-    assert "842 h for the files" in output, "3,000,000 s, and eight hours to copy them back"
+    assert "850 h for the files" in output, "3,000,000 s, and twice 30,000 s to read them"
 
 
 @pytest.mark.parametrize(
