@@ -148,8 +148,8 @@ def reseal() -> None:
     forms, drafts, names of files, evidence and results, ONEHALL_WEBHOOK_KEY for the secrets that sign webhooks, and
     ONEHALL_FILES_KEY for stored files, including those that are still plain. Stop it while you copy a bucket.
 
-    You can remove ONEHALL_OTHER_..._KEY when this command ends with "Done". Before that, some data may still
-    need it. The platform keeps running. You can stop the command and run it again: it does not lose what is done.
+    You can remove ONEHALL_OTHER_..._KEY when this command ends with "Done" and makes no exception for that key's data.
+    The platform keeps running. You can stop the command and run it again: it does not lose what is done.
     """
     # check the keys of `cases` before anything is changed. Otherwise half of the work would be done, and somebody could
     # think that it is complete
