@@ -242,3 +242,20 @@ def test_whoever_can_enter_an_amount_reads_how_to_request_the_missing_account(of
     assert office.open(file(office, item, SELF)).text.count(hint) == 1
     account = {"number": "6222020200112233446", "holder": "陈大山"}
     assert hint not in office.open(file(office, item, SELF | {"account": account})).text
+
+
+@pytest.mark.parametrize("named", ["beside-form", "in-form", "by-officer"])
+@pytest.mark.parametrize(("holder", "warnings"), [("周老", ["other-person"]), ("周小", [])])
+def test_an_officer_confirms_a_payment_into_the_dead_persons_account(office, named, holder, warnings):
+    office.become("周小")
+    father = {"name": "周老", "id_number": new_id_number()}
+    for_whom = {"relation": "deceased", "account": {"number": "6222020200112233446", "holder": holder}}
+    edits = {}
+    if named == "beside-form":
+        number = file(office, "benefit", for_whom | {"person": father})
+    elif named == "in-form":
+        number = file(office, "benefit", for_whom, full_name=father["name"], id_number=father["id_number"])
+    else:
+        number = file(office, "benefit", for_whom | SELF)
+        edits = {"concerned": father}
+    assert approve(office, number, payment=PAYMENT, **edits) == warnings
