@@ -48,7 +48,7 @@ def describe_for_officer(tx: Transaction, case: Case, subject: Subject, earlier:
         # the place of another office's case between the others would tell what became of it
         "items": sorted(described, key=lambda other: not other["may_open"]),
         "more": len(findings) - len(shown),
-        "is_complete": earlier.is_complete,
+        "is_complete": earlier.is_complete and not earlier.has_unread_rows,
     }
     if earlier.is_truncated:
         view["is_truncated"] = True

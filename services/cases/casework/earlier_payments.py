@@ -244,7 +244,7 @@ def _check_earlier_cases(
     findings = list(latest.values())
     if not holdings.is_complete:
         findings.insert(0, Finding(HISTORY_UNKNOWN, usual))
-    elif _counts_invoices(tx, case) and is_backfill_behind(tx, case.item):
+    elif holdings.has_unread_rows or (_counts_invoices(tx, case) and is_backfill_behind(tx, case.item)):
         findings.insert(0, Finding(HISTORY_UNKNOWN, Audience.WITH_ALL_WARNINGS))
     return findings
 

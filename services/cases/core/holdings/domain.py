@@ -74,6 +74,8 @@ class Holdings:
     """False while older cases are being indexed, or if only an upload has a number. More may exist then."""
     is_truncated: bool = False
     """Older cases are left out. Every revocation is here, and so are the newest grants, however old they are."""
+    has_unread_rows: bool = False
+    """The tables of older forms are still being indexed, and one may have the person concerned."""
 
     def without_indirect(self) -> Holdings:
         return replace(self, cases=tuple(case for case in self.cases if not case.is_indirect))

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final
 
-from chassis.db import job_scheduler
+from chassis.db import feature_gates, job_scheduler
 from chassis.db.database import Database, Session
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.cache import VERSIONS
@@ -163,6 +163,11 @@ def reindex_batch(tx: Transaction, due: job_scheduler.Due) -> None:
         # the backfill reads those of other rules, in an order that tells whether it has finished
         _INDEX.rehash(tx.session, tx.ciphers, rule, store.lock_indexed_by(tx.session, numbers, rule.version))
     job_scheduler.at(tx.session, tx.now, REINDEX, due.key, {"after": rows[-1].number})
+
+
+def is_reindexing(session: Session) -> bool:
+    """The event for the end of an upgrade schedules the first batch."""
+    return job_scheduler.is_any_pending(session, [feature_gates.FINISHED, REINDEX])
 
 
 def make_rules(catalogue: Catalogue, ciphers: Ciphers, codes: Collection[str]) -> list[Rule]:

@@ -79,8 +79,12 @@ def load_for_case(
     tx: Transaction, case: Case, holder: Holder, *, probes_open: bool = True, may_truncate: bool = False
 ) -> Holdings:
     """Return the holder's other cases of this benefit or family."""
+    searches_rows = bool(holder.concerned_numbers) and find_scope(tx.catalogue, case.item).compares_payments
+    # asked first, because the last batch may be committed between the two statements
+    has_unread_rows = searches_rows and index.is_reindexing(tx.session)
     (found,) = load_holdings(tx, case.item, [holder], probes_open=probes_open, may_truncate=may_truncate)
-    return replace(found, cases=tuple(other for other in found.cases if other.number != case.number))
+    others = tuple(other for other in found.cases if other.number != case.number)
+    return replace(found, cases=others, has_unread_rows=has_unread_rows)
 
 
 def load_holdings(

@@ -574,10 +574,18 @@ def test_the_end_of_an_upgrade_adds_what_release_0_8_has_not_hashed(city, monkey
         job_scheduler.at(session, clock.now(), feature_gates.FINISHED, "0.9.0", {})
     timers = ((feature_gates.FINISHED, "on_upgrade_finished"), (index.REINDEX, "on_reindex_holders"))
     jobs = Driver(city.database).given(catalogue=city.catalogue, now=None, timers=timers)
+    claim = say_for_whom(city, Person(city).file("household", members=[{"number": "1"}]), "deceased", "陈宝", child)
+    assert city.approve(claim) == ["history-unknown"]
+    assert not city.read_case(claim)["earlier_cases"]["is_complete"]
+    assert city.approve(Person(city).file("aid")) == []
+    by_program = say_for_whom(city, Person(city).file("aid"), "deceased", "陈老", new_id_number())
+    response = city.act(by_program, "accept_and_approve", replace(SUPERVISOR, client="registry-office"), confirmed=[])
+    assert response["unconfirmed"] == ["history-unknown"]
     while jobs.pass_time():
         pass
     assert find() == [in_row, corrected]
-    assert city.load("household", Holder((child,)))[0].cases == ()
+    assert city.approve(claim) == [f"granted-before:{in_row}"]
+    assert city.load("household", Holder((child,)))[0].grants == []
 
 
 def test_no_payment_is_automatic_without_its_person_or_into_a_strangers_account(city):
