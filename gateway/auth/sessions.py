@@ -212,7 +212,7 @@ class Visitor:
 
     @property
     def wards(self) -> list[dict[str, Any]]:
-        """Only a recorded guardianship is limited to neither a service nor a case."""
+        """The visitor's wards, and those who have given them a mandate for everything at a counter."""
         return [entry for entry in self.known if entry["kind"] == "acts" and not (entry["item"] or entry["number"])]
 
     @property

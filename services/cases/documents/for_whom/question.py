@@ -58,7 +58,7 @@ def _is_self_implied(actor: Actor, item: ServiceItem, choices: list[str]) -> boo
 
 
 def _is_guardian(actor: Actor) -> bool:
-    """Online, only a recorded guardian acts for a person without a mandate's limit."""
+    """Online, a token does not tell a guardian from an agent with a mandate for everything."""
     if actor.guardian_at_counter:
         return True
     return actor.role == "agent" and actor.mandate is None and not actor.is_company

@@ -65,7 +65,7 @@ _FIRST = Prepared(
         FROM mandates AS held JOIN accounts AS principal ON principal.subject = held.principal
         WHERE held.agent = :subject AND held.accepted_at IS NOT NULL AND held.ended_at IS NULL AND held.ends_at > :now
             AND principal.closed_at IS NULL
-        ORDER BY held.accepted_at DESC, held.id LIMIT 5)
+        ORDER BY held.kind = 'guardianship' DESC, held.accepted_at DESC, held.id LIMIT 5)
         UNION ALL
         -- mandates that have ended, too: the history of a case still names their agents
         (SELECT agent.subject, 'helps', agent.name, NULL, NULL, max(held.accepted_at)

@@ -3,9 +3,10 @@
 from dataclasses import replace
 from datetime import timedelta
 from secrets import randbelow
+from uuid import uuid4
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import insert, select, text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, TooManyAttempts
@@ -14,6 +15,7 @@ from services.identity.authentication.counter_presence.commands import make_proo
 from services.identity.authentication.counter_presence.domain import MAX_UNKNOWN
 from services.identity.authentication.counter_presence.store import is_served
 from services.identity.core.identifiers import store as persons
+from services.identity.delegation.mandate_requests.store import list_first
 from services.identity.delegation.mandates.counter_guardianships import (
     end_guardianship,
     list_guardianships,
@@ -21,6 +23,7 @@ from services.identity.delegation.mandates.counter_guardianships import (
 )
 from services.identity.delegation.mandates.guardianships import Guardianship, confirm_guardianship
 from services.identity.delegation.mandates.queries import list_mandates
+from services.identity.delegation.mandates.tables import mandates
 from services.identity.oauth.web_sessions.counter_visits import get_visit, open_visit, open_ward_visit
 from services.identity.people.persons.counter_registration import register_at_counter
 from services.identity.people.persons.prefill_facts import get_known_facts
@@ -232,3 +235,15 @@ def test_a_further_ward_costs_no_statement(counter, driver):
             assert len(counter.wards()) == wards
         counts.add(len(statements))
     assert len(counts) == 1
+
+
+def test_newer_mandates_do_not_push_a_ward_out_of_the_session(counter, driver):
+    guardianship = counter.record()
+    mother = counter.account(counter.mothers_number)
+    with driver.database.transaction() as session:
+        recorded = session.execute(select(mandates).where(mandates.c.id == guardianship)).one()._asdict()
+        newer = {"kind": "authorisation", "item": "elderly-card", "confirmed_by": None}
+        newer["accepted_at"] = driver.now + timedelta(seconds=1)
+        for _ in range(5):
+            session.execute(insert(mandates).values(recorded | newer | {"id": str(uuid4())}))
+        assert guardianship in [entry["id"] for entry in list_first(session, mother, driver.now)["family"]]
