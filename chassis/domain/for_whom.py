@@ -21,6 +21,7 @@ BANK: Final = "payeeBank"
 
 ACCOUNT_REQUEST: Final = "收款账户"
 """The text with which staff request the account. It is the same in every language, so that a repetition matches."""
+ACCOUNT_REQUEST_NAME: Final = {"zh-Hans": ACCOUNT_REQUEST, "zh-Hant": "收款帳戶", "en": "Account for the payment"}
 
 SELF: Final = "self"
 ITEM_RELATIONS: Final = (SELF, "child", "newborn", "adult", "employee", "deceased")

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Any, Final
 
+from chassis.domain.for_whom import ACCOUNT_REQUEST, ACCOUNT_REQUEST_NAME
 from chassis.domain.working_days import Calendar, count_days, day_of
 from chassis.util.timestamps import time_view
 from onehall.contracts.collection import list_ways
@@ -186,4 +187,6 @@ def missing_names(case: Case, item: Mapping[str, Any], entries: list[Any]) -> li
     unsent = set(entries[-1].unsent) if entries and hasattr(entries[-1], "unsent") else set()
     lacking = [each for each in requested if each.get("document") not in unsent]
     named = [documents.get(each.get("document")) or fields.get(each.get("field")) for each in lacking]
+    if {"text": ACCOUNT_REQUEST} in lacking:
+        named.append(ACCOUNT_REQUEST_NAME)
     return [name for name in named if name] or ([_ONLY_TO_SUBMIT] if unsent and not lacking else [])

@@ -27,6 +27,7 @@ _TITLES_OF_PERSON: Final[Mapping[Relation | None, tuple[str, str, str]]] = {
     Relation.DECEASED: ("逝者", "逝者", "The deceased"),
     Relation.EMPLOYEE: ("职工", "職工", "Employee"),
 }
+_DEAD_EMPLOYEE: Final = ("已故职工", "已故職工", "Deceased employee")
 _AMOUNTS: Final = {
     "once": ("{}元（一次性）", "{}元（一次性）", "{} yuan, once"),
     "monthly": ("每月{}元", "每月{}元", "{} yuan a month"),
@@ -35,7 +36,7 @@ _AMOUNTS: Final = {
 }
 
 
-def list_rows(content: Content) -> list[dict[str, Any]]:
+def list_rows(content: Content, *, is_company: bool = False) -> list[dict[str, Any]]:
     """Their names begin with a colon, as no field's does. What the result states elsewhere is not repeated."""
     particulars = content.particulars
     if particulars is None:
@@ -45,6 +46,8 @@ def list_rows(content: Content) -> list[dict[str, Any]]:
         rows.append(_make_row("situation", particulars.situation["zh-Hans"], particulars.situation))
     if person := particulars.concerned:
         title = _TITLES_OF_PERSON.get(particulars.relation, _TITLES["concerned"])
+        if is_company and particulars.relation is Relation.DECEASED:
+            title = _DEAD_EMPLOYEE
         rows.append(_make_row("concerned", _join(person.name, person.id_number)) | {"title": _translate(title)})
     if particulars.granted_line:
         rows.append(_make_row("granted_line", particulars.granted_line))

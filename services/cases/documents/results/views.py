@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from chassis.domain.responses.result_drafts import GRANTED_ROWS
 from chassis.util.timestamps import time_view
+from onehall.contracts.actors import is_company
 from onehall.contracts.collection import PAYMENT
 from onehall.contracts.id_numbers import as_typed, id_number
 from onehall.contracts.questions import Question, decimals
@@ -53,7 +54,7 @@ def result_view(result: Result, content: Content, item: ServiceItem, day: date, 
     granted = granted_in(item.description)
     return _public(result, content, item, day, issuer) | {
         "fields": fields_with_holder(result, content, item),
-        "particulars": particular_rows.list_rows(content),
+        "particulars": particular_rows.list_rows(content, is_company=is_company(result.holder)),
         "granted": {name: value for name, value in content.fields.items() if name in granted},
         "end_reason": result.end_reason,
         "is_automatic": content.is_automatic,
@@ -101,7 +102,8 @@ def printed_view(result: Result, content: Content, item: ServiceItem, issuer: Is
 
 def list_printed_fields(result: Result, content: Content, item: ServiceItem) -> list[dict[str, Any]]:
     fields = fields_with_holder(result, content, item)
-    return [*fields, *_list_result_name(result, content, item), *particular_rows.list_rows(content)]
+    particulars = particular_rows.list_rows(content, is_company=is_company(result.holder))
+    return [*fields, *_list_result_name(result, content, item), *particulars]
 
 
 def _describe_checked(content: Content) -> dict[str, Any] | None:

@@ -236,7 +236,8 @@ def test_a_company_names_a_dead_employee_beside_the_form(city):
     page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}", headers=HEADERS).text
     assert "已去世的人 · 李大山" in page
     city.act(number, "accept_and_approve")
-    assert "逝者" in str(city.call("get_result", number))
+    (row,) = city.call("get_result", number)["particulars"]
+    assert (row["title"]["zh-Hans"], row["value"]) == ("已故职工", "李大山")
 
 
 def test_a_service_that_pays_nothing_takes_no_account(city):
@@ -293,6 +294,8 @@ def test_a_missing_account_is_requested_after_another_correction_and_its_change_
     city.act(number, "request_correction")
     city.act(number, "correct", city.citizen)
     city.act(number, "request_correction", details={"missing": [{"text": "收款账户"}]})
+    (todo,) = city.call("list_by_state")["waiting"]
+    assert [name["en"] for name in todo["missing"]] == ["Account for the payment"]
     typed = {"payeeAccount": PAYEE["number"], "payeeHolder": PAYEE["holder"], "remark": "已补"}
     Applicant(city, f"/cases/{number}/correct").send("correction", **typed)
     assert city.call("get_case", number)["for_whom"] == {"account": PAYEE}
@@ -324,6 +327,12 @@ def test_competent_staff_find_a_case_by_the_person_whom_it_names(city, item, ser
     assert [row["number"] for row in found["items"]] == found["named_in"] == numbers[::-1]
     for other in (replace(OFFICER, department="public-security"), replace(OFFICER, client="own-system")):
         assert city.call("list_cases_of", "nobody", typed, actor=other)["items"] == []
+    logged = "SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :number"
+    for number in numbers:
+        (body,) = city.sql(logged, number=f"%{number}%")
+        access = json.loads(body)["data"]
+        assert (access["viewer"], access["what"]) == (OFFICER.subject, "case")
+        assert typed not in body
 
 
 def test_what_the_previous_release_cannot_read_waits_for_the_finished_upgrade(city):
