@@ -15,6 +15,9 @@ from tests.journeys.value import Value
 if TYPE_CHECKING:
     from tests.journeys.dimensions import Combination
 
+_DRAFTED_EARLY = ("imported", "filled")
+"""The services in which the officer begins the result before asking the applicant. No step precedes their decision."""
+
 
 class Course(Value):
     """Unless a course says otherwise, staff accept the case and approve it."""
@@ -49,6 +52,11 @@ class Course(Value):
             amounts = [row["value"] for row in rows if row["name"] == "amount"]
             journey.record("result.as-listed", amounts == [AMOUNT], rows)
             rows = [row for row in rows if row["name"] != "amount"]
+        if journey.granted_line:
+            # An entry that is not issued yet is on the page, but not in the API's draft.
+            lines = [row["value"] for row in rows if row["name"] == ":granted_line"]
+            journey.record("result.entries-issued", lines == [journey.granted_line], rows)
+            rows = [row for row in rows if row["name"] != ":granted_line"]
         shown = [row for row in draft["fields"] if row["name"] != "result_name"]
         journey.record("result.as-shown", rows == shown, (shown, rows))
         if journey.joint:
@@ -88,11 +96,23 @@ def _visit(journey: Journey) -> None:
     journey.city.desk.post(f"{url}/actions", version | {"action": "finish_step"}).require_ok()
 
 
+def _type_entry(journey: Journey, path: str, button: dict[str, str]) -> None:
+    """Type a line into the draft of the result, and press a button that does not approve."""
+    desk = journey.city.desk
+    url = f"/cases/{journey.number}"
+    form = desk.open(url).form("/actions")
+    journey.granted_line = "限白天使用"
+    desk.post(f"{url}/{path}", form.values | {"result.granted_line": journey.granted_line} | button).require_ok()
+
+
 def _complete_draft(journey: Journey) -> dict[str, list[str]]:
     """Return the draft of the result as the page has it, with a tick wherever it asks for one."""
     form = journey.city.desk.open(f"/cases/{journey.number}").form("/actions")
     if "_result" not in form.values:
         raise DeadEnd("the officer's page shows no draft of the result")
+    if journey.granted_line:
+        lines = [line.strip() for line in form.values["result.granted_line"]]
+        journey.record("result.entries-kept", lines == [journey.granted_line], lines)
     shown = {name: values for name, values in form.values.items() if name.lstrip("_").startswith(("result", "granted"))}
     ticks = ("result.checked", "result.no_sum", "result.concerns_nobody")
     return shown | {name: ["1"] for name in ticks if name in form.fields}
@@ -129,6 +149,8 @@ def _approve_on_page(journey: Journey) -> None:
         raise DeadEnd(f"one press does not approve: {page}")
     if not is_approved:
         staff.act(journey.number, "approve")
+        # An API client has not seen the page's entries, so it must not issue them.
+        journey.granted_line = ""
 
 
 def _send_correction(journey: Journey, agent: Agent, changes: dict[str, str], document: str = "") -> None:
@@ -220,6 +242,8 @@ class Correct(Course):
     tasks = (CORRECTION,)
 
     def act(self, journey: Journey) -> None:
+        if journey.combination.service.name in _DRAFTED_EARLY:
+            _type_entry(journey, "notes", {"text": "已电话核实。"})
         if journey.forms:
             self.request(journey, {"field": find_question(journey)})
         else:
@@ -278,7 +302,11 @@ class Question(Course):
     tasks = (QUESTION,)
 
     def act(self, journey: Journey) -> None:
-        super().act(journey)
+        if journey.combination.service.name in _DRAFTED_EARLY:
+            _type_entry(journey, "actions", {"action": "accept"})
+            _require_status(journey, "accepted")
+        else:
+            super().act(journey)
         journey.city.staff_api.send(f"/cases/{journey.number}/questions", {"text": "门牌号是8号还是18号？"})
         journey.pending = QUESTION
         journey.news = "question.asked"

@@ -189,6 +189,18 @@ def a_case_for_a_child_names_the_child(journey: Journey) -> None:
         )
 
 
+@after("file", "decide")
+def title_and_result_name_the_child(journey: Journey) -> None:
+    if not journey.child or not journey.responder:
+        return
+    name = journey.child.name
+    if journey.is_approved:
+        result = journey.city.staff_api.read(f"/cases/{journey.number}/result/details")
+        journey.record("identity.result-person", result["named"] == name, result)
+    page = WEB.browser(journey, journey.responder).open(f"/cases/{journey.number}")
+    journey.record("identity.title", f"{journey.item.name} · {name} {journey.number}" in page.html, page)
+
+
 @after("file")
 def staff_read_why_a_document_is_absent(journey: Journey) -> None:
     if journey.combination.service.lacks_documents:
