@@ -40,6 +40,7 @@ Amounts of money are such texts, since numbers would be rounded."""
 class Choice:
     value: str
     label: str
+    hint: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,6 +160,11 @@ class Field:
     @property
     def is_for_whom(self) -> bool:
         return self.name == for_whom.CHOICE
+
+    @property
+    def says_for_whom(self) -> bool:
+        """Whether this is the question "for whom?", or the name or ID number that it unfolds."""
+        return self.name in (for_whom.CHOICE, for_whom.NAME, for_whom.ID_NUMBER)
 
     @property
     def folded_choices(self) -> tuple[Choice, ...]:
@@ -303,7 +309,12 @@ def _choices(schema: Mapping[str, Any], translate: Catalogue, chosen: object = N
         return (Choice(_TRUE, translate("form.yes")), Choice(_FALSE, translate("form.no")))
     labels = schema.get("x-labels", {})
     values = schema.get("enum") or schema.get("items", {}).get("enum", ())
-    return tuple(Choice(str(value), translate.pick(labels.get(str(value))) or str(value)) for value in values)
+    hints = schema.get("x-choice-hints", {})
+    choices = []
+    for value in map(str, values):
+        label = translate.pick(labels.get(value)) or value
+        choices.append(Choice(value, label, hints.get(value, "")))
+    return tuple(choices)
 
 
 def _control(kind: Kind, schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:

@@ -12,7 +12,7 @@ from chassis.domain import for_whom as fields
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.drafts import DraftFile, SavedDraft
 from chassis.domain.responses.for_whom import ForWhomQuestion
-from gateway.auth.channels import VISIT_CHANNEL
+from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.field_names import CHANGED
 from gateway.pages.forms.schema_form import ASKED, NOTES, TITLES, is_short
@@ -115,6 +115,7 @@ def _build_choice(
     is_company = page.actor.is_company or item.get("audience") == "organisation"
     if is_company:
         labels["deceased"] = _translate("for-whom.choice.dead-employee")
+    hints = {}
     if page.acting:
         labels[fields.SELF] = dict.fromkeys(CATALOGUES, page.acting.name)
     elif page.visitor and page.visitor.actor.guardian_at_counter:
@@ -123,11 +124,15 @@ def _build_choice(
         labels[fields.SELF] = _translate("for-whom.choice.company")
     elif page.channel is VISIT_CHANNEL:
         labels[fields.SELF] = _translate("for-whom.relation.self")
+    elif page.visitor and page.channel is not KIOSK_CHANNEL:
+        # others can read a kiosk's screen
+        hints[fields.SELF] = page.visitor.name
     choice = {
         "type": "string",
         "enum": choices,
         "x-title": _translate("for-whom.question"),
         "x-labels": labels,
+        "x-choice-hints": hints,
         "x-required": is_required,
     }
     choice[NOTES] = {

@@ -131,6 +131,14 @@ def test_the_choice_is_needed_and_costs_no_further_page(city):
     assert case["form"].keys() == {*PARENT, "id_document", "telephone"}
 
 
+def test_the_question_precedes_the_sections_and_describes_its_choices(city):
+    form = Applicant(city, "/items/funeral/apply").page.text.partition('id="application"')[2]
+    question, _, sections = form.partition("<h2")
+    assert all(text in question for text in ('id="forWhom-option-hint"', "家人或他人", 'name="concernedName"'))
+    assert 'name="forWhom"' not in sections
+    assert 'name="full_name"' in sections
+
+
 def test_a_page_without_the_question_files_an_unknown_answer(city):
     person = Applicant(city, "/items/travel/apply")
     for _ in ("questions", "check"):
