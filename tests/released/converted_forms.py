@@ -14,7 +14,7 @@ from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.encryption import Ciphers, ciphers_of
 from services.cases.core.forms import conversion
-from services.cases.core.holdings.index import backfill_holders
+from services.cases.core.holdings.index import backfill_holders, is_reindexing
 from services.cases.core.holdings.queries import find_holder, load_holdings
 from services.cases.core.holdings.subject import load_subject
 from tests.support.cases.transactions import transaction
@@ -33,7 +33,13 @@ def require_forms_converted(platform: Platform) -> None:
             conversion.encrypt_batch(session, ciphers.forms)
             return conversion.count_plain(session) == 0
 
+    def have_jobs_ended() -> bool:
+        with database.transaction() as session:
+            return not is_reindexing(session)
+
     try:
+        # these jobs lock cases, and a backfill leaves a locked case to its next run
+        wait_until("the jobs of `upgrade finish` have ended", have_jobs_ended)
         _backfill(database, ciphers)
         forms, known = load_all_forms(environment), _read_known(database, ciphers)
         assert "cases.cases.form has an applicant's name in clear" in list_undeclared_answers(environment)
