@@ -14,7 +14,7 @@ from typing import Any
 from fastapi import Request
 from starlette.responses import Response
 
-from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused
+from gateway.auth.tokens import ClientNotKnown, InsufficientScope, ProofNeeded, TokenRefused
 from gateway.files.store import FileMissing
 from gateway.i18n import API_CATALOGUES, CATALOGUES, ApiCatalogue, Catalogue, preferred
 from gateway.rpc.calls import InternalError
@@ -330,6 +330,8 @@ def _describe_cause(error: Exception, translate: ApiCatalogue) -> str | None:
         return translate("api.unknown-joint-item")
     if isinstance(error, InsufficientScope):
         return translate("api.missing-scope", scope=error.args[0])
+    if isinstance(error, ProofNeeded):
+        return translate("api.invalid-proof", reason=error.args[0])
     if isinstance(error, TokenRefused) and error.args:
         return translate("api.invalid-token", reason=error.args[0])
     return None

@@ -9,7 +9,7 @@ import pytest
 from gateway.i18n import API_CATALOGUES, CATALOGUES, LANGUAGES
 from gateway.web import problems
 from onehall.contracts.errors import ActionNotAllowed, NotFound
-from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client, make_token
 
 ENGLISH = {"Accept-Language": "en"}
 PAGE_WORDS = re.compile(r"\b(pages?|reload|browser|click|press|tick|sign in|your account)\b", re.IGNORECASE)
@@ -95,6 +95,15 @@ def test_token_errors_name_their_cause() -> None:
         problem = client.get("/api/v1/drafts", headers=headers | ENGLISH).json()
         assert problem["status"] == status
         assert cause in problem["detail"]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_a_dpop_error_does_not_ask_for_a_new_token(language: str) -> None:
+    headers = {"Authorization": f"DPoP {make_token()}", "Accept-Language": language}
+    problem = make_gateway_client(FakeRpc()).get("/api/v1/drafts", headers=headers).json()
+    assert problem["status"] == 401
+    assert "send it with the scheme Bearer" in problem["detail"]
+    assert "/oauth/token" not in problem["detail"]
 
 
 @pytest.mark.parametrize("path", ["/api", "/api/v1", "/api/v1/", "/api/v1/case", "/api/v2/cases"])
