@@ -19,7 +19,9 @@ def sheets(content: bytes) -> Iterator[Sheet]:
         for sheet in book.sheets_metadata:
             is_visible = sheet.visible == SheetVisibleEnum.Visible
             yield Sheet(
-                sheet.name, _rows(book.get_sheet_by_name(sheet.name)) if is_visible else None, knows_marks=False
+                sheet.name,
+                _rows(book.get_sheet_by_name(sheet.name, load_merged_cells=True)) if is_visible else None,
+                knows_marks=False,
             )
     except (CalamineError, ZipError) as error:
         raise ValueError(str(error)) from error
