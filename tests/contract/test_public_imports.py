@@ -49,7 +49,9 @@ def test_every_documented_import_exists():
 
 
 def test_the_guides_import_only_what_is_public():
-    assert within(INTERNAL, imports_of(*(ROOT / "docs").rglob("*.md"))) - imports_of(PAGE) == set()
+    # this recipe's example is a module of the gateway itself
+    guides = set((ROOT / "docs").rglob("*.md")) - {ROOT / "docs/develop/recipes/pages.md"}
+    assert within(INTERNAL, imports_of(*guides)) - imports_of(PAGE) == set()
 
 
 def test_the_guides_import_no_alias():

@@ -21,7 +21,7 @@ from tests.support.e2e.guides import Step, Terminal, Window, read_sections, read
 from tests.support.e2e.pages import base, browser, speak, visiting
 from tests.support.repository import ROOT
 from tests.support.servers.platforms import fresh
-from tests.support.servers.processes import wait_until
+from tests.support.servers.processes import SLOW, wait_until
 
 __all__ = ("base", "browser")
 
@@ -65,7 +65,7 @@ def platform(terminal: Terminal) -> Iterator[Platform]:
     ):
         try:
             [ready] = read_steps("develop")[0].quotes
-            wait_until("the demo runs", lambda: ready in log.read_text() or process.poll() is not None, 300)
+            wait_until("the demo runs", lambda: ready in log.read_text() or process.poll() is not None, 3 * SLOW)
             assert process.poll() is None, log.read_text()
             yield platform
         finally:

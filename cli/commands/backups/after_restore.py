@@ -25,7 +25,7 @@ from cli.common.number_series import DEFAULT_SKIP, MAX_SKIP, HighWaterMarks, ski
 MARKS: Final = "number-marks"
 """The file that says where restores have left the number series. It is kept outside of what a restore replaces."""
 
-_SKIP_RANGE: Final[click.ParamType] = click.IntRange(1, MAX_SKIP)
+_SKIP_RANGE: Final[click.ParamType[int]] = click.IntRange(1, MAX_SKIP)
 SKIP_OPTION: Final = click.option(
     "--skip-numbers",
     "skip",

@@ -6,7 +6,7 @@ from gateway.i18n import CATALOGUES
 from onehall.contracts import approval_warnings
 from services.cases.core.grounds.domain import Check, DocumentProof, Outcome, Source
 
-NO_WARNINGS = ("POINTER", "REASON", "PRINT_REASON")
+NO_WARNINGS = ("POINTER", "REASON", "PRINT_REASON", "ALL_WARNINGS")
 WARNINGS = [
     kind
     for name, kind in vars(approval_warnings).items()
