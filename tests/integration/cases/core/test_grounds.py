@@ -12,6 +12,7 @@ from gateway.i18n import CATALOGUES
 from gateway.pages.cases.grounds import describe_grounds
 from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
+from services.cases.casework import earlier_payments
 from services.cases.catalogue.data_import.importer import ListReader
 from services.cases.core.grounds import warnings
 from services.cases.core.grounds.domain import DocumentProof
@@ -332,7 +333,7 @@ def test_the_case_file_prints_a_failed_step_and_only_a_reason_that_was_written_f
 @pytest.mark.slow
 def test_only_internal_records_have_a_warning_that_is_not_on_the_allowlist(cases_database, monkeypatch):
     repeat = "repeat:202603020000017"
-    monkeypatch.setattr("services.cases.casework.approval_checks._repeat_warnings", lambda *_: [repeat])
+    monkeypatch.setattr(earlier_payments, "_check_repeats", lambda *_: [earlier_payments.Finding(repeat)])
     office = ServedCase(cases_database, steps=["审批"])
     office.act("accept_and_approve", confirmed=["unverified", repeat])
     package = fetch_package(office)

@@ -23,7 +23,7 @@ from starlette.requests import ClientDisconnect
 from chassis.crypto.encryption import DataCipher
 from cli.local.fakes.virus_scanner import EICAR
 from gateway.files.upload_streaming import part_name, receive
-from gateway.i18n import CATALOGUES
+from gateway.i18n import API_CATALOGUES
 from onehall.contracts.actors import SYSTEM, Actor, Mandate
 from onehall.contracts.envelope import Envelope
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved
@@ -104,7 +104,7 @@ def test_a_refused_upload_leaves_nothing_stored(hall, content, name, reason):
     before = hall.objects
     response = hall.send(content, f"drafts/{draft}", name)
     assert response.status_code == 422
-    translate = CATALOGUES[response.headers["content-language"]]
+    translate = API_CATALOGUES[response.headers["content-language"]]
     assert response.json()["errors"] == [{"pointer": "/file", "detail": translate(f"rule.file.{reason}")}]
     assert not any(each["files"] for each in hall.listed({"draft": draft})["asked"])
     hall.work()
