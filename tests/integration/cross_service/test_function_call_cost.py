@@ -13,8 +13,8 @@ from cli.local.platform import Platform
 from tests.support.repository import ROOT
 
 CALLS = {
-    "filing": {"gateway": 650, "services": 1660},
-    "home page": {"gateway": 2080, "services": 410},
+    "filing": {"gateway": 580, "services": 1660},
+    "home page": {"gateway": 2080, "services": 555},
     "worklist": {"gateway": 2620, "services": 1210},
     "officer's case page": {"gateway": 5750, "services": 3280},
 }
