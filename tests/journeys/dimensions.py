@@ -94,9 +94,6 @@ PINNED = (
 """Journeys that have found a bug which takes three or more values, and automatic approvals and corrected forms, which
 take as many. The last ones have rare values that CI would miss. A new value reshuffles only the others."""
 
-MAX_IN_CI = 50
-"""How many journeys fit into the 200 seconds that CI has for them. The first ones cover the most pairs."""
-
 
 @cache
 def list_possible() -> list[Combination]:
@@ -131,7 +128,14 @@ def cover(strength: int) -> list[Combination]:
 
 
 def list_for_ci() -> list[Combination]:
-    return cover(2)[:MAX_IN_CI]
+    """Return the pinned journeys, and as few further ones as bring in every value. Each costs CI about ten seconds."""
+    chosen = cover(2)[: len(PINNED)]
+    missing = covered_by(cover(2), 1) - covered_by(chosen, 1)
+    while missing:
+        best = max(cover(2), key=lambda journey: len(covered_by([journey], 1) & missing))
+        chosen.append(best)
+        missing -= covered_by([best], 1)
+    return chosen
 
 
 def select_sixth(commit: str | None) -> int:
@@ -145,4 +149,5 @@ def list_for_long_run(sixth: int | None = None) -> list[Combination]:
     further = [combination for combination in cover(3) if combination not in for_pairs]
     if sixth is not None:
         further = further[sixth - 1 :: 6]
-    return [*cover(2)[MAX_IN_CI:], *further]
+    in_ci = set(list_for_ci())
+    return [combination for combination in cover(2) if combination not in in_ci] + further
