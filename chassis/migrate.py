@@ -15,6 +15,7 @@ import psycopg2
 from psycopg2.errors import UndefinedTable
 
 from chassis.config.settings import database_url
+from chassis.crypto import key_ids
 from chassis.db.version_skew import OlderReleaseMayRun, require_supported_skew
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
@@ -100,7 +101,7 @@ def create(service: str) -> None:
         if service in release.GATED_SERVICES:
             # no earlier release has ever used this database
             cursor.execute("INSERT INTO finished_releases (version) VALUES (%s)", (release.VERSION,))
-        if service == "cases":
+        if service in key_ids.SERVICES:
             # a new platform encrypts from its first start
             cursor.execute("INSERT INTO first_release (version) VALUES (%s)", (release.VERSION,))
         if service in topology.publishers():

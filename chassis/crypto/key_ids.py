@@ -10,11 +10,15 @@ from typing import Final, Literal, NamedTuple, NoReturn, get_args
 
 from pydantic import SecretStr
 
-KeyKind = Literal["cookie", "cases", "webhook", "files"]
+KeyKind = Literal["cookie", "cases", "webhook", "files", "rating"]
 KINDS: Final[tuple[KeyKind, ...]] = get_args(KeyKind)
 
+KeyService = Literal["cases", "rating"]
+SERVICES: Final[tuple[KeyService, ...]] = get_args(KeyService)
+"""The services whose databases record keys. Each has a key of its own name."""
+
 CLAIM_SECONDS: Final = 10
-"""How often a process tells the database of `cases` with which key it encrypts forms or files."""
+"""How often a process tells the database with which key it encrypts."""
 
 
 class KeyRef(NamedTuple):
@@ -37,14 +41,26 @@ def variable_of(kind: KeyKind, *, is_other: bool = False) -> str:
     return f"ONEHALL_{'OTHER_' if is_other else ''}{kind.upper()}_KEY"
 
 
+def service_of(kind: KeyKind) -> KeyService:
+    """Return the service whose database records this kind of key."""
+    return "rating" if kind == "rating" else "cases"
+
+
+def read_keys(environment: Mapping[str, str], kind: KeyKind) -> tuple[str | None, str | None]:
+    """Return the current key and the second one of a rotation.
+
+    Without a key of its own, `rating` uses that of `cases`, so that the settings of earlier releases are enough.
+    """
+    key, other = environment.get(variable_of(kind)), environment.get(variable_of(kind, is_other=True))
+    if kind == "rating" and not key:
+        key, other_of_cases = read_keys(environment, "cases")
+        other = other or other_of_cases
+    return key or None, other or None
+
+
 def find_configured(environment: Mapping[str, str]) -> set[KeyRef]:
     """Return the keys that these variables hold, including the second ones of a rotation."""
-    return {
-        KeyRef(kind, key_id(key))
-        for kind in KINDS
-        for is_other in (False, True)
-        if (key := environment.get(variable_of(kind, is_other=is_other)))
-    }
+    return {KeyRef(kind, key_id(key)) for kind in KINDS for key in read_keys(environment, kind) if key}
 
 
 def describe(keys: Iterable[KeyRef]) -> str:
@@ -55,7 +71,7 @@ def describe_missing(kind: KeyKind, ids: Sequence[str]) -> str:
     return (
         f"{variable_of(kind)}: stored data needs the key {' and '.join(ids)}, which is neither this setting nor"
         f" {variable_of(kind, is_other=True)}. Set it from your copy of the keys. Only if it is lost for good, start"
-        f" `cases` with ONEHALL_LOST_KEYS={','.join(ids)} (docs/operate/run/keys.md)"
+        f" `{service_of(kind)}` with ONEHALL_LOST_KEYS={','.join(ids)} (docs/operate/run/keys.md)"
     )
 
 

@@ -6,11 +6,13 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Final
 
-from sqlalchemy import ColumnElement, select, update
+from sqlalchemy import ColumnElement, select, tuple_, update
 from sqlalchemy.sql.expression import TableClause
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
 from chassis.db.database import Database, Session
+
+RowKey = tuple[Any, ...]
 
 BATCH_SIZE: Final = 500
 """How many rows are locked at a time. Somebody else who needs one of them waits for some tenths of a second at most."""
@@ -20,7 +22,7 @@ BATCH_SIZE: Final = 500
 class EncryptedColumn:
     """A column of a table with encrypted values.
 
-    - `key`: the table's primary key.
+    - `key`: the table's primary key. For a composite key, `associated_data` gets a tuple of values.
     - `associated_data`: a function that returns the associated data with which the value of a row was encrypted, from
       the row's key.
     - `is_long_lived`: whether the value is needed for long. Only then is it a loss if the value cannot be decrypted.
@@ -28,7 +30,7 @@ class EncryptedColumn:
 
     table: TableClause
     column: str
-    key: str
+    key: str | tuple[str, ...]
     purpose: str
     is_long_lived: bool = True
     associated_data: Callable[[Any], bytes | None] = lambda _: None
@@ -36,6 +38,14 @@ class EncryptedColumn:
     @property
     def name(self) -> str:
         return f"{self.table.name}.{self.column}"
+
+    @property
+    def key_columns(self) -> list[ColumnElement[Any]]:
+        names = (self.key,) if isinstance(self.key, str) else self.key
+        return [self.table.c[name] for name in names]
+
+    def associated_data_of(self, key: RowKey) -> bytes | None:
+        return self.associated_data(key[0] if isinstance(self.key, str) else key)
 
 
 def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher) -> tuple[int, int]:
@@ -47,13 +57,13 @@ def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher
     the next run finds it.
     """
     done = undecryptable = 0
-    after: Any = None
+    after: RowKey | None = None
     while True:
         with database.transaction() as session:
             keys = _list_keys(session, encrypted, after)
             for key, value in _lock(session, encrypted, keys):
                 try:
-                    reencrypted = cipher.reencrypt(bytes(value), encrypted.associated_data(key))
+                    reencrypted = cipher.reencrypt(bytes(value), encrypted.associated_data_of(key))
                 except DecryptionError:
                     undecryptable += 1
                     continue
@@ -65,25 +75,23 @@ def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher
         after = keys[-1]
 
 
-def _list_keys(session: Session, encrypted: EncryptedColumn, after: Any) -> list[Any]:
+def _list_keys(session: Session, encrypted: EncryptedColumn, after: RowKey | None) -> list[RowKey]:
     """Rows without a value count too. Otherwise one statement would scan a whole table in which few rows have one."""
-    key = _column(encrypted, encrypted.key)
-    found = select(key).order_by(key).limit(BATCH_SIZE)
-    return list(session.execute(found if after is None else found.where(key > after)).scalars())
+    key = encrypted.key_columns
+    found = select(*key).order_by(*key).limit(BATCH_SIZE)
+    if after is not None:
+        found = found.where(tuple_(*key) > after)
+    return [tuple(row) for row in session.execute(found)]
 
 
-def _lock(session: Session, encrypted: EncryptedColumn, keys: list[Any]) -> list[tuple[Any, bytes]]:
+def _lock(session: Session, encrypted: EncryptedColumn, keys: list[RowKey]) -> list[tuple[RowKey, bytes]]:
     if not keys:
         return []
-    key, column = _column(encrypted, encrypted.key), _column(encrypted, encrypted.column)
-    found = select(key, column).where(key.between(keys[0], keys[-1]), column.is_not(None))
-    return [tuple(row) for row in session.execute(found.order_by(key).with_for_update())]
+    key, column = encrypted.key_columns, encrypted.table.c[encrypted.column]
+    found = select(*key, column).where(tuple_(*key) >= keys[0], tuple_(*key) <= keys[-1], column.is_not(None))
+    return [(tuple(row[:-1]), row[-1]) for row in session.execute(found.order_by(*key).with_for_update())]
 
 
-def _save(session: Session, encrypted: EncryptedColumn, key: Any, value: bytes) -> None:
-    this = _column(encrypted, encrypted.key) == key
+def _save(session: Session, encrypted: EncryptedColumn, key: RowKey, value: bytes) -> None:
+    this = tuple_(*encrypted.key_columns) == key
     session.execute(update(encrypted.table).where(this).values({encrypted.column: value}))
-
-
-def _column(encrypted: EncryptedColumn, name: str) -> ColumnElement[Any]:
-    return encrypted.table.c[name]

@@ -12,6 +12,7 @@ from sqlalchemy import text
 
 from chassis.crypto.key_ids import KeyRef
 from chassis.db.database import Database
+from chassis.keys import store as keys
 from cli.common import key_claims
 from cli.common.backup_lock import BackupLock, open_lock
 from cli.common.progress import Progress
@@ -19,7 +20,6 @@ from cli.common.settings_and_databases import database_of
 from gateway.files.encryption import ObjectDamaged, StoredObject
 from gateway.files.reencryption import reencrypt
 from gateway.files.store import STORE_ERRORS, FileStore
-from services.cases.core.keys import store as keys
 
 _MAX_NAMED: Final = 20
 _SAVE_EVERY: Final = 100
@@ -48,7 +48,7 @@ def begin(database: Database, held: Sequence[str]) -> str | None:
         reason = "the gateway has not started with this ONEHALL_FILES_KEY" if held else "ONEHALL_FILES_KEY is not set"
         click.echo(f"files are left as they are: {reason}")
         return reason
-    if not key_claims.claim(database, "files", held):
+    if not key_claims.claim(database, "files", held).encrypts:
         click.echo("files are left as they are, until `onehall upgrade finish` and `onehall key verify` have run")
         return "`onehall upgrade finish` and `onehall key verify` must run first"
     # a gateway that has not heard of it yet would write plain files behind this run

@@ -12,10 +12,10 @@ import click
 
 from chassis.crypto.key_ids import KeyKind, describe, find_configured, key_id
 from chassis.db import feature_gates
+from chassis.keys import store
 from chassis.util.state_folder import state_folder
 from cli.common.identity_context import note_change
 from cli.common.settings_and_databases import cases_database
-from services.cases.core.keys import store
 
 MAX_BYTES: Final = 1024 * 1024
 _DATA: Final[dict[KeyKind, str]] = {"cases": "forms", "files": "files"}

@@ -1,4 +1,4 @@
-"""Claims and retires the keys of forms and files for commands that write them."""
+"""Claims and retires the keys of forms, texts and files for commands that write them."""
 
 from __future__ import annotations
 
@@ -12,35 +12,35 @@ import click
 from chassis.config import settings
 from chassis.crypto.key_ids import CLAIM_SECONDS, KeyKind, KeyRef, describe, describe_missing, variable_of
 from chassis.db.database import Database
+from chassis.keys import store
+from chassis.keys.store import Claim, KnownKey
 from chassis.util.poll_intervals import scaled
 from cli.common.identity_context import note_change
 from cli.common.progress import Progress
 from cli.common.settings_and_databases import cases_database
 from gateway.files.settings import FileSettings
 from gateway.files.store import FileStore
-from services.cases.core.keys import store
-from services.cases.core.keys.store import KnownKey
 from services.cases.documents import files_key
 
 LEASE: Final = timedelta(seconds=scaled(3 * CLAIM_SECONDS))
 """Every running process renews its claim within this time."""
 
 
-def claim(database: Database, kind: KeyKind, held: Sequence[str]) -> bool:
-    """Return whether to encrypt with the first of these key ids. Fail if stored data needs another one."""
+def claim(database: Database, kind: KeyKind, held: Sequence[str]) -> Claim:
+    """Return what to encrypt with the first of these key ids. Fail if stored data needs another one."""
     with database.transaction() as session:
         if missing := store.list_missing(session, kind, held):
             raise click.ClickException(describe_missing(kind, missing))
         if not held:
-            return False
-        return files_key.claim(session, held[0]) if kind == "files" else store.claim(session, kind, held[0])
+            return Claim()
+        return Claim(files_key.claim(session, held[0])) if kind == "files" else store.claim(session, kind, held[0])
 
 
 def open_file_store() -> FileStore:
     """Return the store, which encrypts if the gateway does."""
     files, database = FileStore.of(settings.load(FileSettings)), cases_database()
     try:
-        files.allow_writes(encrypts=claim(database, "files", files.keys.ids))
+        files.allow_writes(encrypts=claim(database, "files", files.keys.ids).encrypts)
     finally:
         database.dispose()
     return files

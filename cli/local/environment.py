@@ -116,7 +116,7 @@ def load_secrets(state: State) -> dict[str, str]:
     accounts = ("broker", "database", "supervisor", *SERVICES)
     at_broker = map(broker_password, broker_accounts.NAMES)
     generated = {name: secrets.token_urlsafe(24) for name in ("rpc", "notify-client", "cookie", *accounts, *at_broker)}
-    for key in ("cookie-key", "webhook-key", "cases-key", "files-key"):
+    for key in ("cookie-key", "webhook-key", "cases-key", "files-key", "rating-key"):
         generated[key] = base64.urlsafe_b64encode(secrets.token_bytes(32)).decode()
     missing = {name: value for name, value in generated.items() if name not in known}
     if missing:

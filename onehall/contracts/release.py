@@ -15,7 +15,7 @@ VERSION = "0.9.0"
 PREVIOUS = "0.8"
 """The only release that can run beside this one, and to which operators can roll back."""
 
-GATED_SERVICES = ("cases", "identity")
+GATED_SERVICES = ("cases", "identity", "rating")
 """The services with features that wait for `onehall upgrade finish` (`chassis.db.feature_gates`)."""
 
 UNKNOWN = "unknown"

@@ -230,6 +230,7 @@ TABLES: Final[Tables] = {
     "findings_counted": NotPersonal(),
     "finished_releases": NotPersonal(),
     "first_release": NotPersonal(),
+    "converted_tables": NotPersonal(),
     "encryption_keys": NotPersonal(),
     "former_filters": NotPersonal(),
     "hall_days": NotPersonal(),

@@ -9,14 +9,15 @@ from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.domain.front_office_settings import FrontOfficeSettings
 from chassis.domain.official_seal_settings import SealSettings
 from chassis.domain.place_settings import PlaceSettings
+from chassis.keys.settings import LostKeySettings
 from chassis.webhooks.ssrf_guard import parse_networks
 
 
-class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, FrontOfficeSettings):
+class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, FrontOfficeSettings, LostKeySettings):
     cases_key: EncryptionKey = Field(
         description=(
-            "32 bytes in base64url. This key encrypts forms, drafts, names of files, evidence, results and requests "
-            "to registers"
+            "32 bytes in base64url. This key encrypts forms, drafts, the free text of cases, names of files, evidence, "
+            "results and requests to registers"
         )
     )
     other_cases_key: EncryptionKey | None = Field(
@@ -24,14 +25,6 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
         description=(
             "a second key, only while `ONEHALL_CASES_KEY` is rotated. It can decrypt what it has encrypted before, but"
             " encrypts nothing new ([how](docs/operate/run/keys.md#rotate-a-key))"
-        ),
-    )
-    lost_keys: str = Field(
-        default="",
-        pattern=r"^([0-9a-f]{12}(,[0-9a-f]{12})*)?$",
-        description=(
-            "the ids of keys for forms or files that are [lost for good](docs/operate/run/keys.md#if-a-key-is-lost), "
-            "with commas between them. Processes then start without them. Nothing is deleted"
         ),
     )
     webhook_key: EncryptionKey

@@ -13,13 +13,18 @@ from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
 from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
+from chassis.keys.service_key import ServiceKey
+from chassis.keys.settings import keys_in
 from chassis.messaging import outbox
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM, Actor
 from onehall.contracts.successors import HandoverHistory
+from services.rating.encryption import WITHOUT_KEY, Ciphers, ciphers_of
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
+
+KEY = ServiceKey("rating")
 
 
 class RatingBase(RegionalService):
@@ -49,7 +54,23 @@ class RatingBase(RegionalService):
         calendars = published(self.settings.calendar_file)
         outbox.route_to_successors(session, self.places.successors)
         handovers = COPY.handover_history or HandoverHistory()
-        return Transaction(session, actor, clock.now(), calendars, self.settings, self.places, handovers)
+        return Transaction(
+            session,
+            actor,
+            clock.now(),
+            calendars,
+            self.settings,
+            self.places,
+            handovers,
+            ciphers=_ciphers_in(self.settings),
+            encrypts_texts=KEY.claim.encrypts_texts,
+        )
+
+
+@cache
+def _ciphers_in(settings: RatingSettings) -> Ciphers:
+    keys = keys_in(settings, "rating")
+    return ciphers_of(*keys) if keys else WITHOUT_KEY
 
 
 @cache

@@ -26,6 +26,7 @@ from services.rating.feedback_tickets import commands as tickets
 from services.rating.feedback_tickets import queries as ticket_queries
 from services.rating.feedback_tickets import staff_departure
 from services.rating.feedback_tickets.domain import MESSAGE, RECTIFICATION
+from services.rating.key_entrypoints import KeyEntrypoints
 from services.rating.messages import actions
 from services.rating.messages.queries import SILENCE
 from services.rating.messages.service import MessageEntrypoints
@@ -46,6 +47,7 @@ class RatingService(
     PictureEntrypoints,
     RectificationEntrypoints,
     TopicEntrypoints,
+    KeyEntrypoints,
     CityFollower,
     DeadLetterEntrypoints,
 ):

@@ -8,8 +8,9 @@ from typing import Annotated, Final
 
 from pydantic import AfterValidator, Field
 
-from chassis.config.settings import RpcSettings
+from chassis.config.settings import EncryptionKey, RpcSettings
 from chassis.domain.place_settings import PlaceSettings
+from chassis.keys.settings import LostKeySettings
 from services.rating.message_settings import MessageSettings
 from services.rating.rectification_settings import RectificationSettings
 
@@ -30,7 +31,23 @@ DaysOfRegions = Annotated[str, AfterValidator(_require_days)]
 """The type of a setting that gives regions a number of days. It is kept as text, because settings must be hashable."""
 
 
-class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceSettings):
+class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceSettings, LostKeySettings):
+    rating_key: EncryptionKey | None = Field(
+        default=None,
+        description=(
+            "32 bytes in base64url. This key encrypts the free text of ratings and messages. Without it, `rating` "
+            "[uses `ONEHALL_CASES_KEY`](docs/operate/run/keys.md#the-key-of-ratings-and-messages)"
+        ),
+    )
+    other_rating_key: EncryptionKey | None = Field(
+        default=None,
+        description=(
+            "a second key, only while `ONEHALL_RATING_KEY` is [rotated](docs/operate/run/keys.md#rotate-a-key). It "
+            "only decrypts"
+        ),
+    )
+    cases_key: EncryptionKey | None = None
+    other_cases_key: EncryptionKey | None = None
     rating_reminder_days: int = Field(
         default=7,
         ge=1,

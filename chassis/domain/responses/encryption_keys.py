@@ -10,3 +10,4 @@ class FilesKeyClaim(TypedDict):
     """The ids of the keys that stored files need, and that the caller lacks."""
     encrypts_files: bool
     encrypts_forms: bool
+    encrypts_texts: bool

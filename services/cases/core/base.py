@@ -11,6 +11,7 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.domain.actor_region import RegionalService
 from chassis.domain.calendars import published
+from chassis.keys.service_key import ServiceKey
 from chassis.messaging import outbox
 from chassis.runtime.rpc_delegation import RpcWith
 from chassis.util import clock
@@ -23,7 +24,6 @@ from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.city.cache import LiveCity
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.keys.form_key import FormKey
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow import roles
 from services.cases.rules.workflow.deadlines import Escalation, Rules
@@ -31,7 +31,7 @@ from services.cases.settings import CasesSettings
 
 CATALOGUE = LiveCatalogue()
 CITY = LiveCity()
-FORM_KEY = FormKey()
+KEY = ServiceKey("cases")
 
 
 class CasesBase(RegionalService):
@@ -126,7 +126,8 @@ class CasesBase(RegionalService):
             places=city.places,
             verified_identity=city.version.verified_identity,
             confirmation_assurance=self.settings.confirmation_assurance,
-            encrypts_forms=FORM_KEY.encrypts,
+            encrypts_forms=KEY.claim.encrypts,
+            encrypts_texts=KEY.claim.encrypts_texts,
             has_seals=bool(self.settings.seal_url),
             front_office=self.settings.message_department,
         )

@@ -3,12 +3,12 @@
 
 from __future__ import annotations
 
-import hmac
 from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from chassis.crypto.encryption import DataCipher, derive
+from chassis.crypto.encryption import DataCipher
+from chassis.crypto.keyed_hashes import KeyedHashes
 
 CALLERS: Final = "onehall.cases.callers"
 DRAFTS: Final = "onehall.cases.drafts"
@@ -26,33 +26,21 @@ NOTICES: Final = "onehall.cases.notices"
 OFFERS: Final = "onehall.cases.offers"
 ENQUIRIES: Final = "onehall.cases.record-enquiries"
 PROOFS: Final = "onehall.cases.record-proofs"
+TEXTS: Final = "onehall.cases.texts"
 QUESTIONS: Final = "onehall.cases.registry-questions"
 """These constants are the key purposes. What is encrypted for one purpose can only be decrypted for the same
 purpose."""
 
 _ANSWERS: Final = "onehall.cases.answers"
+_WORDS: Final = "onehall.cases.words"
 
 
-class AnswerHashes:
+class AnswerHashes(KeyedHashes):
     """Makes the HMACs by which equal answers are found (`services.cases.core.duplicate_claims`). They need a key,
-    because a computer could brute-force all invoice numbers in a moment.
-
-    While ONEHALL_CASES_KEY is being rotated, answers are found by the hashes of both keys. `id` says which key makes
-    new ones, but reveals nothing about it.
-    """
+    because a computer could brute-force all invoice numbers in a moment."""
 
     def __init__(self, key: str, other_key: str | None = None) -> None:
-        known = [each for each in (key, other_key) if each]
-        self._keys = {derive(each, f"{_ANSWERS}.id")[:4].hex(): derive(each, _ANSWERS) for each in known}
-        self.ids = tuple(self._keys)
-        self.id = self.ids[0]
-
-    def hash(self, text: str) -> str:
-        return self.hashes(text)[0]
-
-    def hashes(self, text: str) -> list[str]:
-        """Return all hashes under which an answer may be saved."""
-        return [hmac.digest(key, text.encode(), "sha256")[:16].hex() for key in self._keys.values()]
+        super().__init__(key, _ANSWERS, other_key)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +63,9 @@ class Ciphers:
     proofs: DataCipher
     questions: DataCipher
     """The cipher for queries to evidence registries."""
+    texts: DataCipher
     answers: AnswerHashes
+    words: KeyedHashes
 
 
 @cache
@@ -99,5 +89,7 @@ def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
         enquiries=DataCipher(key, ENQUIRIES, other_key),
         proofs=DataCipher(key, PROOFS, other_key),
         questions=DataCipher(key, QUESTIONS, other_key),
+        texts=DataCipher(key, TEXTS, other_key),
         answers=AnswerHashes(key, other_key),
+        words=KeyedHashes(key, _WORDS, other_key),
     )

@@ -7,7 +7,7 @@ from nameko.extensions import DependencyProvider
 from chassis.crypto.key_ids import CLAIM_SECONDS, ids_of
 from chassis.runtime.timer import timer
 from chassis.util.poll_intervals import scaled
-from services.cases.core.base import FORM_KEY, CasesBase
+from services.cases.core.base import KEY, CasesBase
 from services.cases.settings import CasesSettings
 
 
@@ -16,13 +16,13 @@ class KeyCheck(DependencyProvider):
 
     def setup(self) -> None:
         settings: CasesSettings = self.container.config["settings"]
-        FORM_KEY.start(ids_of(settings.cases_key, settings.other_cases_key), settings.lost_keys.split(","))
+        KEY.start(ids_of(settings.cases_key, settings.other_cases_key), settings.lost_keys.split(","))
 
 
 class KeyEntrypoints(CasesBase):
     key_check = KeyCheck()
 
     @timer(interval=scaled(CLAIM_SECONDS))
-    def renew_form_key(self) -> None:
+    def renew_key(self) -> None:
         with self.database.transaction() as session:
-            FORM_KEY.renew(session)
+            KEY.renew(session)

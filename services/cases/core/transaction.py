@@ -50,7 +50,8 @@ class Transaction:
     rules: Rules = RULES
     places: Places = EVERYWHERE_ONE_REGION
     encrypts_forms: bool = False
-    """Whether this process has claimed its key (`keys.store.claim`). Another replica may be some seconds ahead."""
+    """Whether this process has claimed its key (`chassis.keys`). Another replica may be some seconds ahead."""
+    encrypts_texts: bool = False
     has_seals: bool = False
     front_office: str = ""
     verified_identity: Requirement | None = None

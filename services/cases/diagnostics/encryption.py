@@ -8,8 +8,8 @@ from chassis.config import demo_mode
 from chassis.crypto.key_ids import describe, find_configured
 from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
+from chassis.keys import store
 from services.cases.core.forms import conversion
-from services.cases.core.keys import store
 
 # by standard input, because a container does not see the operator's files
 _VERIFY = "onehall key verify - <COPY"

@@ -8,8 +8,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.responses.encryption_keys import FilesKeyClaim
+from chassis.keys import store as keys
 from onehall.contracts.errors import NotPermitted
-from services.cases.core.keys import store as keys
 from services.cases.core.transaction import Transaction
 
 _FILES: Final = """
@@ -27,12 +27,14 @@ def claim_files_key(tx: Transaction, held: list[str], is_starting: bool) -> File
         raise NotPermitted("claim_files_key")
     missing = keys.list_missing(tx.session, "files", held)
     encrypts = bool(held) and not (missing and is_starting) and claim(tx.session, held[0])
-    return FilesKeyClaim(missing=missing, encrypts_files=encrypts, encrypts_forms=tx.encrypts_forms)
+    return FilesKeyClaim(
+        missing=missing, encrypts_files=encrypts, encrypts_forms=tx.encrypts_forms, encrypts_texts=tx.encrypts_texts
+    )
 
 
 def claim(session: Session, key_id: str) -> bool:
     """Claim the key. At its first use, all files that exist are left for `onehall key reseal`."""
-    if not keys.claim(session, "files", key_id):
+    if not keys.claim(session, "files", key_id).encrypts:
         return False
     if any(key.ref == ("files", key_id) and key.files_left is None for key in keys.list_keys(session)):
         keys.save_files_left(session, key_id, _estimate_files(session))

@@ -504,6 +504,12 @@ CREATE TABLE companies (
     version integer NOT NULL
 );
 
+CREATE TABLE converted_tables (
+    name text NOT NULL,
+    filenode bigint NOT NULL,
+    rewritten_at timestamp with time zone
+);
+
 CREATE TABLE counted_answers (
     number text NOT NULL,
     made_by text NOT NULL,
@@ -657,7 +663,9 @@ CREATE TABLE encryption_keys (
     claimed_at timestamp with time zone,
     verified_at timestamp with time zone,
     lost_at timestamp with time zone,
-    files_left bigint
+    files_left bigint,
+    is_verified_for_texts boolean DEFAULT false NOT NULL,
+    encrypts_texts boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE event_counts (
@@ -1667,7 +1675,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0154');
+INSERT INTO alembic_version VALUES ('0155');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1804,6 +1812,9 @@ ALTER TABLE ONLY companies
 
 ALTER TABLE ONLY companies
     ADD CONSTRAINT companies_pkey PRIMARY KEY (account);
+
+ALTER TABLE ONLY converted_tables
+    ADD CONSTRAINT converted_tables_pkey PRIMARY KEY (name);
 
 ALTER TABLE ONLY counted_answers
     ADD CONSTRAINT counted_answers_pkey PRIMARY KEY (number);

@@ -254,6 +254,12 @@ CREATE TABLE city_copy (
     content text NOT NULL
 );
 
+CREATE TABLE converted_tables (
+    name text NOT NULL,
+    filenode bigint NOT NULL,
+    rewritten_at timestamp with time zone
+);
+
 CREATE TABLE dead_letter_listings (
     queue text NOT NULL,
     requested_at timestamp with time zone,
@@ -298,6 +304,18 @@ CREATE TABLE encounters (
     CONSTRAINT encounters_sequence_check CHECK ((sequence > 0))
 );
 
+CREATE TABLE encryption_keys (
+    kind text NOT NULL,
+    id text NOT NULL,
+    used_since timestamp with time zone,
+    claimed_at timestamp with time zone,
+    verified_at timestamp with time zone,
+    lost_at timestamp with time zone,
+    files_left bigint,
+    is_verified_for_texts boolean DEFAULT false NOT NULL,
+    encrypts_texts boolean DEFAULT false NOT NULL
+);
+
 CREATE TABLE event_types (
     type text NOT NULL,
     after bigint
@@ -330,6 +348,15 @@ CREATE TABLE figures (
     CONSTRAINT figures_month_check CHECK ((EXTRACT(day FROM month) = (1)::numeric))
 )
 WITH (fillfactor='70');
+
+CREATE TABLE finished_releases (
+    version text NOT NULL,
+    finished_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE first_release (
+    version text NOT NULL
+);
 
 CREATE TABLE held_back_ratings (
     code_hash text NOT NULL,
@@ -733,7 +760,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0029');
+INSERT INTO alembic_version VALUES ('0030');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -770,6 +797,9 @@ ALTER TABLE ONLY changes
 ALTER TABLE ONLY city_copy
     ADD CONSTRAINT city_copy_pkey PRIMARY KEY (edition, part);
 
+ALTER TABLE ONLY converted_tables
+    ADD CONSTRAINT converted_tables_pkey PRIMARY KEY (name);
+
 ALTER TABLE ONLY dead_letter_listings
     ADD CONSTRAINT dead_letter_listings_pkey PRIMARY KEY (queue);
 
@@ -779,11 +809,20 @@ ALTER TABLE ONLY encounter_ratings
 ALTER TABLE ONLY encounters
     ADD CONSTRAINT encounters_pkey PRIMARY KEY (number, sequence);
 
+ALTER TABLE ONLY encryption_keys
+    ADD CONSTRAINT encryption_keys_pkey PRIMARY KEY (kind, id);
+
 ALTER TABLE ONLY event_types
     ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
 
 ALTER TABLE ONLY figures
     ADD CONSTRAINT figures_pkey PRIMARY KEY (month, department, region, item, hall, "window", channel, is_anonymous);
+
+ALTER TABLE ONLY finished_releases
+    ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
+
+ALTER TABLE ONLY first_release
+    ADD CONSTRAINT first_release_pkey PRIMARY KEY (version);
 
 ALTER TABLE ONLY held_back_ratings
     ADD CONSTRAINT held_back_ratings_pkey PRIMARY KEY (code_hash);

@@ -18,6 +18,7 @@ from sqlalchemy import text
 
 from chassis.crypto.key_ids import key_id
 from chassis.db.database import Database
+from chassis.keys.service_key import ServiceKey
 from cli.common import key_claims
 from cli.common.backup_lock import LOCK, open_lock
 from cli.local.platform import Platform
@@ -26,7 +27,6 @@ from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import NotPermitted
-from services.cases.core.keys.form_key import FormKey
 from services.cases.diagnostics import encryption
 from services.cases.documents import files_key
 from tests.support.cases.attachments import Hall
@@ -60,9 +60,9 @@ class Installation:
         return code, output + errors
 
     def start_cases(self, *keys, lost=()):
-        form_key = FormKey()
+        form_key = ServiceKey("cases")
         form_key.start(list(map(key_id, keys)), list(map(key_id, lost)))
-        return form_key.encrypts
+        return form_key.claim.encrypts
 
     def start_gateway(self, *keys, actor=SYSTEM):
         return Hall(self.cases).call("claim_files_key", list(map(key_id, keys)), True, actor=actor)

@@ -41,13 +41,14 @@ CURRENT = ProcessStatus("cases", {"process": "cases", "version": VERSION})
 
 
 @pytest.fixture
-def onehall(cases_database, identity_database, monkeypatch):
+def onehall(cases_database, identity_database, rating_database, monkeypatch):
     environment = {
         "ONEHALL_ENVIRONMENT": "local",
         "ONEHALL_BASE_URL": "http://localhost:8000",
         "ONEHALL_COOKIE_KEY": KEY,
         "ONEHALL_CASES_DATABASE_URL": cases_database.url,
         "ONEHALL_IDENTITY_DATABASE_URL": identity_database.url,
+        "ONEHALL_RATING_DATABASE_URL": rating_database.url,
     }
     for name, value in environment.items():
         monkeypatch.setenv(name, value)

@@ -9,8 +9,12 @@ from pydantic import SecretStr
 from chassis.db.database import Session
 from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Calendars
 from onehall.contracts.actors import SYSTEM, Actor
+from services.rating.encryption import Ciphers, ciphers_of
 from services.rating.settings import RatingSettings
 from services.rating.transaction import Transaction
+from tests.support.factories.encryption_keys import KEY
+
+CIPHERS = ciphers_of(KEY)
 
 
 def rating_transaction(
@@ -18,9 +22,14 @@ def rating_transaction(
     actor: Actor = SYSTEM,
     now: datetime | None = None,
     calendars: Calendars = WEEKDAYS_EVERYWHERE,
+    *,
+    ciphers: Ciphers = CIPHERS,
+    encrypts_texts: bool = True,
     **settings: Any,
 ) -> Transaction:
     """Return the object with which commands and queries of `rating` are called. Without `calendars`, every weekday is a
     working day. `settings` are those that differ from the defaults."""
     chosen = RatingSettings.model_construct(**{"rpc_secret": SecretStr("secret-of-tests")} | settings)
-    return Transaction(session, actor, now or datetime.now(UTC), calendars, chosen)
+    return Transaction(
+        session, actor, now or datetime.now(UTC), calendars, chosen, ciphers=ciphers, encrypts_texts=encrypts_texts
+    )

@@ -10,12 +10,13 @@ from chassis.crypto.key_ids import ids_of
 from chassis.db import deadlines, startup_log
 from chassis.db.database import Database, Session
 from chassis.db.pg_listener import Listener
+from chassis.keys import service_key
+from chassis.keys import store as keys
 from chassis.observability import dependency_health, logs, tracing
 from chassis.util import clock
 from onehall.contracts.actors import SYSTEM
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.keys import form_key
 from services.cases.core.transaction import Transaction
 from services.cases.documents.evidence_sources.domain import ClaimedQuestion
 from services.cases.documents.registries.adapter import Answer
@@ -34,10 +35,10 @@ async def run(database: Database, configuration: RegistrySettings) -> None:
     catalogue = LiveCatalogue()
 
     def hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer) -> bool:
-        now = clock.now()
-        return deliver(
-            Transaction(session, SYSTEM, now, ciphers, partial(catalogue.current, database)), claimed, answer
-        )
+        encrypts_texts = any(key.encrypts_texts for key in keys.list_keys(session))
+        read_catalogue = partial(catalogue.current, database)
+        tx = Transaction(session, SYSTEM, clock.now(), ciphers, read_catalogue, encrypts_texts=encrypts_texts)
+        return deliver(tx, claimed, answer)
 
     dependency_health.expect(*map(dependency_health.register, configuration.secret_of))
     kinds = KindLookup(database, catalogue)
@@ -57,7 +58,7 @@ def main() -> None:
     logs.configure("registries-cases")
     configuration = settings.load(RegistrySettings)
     deadlines.enforce()
-    form_key.require_at_start(ids_of(configuration.cases_key, configuration.other_cases_key))
+    service_key.require_at_start("cases", ids_of(configuration.cases_key, configuration.other_cases_key))
     startup_log.record_start(RegistrySettings, "cases")
     with tracing.exporting("registries-cases"):
         asyncio.run(run(Database(settings.database_url("cases"), _CONNECTIONS), configuration))

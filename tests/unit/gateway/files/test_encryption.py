@@ -154,7 +154,14 @@ def test_conversion_leaves_an_upload_in_progress_alone(tmp_path):
 
 
 def answer(*missing: str, files: bool = True, forms: bool = True) -> dict[str, object]:
-    return {"cases.claim_files_key": {"missing": list(missing), "encrypts_files": files, "encrypts_forms": forms}}
+    return {
+        "cases.claim_files_key": {
+            "missing": list(missing),
+            "encrypts_files": files,
+            "encrypts_forms": forms,
+            "encrypts_texts": forms,
+        }
+    }
 
 
 @pytest.mark.parametrize("encrypts", [False, True])

@@ -1,4 +1,4 @@
-"""A process's claim on ONEHALL_CASES_KEY. The answer is kept in memory, so that a filing needs no statement for it."""
+"""A process's claim on its service's key. The answer is kept in memory, so that a filing needs no statement for it."""
 
 from __future__ import annotations
 
@@ -13,55 +13,57 @@ from sqlalchemy.exc import ProgrammingError
 
 from chassis.config.settings import database_url
 from chassis.crypto import key_ids
+from chassis.crypto.key_ids import KeyService
 from chassis.db.database import Database, Session, after_commit
+from chassis.keys import store
 from onehall.contracts.errors import ServiceUnavailable
-from services.cases.core.keys import store
 
 log = logging.getLogger(__name__)
 
 _RETRY_SECONDS: Final = 1.0
 
 
-class FormKey:
-    def __init__(self) -> None:
-        self.encrypts = False
+class ServiceKey:
+    def __init__(self, service: KeyService) -> None:
+        self.claim = store.Claim()
+        self._service = service
         self._held: Sequence[str] = ()
 
     def start(self, held: Sequence[str], lost: Sequence[str]) -> None:
-        """Claim the first of these key ids. End the process if stored forms need a key that is not among them."""
+        """Claim the first of these key ids. End the process if stored data needs a key that is not among them."""
 
         def begin(session: Session) -> None:
             store.declare_lost(session, lost)
-            _require_keys(held, session)
+            _require_keys(self._service, held, session)
             self._held = held
             self.renew(session)
 
-        _run_when_reachable(begin)
+        _run_when_reachable(self._service, begin)
 
     def renew(self, session: Session) -> None:
         if not self._held:
             return
-        if missing := store.list_missing(session, "cases", self._held):
-            log.error("%s", key_ids.describe_missing("cases", missing))
-        encrypts = store.claim(session, "cases", self._held[0])
-        after_commit(session, partial(setattr, self, "encrypts", encrypts))
+        if missing := store.list_missing(session, self._service, self._held):
+            log.error("%s", key_ids.describe_missing(self._service, missing))
+        claim = store.claim(session, self._service, self._held[0])
+        after_commit(session, partial(setattr, self, "claim", claim))
 
 
-def require_at_start(held: Sequence[str]) -> None:
-    """Check the keys of a process that only reads forms."""
-    _run_when_reachable(partial(_require_keys, held))
+def require_at_start(service: KeyService, held: Sequence[str]) -> None:
+    """Check the keys of a worker, which leaves the claim to its service."""
+    _run_when_reachable(service, partial(_require_keys, service, held))
 
 
-def _require_keys(held: Sequence[str], session: Session) -> None:
-    if missing := store.list_missing(session, "cases", held):
-        key_ids.refuse_to_start("cases", missing)
+def _require_keys(service: KeyService, held: Sequence[str], session: Session) -> None:
+    if missing := store.list_missing(session, service, held):
+        key_ids.refuse_to_start(service, missing)
 
 
-def _run_when_reachable(step: Callable[[Session], None]) -> None:
+def _run_when_reachable(service: KeyService, step: Callable[[Session], None]) -> None:
     """Run a step now, or else in the background: a process also starts while its database is down or not migrated."""
 
     def attempt() -> bool:
-        database = Database(database_url("cases"), pool_size=1)
+        database = Database(database_url(service), pool_size=1)
         try:
             with database.transaction() as session:
                 step(session)

@@ -1,4 +1,4 @@
-"""The table of encryption keys. It has their ids, and never a key."""
+"""The table of encryption keys, in `cases` and in `rating`. It has their ids, and never a key."""
 
 from __future__ import annotations
 
@@ -9,29 +9,36 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.crypto.key_ids import KINDS, KeyKind, KeyRef
+from chassis.crypto.key_ids import KINDS, SERVICES, KeyKind, KeyRef
 from chassis.db import feature_gates
 from chassis.db.database import Session
+from onehall.contracts.release import release_of
 
-_IS_ALLOWED: Final = text("""
-    SELECT EXISTS (SELECT FROM first_release) OR EXISTS (
-        SELECT FROM encryption_keys
-        WHERE kind = :kind AND (used_since IS NOT NULL OR id = :id AND verified_at IS NOT NULL)
-    )
+FORMS_RELEASE: Final = "0.8.0"
+TEXTS_RELEASE: Final = "0.9.0"
+"""The releases that began to encrypt forms and files, and free text."""
+
+_READ_GATE: Final = text("""
+    SELECT (SELECT min(version) FROM first_release) AS first_release,
+        bool_or(used_since IS NOT NULL OR id = :id AND verified_at IS NOT NULL) AS allows_forms,
+        bool_or(encrypts_texts OR id = :id AND is_verified_for_texts) AS allows_texts
+    FROM encryption_keys WHERE kind = :kind
 """)
 _CLAIM: Final = text("""
-    INSERT INTO encryption_keys AS known (kind, id, used_since, claimed_at)
-    VALUES (:kind, :id, CASE WHEN :encrypts THEN now() END, now())
+    INSERT INTO encryption_keys AS known (kind, id, used_since, claimed_at, encrypts_texts)
+    VALUES (:kind, :id, CASE WHEN :encrypts THEN now() END, now(), :encrypts_texts)
     ON CONFLICT (kind, id) DO UPDATE
-    SET used_since = coalesce(known.used_since, excluded.used_since), claimed_at = now(), lost_at = NULL
+    SET used_since = coalesce(known.used_since, excluded.used_since), claimed_at = now(), lost_at = NULL,
+        encrypts_texts = known.encrypts_texts OR excluded.encrypts_texts
 """)
 _LIST: Final = text("""
-    SELECT kind, id, now() - used_since, now() - claimed_at, verified_at IS NOT NULL, lost_at IS NOT NULL, files_left
+    SELECT kind, id, now() - used_since, now() - claimed_at, verified_at IS NOT NULL, lost_at IS NOT NULL, files_left,
+        is_verified_for_texts, encrypts_texts
     FROM encryption_keys ORDER BY claimed_at DESC NULLS LAST, kind, id
 """)
 _VERIFY: Final = text("""
-    INSERT INTO encryption_keys (kind, id, verified_at) VALUES (:kind, :id, now())
-    ON CONFLICT (kind, id) DO UPDATE SET verified_at = now()
+    INSERT INTO encryption_keys (kind, id, verified_at, is_verified_for_texts) VALUES (:kind, :id, now(), true)
+    ON CONFLICT (kind, id) DO UPDATE SET verified_at = now(), is_verified_for_texts = true
 """)
 _RETIRE: Final = text("""
     UPDATE encryption_keys SET used_since = NULL, claimed_at = NULL, lost_at = NULL, files_left = NULL
@@ -52,22 +59,39 @@ class KnownKey:
     is_lost: bool
     files_left: int | None
     """About how many files are not encrypted with this key yet."""
+    is_verified_for_texts: bool
+    """A copy that release 0.8 has verified does not count, because it need not have the key of `rating`."""
+    encrypts_texts: bool
 
     @property
     def is_needed(self) -> bool:
         return self.used_for is not None and not self.is_lost
 
 
-def claim(session: Session, kind: KeyKind, key_id: str) -> bool:
-    """Return whether the caller may encrypt with this key, which is then recorded as in use. Commit before writing.
+@dataclass(frozen=True, slots=True)
+class Claim:
+    encrypts: bool = False
+    """Whether the key is in use: for forms, for files, or in `rating` for free text."""
+    encrypts_texts: bool = False
 
-    A new platform encrypts at once. An upgraded one begins when the upgrade is finished, and a separate copy of the key
-    is verified. A later key does not wait for that, because a rotation must not bring plaintext back.
+
+def claim(session: Session, kind: KeyKind, key_id: str) -> Claim:
+    """Return what the caller may encrypt with this key, which is then recorded as in use. Commit before writing.
+
+    A platform encrypts at once what its first release could encrypt. The rest begins when the upgrade is finished, and
+    a separate copy of the keys is verified. A later key does not wait, so that a rotation never brings plaintext back.
     """
     key = {"kind": kind, "id": key_id}
-    encrypts = feature_gates.is_finished(session, "0.8.0") and bool(session.execute(_IS_ALLOWED, key).scalar_one())
-    session.execute(_CLAIM, key | {"encrypts": encrypts})
-    return encrypts
+    gate = session.execute(_READ_GATE, key).one()
+
+    def is_open(release: str, is_allowed: bool | None) -> bool:
+        is_new = gate.first_release is not None and release_of(gate.first_release) >= release_of(release)
+        return bool(is_new or is_allowed) and feature_gates.is_finished(session, release)
+
+    encrypts_texts = kind in SERVICES and is_open(TEXTS_RELEASE, gate.allows_texts)
+    encrypts = encrypts_texts or (kind != "rating" and is_open(FORMS_RELEASE, gate.allows_forms))
+    session.execute(_CLAIM, key | {"encrypts": encrypts, "encrypts_texts": encrypts_texts})
+    return Claim(encrypts, encrypts_texts)
 
 
 def list_keys(session: Session) -> list[KnownKey]:

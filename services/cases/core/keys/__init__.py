@@ -1,1 +1,0 @@
-"""The record of the keys that forms and files depend on, and the gate that lets their encryption begin."""
