@@ -81,11 +81,5 @@ TABLES: Final[Tables] = {
 }
 
 IN_CLEAR: Final = {
-    "anonymous_ratings.comment": InClear.FREE_TEXT,
-    "encounter_ratings.comment": InClear.FREE_TEXT,
-    "matter_entries.text": InClear.FREE_TEXT,
-    "messages.address": InClear.FREE_TEXT,
     "published_messages.words": InClear.FREE_TEXT,
-    "ratings.comment": InClear.FREE_TEXT,
-    "waiting_ratings.comment": InClear.FREE_TEXT,
 }

@@ -21,6 +21,7 @@ from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
 from services.rating.rectifications.store import find_of_case
+from services.rating.texts import tables
 from services.rating.townships import find_township
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
@@ -33,7 +34,8 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     if rating is None or not _may_see(tx, rating):
         raise NotFound("rating", number)
     _log_access(tx, rating)
-    shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
+    comment = tx.texts.read(tables.CASE_RATINGS, rating, "comment")
+    shown = rating_view(rating.number, rating.score, comment, rating.rated_at)
     more = {
         "pictures": list_of_opinions(tx.session, [number]).get(number),
         "rectification": find_of_case(tx.session, number),
@@ -63,7 +65,7 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
     if len(numbers) > MAX_NUMBERS:
         raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=MAX_NUMBERS)])
     named = [number for number in numbers if domain.is_name(number)]
-    ratings = encounters.list_own(tx.session, tx.actor, named)
+    ratings = encounters.list_own(tx, named)
     pictures = list_of_opinions(tx.session, [rating.id for rating in ratings])
     found: dict[str, dict[str, Any]] = {}
     for rating in ratings:

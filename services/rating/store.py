@@ -13,6 +13,7 @@ from sqlalchemy import (
     Column,
     DateTime,
     Integer,
+    LargeBinary,
     MetaData,
     Row,
     SmallInteger,
@@ -25,6 +26,8 @@ from sqlalchemy import (
 
 from chassis.db.database import Session
 from services.rating.domain import RatedCase
+from services.rating.texts import tables
+from services.rating.transaction import Transaction
 
 metadata = MetaData()
 
@@ -40,6 +43,7 @@ ratings = Table(
     Column("invited_at", DateTime(timezone=True)),
     Column("score", SmallInteger),
     Column("comment", Text),
+    Column("encrypted_comment", LargeBinary),
     Column("channel", Text),
     Column("rated_at", DateTime(timezone=True)),
     Column("sequence", Integer, nullable=False),
@@ -65,14 +69,17 @@ _INVITE = text(
 _RATE = text(
     """
     INSERT INTO ratings (
-        number, item, department, region, kind, applicant, township, score, comment, channel, rated_at, sequence
+        number, item, department, region, kind, applicant, township, score, comment, encrypted_comment,
+        channel, rated_at, sequence
     ) VALUES (
-        :number, :item, :department, :region, :kind, :applicant, :township, :score, :comment, :channel, :at, 1
+        :number, :item, :department, :region, :kind, :applicant, :township, :score, :comment, :encrypted_comment,
+        :channel, :at, 1
     )
     ON CONFLICT (number) DO UPDATE SET
         township = excluded.township,
         score = excluded.score,
         comment = excluded.comment,
+        encrypted_comment = excluded.encrypted_comment,
         channel = excluded.channel,
         rated_at = excluded.rated_at,
         sequence = ratings.sequence + 1
@@ -111,12 +118,12 @@ def save_reminder(session: Session, number: str) -> tuple[RatedCase, int] | None
 
 
 def save_rating(
-    session: Session, case: RatedCase, *, score: int, comment: str | None, channel: str, at: datetime
+    tx: Transaction, case: RatedCase, *, score: int, comment: str | None, channel: str, at: datetime
 ) -> int | None:
     """Save the rating of a closed case. Return the sequence for the event about this, or None if the case has a rating
     already."""
     values = asdict(case) | {"score": score, "comment": comment, "channel": channel, "at": at}
-    sequence: int | None = session.execute(_RATE, values).scalar_one_or_none()
+    sequence: int | None = tx.session.execute(_RATE, tx.texts.encode(tables.CASE_RATINGS, values)).scalar_one_or_none()
     return sequence
 
 

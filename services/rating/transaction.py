@@ -18,6 +18,7 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.successors import HandoverHistory
 from services.rating.encryption import WITHOUT_KEY, Ciphers
 from services.rating.settings import RatingSettings
+from services.rating.texts.codec import TextCodec
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +36,10 @@ class Transaction:
     ciphers: Ciphers = WITHOUT_KEY
     encrypts_texts: bool = False
     """Whether this process has claimed its key (`chassis.keys`). Another replica may be some seconds ahead."""
+
+    @property
+    def texts(self) -> TextCodec:
+        return TextCodec(self.ciphers.texts, self.encrypts_texts)
 
     @property
     def today(self) -> date:

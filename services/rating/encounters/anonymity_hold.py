@@ -77,4 +77,4 @@ def _load(content: bytes) -> PendingRating:
     values: dict[str, Any] = json.loads(content)
     values["month"], values["until"] = date.fromisoformat(values["month"]), datetime.fromisoformat(values["until"])
     row: Any = SimpleNamespace(**values | {"pressure": json.loads(values["pressure"])})
-    return pending_of(row)
+    return pending_of(row, row.comment)

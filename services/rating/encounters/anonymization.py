@@ -100,6 +100,6 @@ def _without_item_and_hall(rating: AnonymousRating) -> AnonymousRating:
 def _publish(tx: Transaction, each: PendingRating, rating: AnonymousRating, opinion: Opinion) -> None:
     """Save an anonymous rating without its encounter, and handle it like any new rating: it is counted, marked for the
     auditor if needed, and the department has to work on a bad one."""
-    anonymous_store.add(tx.session, rating, each.code_hash)
+    anonymous_store.add(tx, rating, each.code_hash)
     mark(tx, opinion, each.pressure)
     follow(tx.acting_as(Actor(subject="", client="", channel=opinion.channel)), opinion)

@@ -45,8 +45,8 @@ def _find(tx: Transaction, code: str) -> AnonymousRating:
     unknown code."""
     code_hash = _hash_of(code)
     # search in the order in which the nightly work moves ratings, so that one that is just being moved is found, too
-    known = pending_anonymous_ratings.find(tx.session, code_hash) or anonymity_hold.find(tx, code_hash)
-    rating = known.rating if known else anonymous_store.find(tx.session, code_hash)
+    known = pending_anonymous_ratings.find(tx, code_hash) or anonymity_hold.find(tx, code_hash)
+    rating = known.rating if known else anonymous_store.find(tx, code_hash)
     if rating is None:
         raise NotFound("rating")
     return rating

@@ -61,7 +61,7 @@ def save(
     signs = () if burst else tuple(found)
     until = tx.now + CHANGEABLE
     saved = PendingRating(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)
-    pending_anonymous_ratings.add(tx.session, saved)
+    pending_anonymous_ratings.add(tx, saved)
     if burst:
         burst_detection.hold(tx.session, rating.id, burst)
     pictures.keep(tx, replace(opinion, pictures=sent), None, None)
@@ -78,7 +78,7 @@ def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, 
     changed = replace(known.rating, said=content)
     if changed != known.rating or kept != sent:
         found = (*known.pressure, *find_raised(content.score, known.rating.said.score))
-        pending_anonymous_ratings.change(tx.session, replace(known, rating=changed, pressure=found))
+        pending_anonymous_ratings.change(tx, replace(known, rating=changed, pressure=found))
         opinion = opinion_of(changed, known.channel)
         pictures.keep(tx, replace(opinion, pictures=kept), replace(opinion, pictures=sent), None)
     return anonymous_view(changed)

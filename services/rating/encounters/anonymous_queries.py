@@ -12,9 +12,10 @@ from chassis.domain.department_filter import department_values, in_department
 from chassis.domain.region_filter import township_or_area
 from onehall.contracts.actors import Actor
 from onehall.contracts.regions import is_competent
-from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating, rating_of
+from services.rating.encounters.anonymous_store import COLUMNS, AnonymousRating, read_rating
 from services.rating.township_filter import in_township
 from services.rating.townships import find_township
+from services.rating.transaction import Transaction
 
 _PAGE: Final = text(
     f"""
@@ -32,12 +33,12 @@ def may_read(actor: Actor) -> bool:
     return actor.department is not None and actor.act is None and actor.has_role("officer")
 
 
-def list_page(session: Session, actor: Actor, after: tuple[date, str], limit: int) -> list[AnonymousRating]:
+def list_page(tx: Transaction, after: tuple[date, str], limit: int) -> list[AnonymousRating]:
     """Return one page of the anonymous ratings that an officer may read, the latest months first. Within a month the
     order is random."""
-    whose = department_values(actor) | {"area": township_or_area(actor)}
-    rows = session.execute(_PAGE, whose | {"month": after[0], "after": after[1], "limit": limit})
-    return [rating_of(row) for row in rows]
+    whose = department_values(tx.actor) | {"area": township_or_area(tx.actor)}
+    rows = tx.session.execute(_PAGE, whose | {"month": after[0], "after": after[1], "limit": limit})
+    return [read_rating(tx, row) for row in rows]
 
 
 def may_read_rating(session: Session, actor: Actor, rating: str) -> bool:

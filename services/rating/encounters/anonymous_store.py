@@ -21,6 +21,8 @@ from chassis.observability import tracing
 from chassis.util import readable_codes, request_context
 from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_record import Opinion
+from services.rating.texts import tables
+from services.rating.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +47,7 @@ COLUMNS: Final = (
     "id",
     "score",
     "comment",
+    "encrypted_comment",
     "reasons",
     "about",
     "department",
@@ -85,15 +88,15 @@ def with_new_request_ids() -> Iterator[None]:
         request_context.correlation_id.reset(correlation)
 
 
-def add(session: Session, rating: AnonymousRating, code_hash: str) -> None:
+def add(tx: Transaction, rating: AnonymousRating, code_hash: str) -> None:
     """Save an anonymous rating. Its author later finds the department's answer with a code, of which only the hash is
-    saved."""
-    session.execute(_ADD, values_of(rating) | {"code_hash": code_hash})
+    saved. The comment is encrypted anew, because its former ciphertext was stored beside the case."""
+    tx.session.execute(_ADD, tx.texts.encode(tables.ANONYMOUS_RATINGS, values_of(rating)) | {"code_hash": code_hash})
 
 
-def find(session: Session, code_hash: str) -> AnonymousRating | None:
-    row = session.execute(_OF_CODE, {"code_hash": code_hash}).one_or_none()
-    return None if row is None else rating_of(row)
+def find(tx: Transaction, code_hash: str) -> AnonymousRating | None:
+    row = tx.session.execute(_OF_CODE, {"code_hash": code_hash}).one_or_none()
+    return None if row is None else read_rating(tx, row)
 
 
 def list_venue_names(session: Session, venues: Collection[str]) -> dict[str, dict[str, str]]:
@@ -129,7 +132,11 @@ def values_of(rating: AnonymousRating) -> dict[str, Any]:
     return {name: getattr(rating, name) for name in AnonymousRating.__slots__ if name != "said"} | content
 
 
-def rating_of(row: Row[Any]) -> AnonymousRating:
+def read_rating(tx: Transaction, row: Row[Any]) -> AnonymousRating:
+    return rating_of(row, tx.texts.read(tables.ANONYMOUS_RATINGS, row, "comment"))
+
+
+def rating_of(row: Row[Any], comment: str | None) -> AnonymousRating:
     """Return the rating that is saved in a row with the columns `COLUMNS`."""
-    content = RatingContent(row.score, row.comment, tuple(row.reasons), row.about)
+    content = RatingContent(row.score, comment, tuple(row.reasons), row.about)
     return AnonymousRating(row.id, content, row.department, row.region, row.month, row.item, row.hall, row.place)

@@ -14,7 +14,8 @@ has the name of the limit. Nothing else is known about who has sent it.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Final
 
@@ -27,6 +28,7 @@ from onehall.contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.rating.domain import SCORES, is_name
 from services.rating.encounters.domain import CHANGEABLE
 from services.rating.pictures.store import take_back
+from services.rating.texts import tables
 from services.rating.transaction import Transaction
 
 WITHOUT_COOKIE: Final = Rule("burst-without-cookie", 10, timedelta(hours=2))
@@ -46,11 +48,17 @@ _STATE = text("SELECT burst FROM waiting_ratings WHERE code_hash = :code_hash")
 _LIST = text(
     f"""
     SELECT place, burst AS kind, places.name, places.department, places.region, count(*) AS ratings,
-        count(comment) AS comments, count(DISTINCT comment) AS different, min(until) AS first, max(until) AS last,
+        min(until) AS first, max(until) AS last,
         {", ".join(f"count(*) FILTER (WHERE score = {score}) AS score_{score}" for score in SCORES)}
     FROM waiting_ratings JOIN places ON places.id = place
     WHERE burst = ANY (:kinds) GROUP BY place, burst, places.id ORDER BY first, place, burst LIMIT :most
     """  # noqa: S608 - the numbers are our own
+)
+_COMMENTS = text(
+    """
+    SELECT place, burst, id, comment, encrypted_comment FROM waiting_ratings
+    WHERE place = ANY (:places) AND burst = ANY (:kinds) AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL)
+    """
 )
 _COUNT = text("SELECT count(DISTINCT (place, burst)) FROM waiting_ratings WHERE burst = ANY (:kinds)")
 _LIST_CHECKS = text(
@@ -95,13 +103,25 @@ def state_of(session: Session, code_hash: str) -> str | None:
 
 def list_bursts(tx: Transaction) -> dict[str, Any]:
     """List the bursts that wait for an auditor, the oldest first, and what was decided last."""
-    found = tx.session.execute(_LIST, {"kinds": list(KINDS), "most": _MAX_LISTED})
+    found = tx.session.execute(_LIST, {"kinds": list(KINDS), "most": _MAX_LISTED}).all()
+    comments = _load_comments(tx, [row.place for row in found])
     return {
-        "items": [_view(row, tx.settings.figures_smallest_count) for row in found],
+        "items": [_view(row, comments[row.place, row.kind], tx.settings.figures_smallest_count) for row in found],
         "checked": [
             dict(row._mapping) | {"checked_at": time_view(row.checked_at)} for row in tx.session.execute(_LIST_CHECKS)
         ],
     }
+
+
+def _load_comments(tx: Transaction, venues: list[str]) -> defaultdict[tuple[str, str], list[str | None]]:
+    """Return the comments by venue and kind of burst, with None for unreadable ones. SQL cannot compare ciphertexts."""
+    comments: defaultdict[tuple[str, str], list[str | None]] = defaultdict(list)
+    if venues:
+        for row in tx.session.execute(_COMMENTS, {"places": venues, "kinds": list(KINDS)}):
+            comments[row.place, row.burst].append(
+                tx.texts.read(tables.PENDING_RATINGS, row, "comment", if_unreadable=None)
+            )
+    return comments
 
 
 def count_bursts(tx: Transaction) -> int:
@@ -138,18 +158,19 @@ def forget_refused(tx: Transaction) -> None:
         take_back(tx.session, rating, ())
 
 
-def _view(row: Row[Any], smallest: int) -> dict[str, Any]:
+def _view(row: Row[Any], comments: Sequence[str | None], smallest: int) -> dict[str, Any]:
     """Return a burst as the auditor sees it. Its times are rounded to hours, and the scores and comments of a small
     burst are left out, because somebody may know who was there."""
     named = ("place", "kind", "name", "department", "region", "ratings")
     times = [_hour(at - CHANGEABLE) for at in (row.first, row.last)]
     is_shown = row.ratings >= smallest
+    are_comments_shown = is_shown and None not in comments
     return {name: getattr(row, name) for name in named} | {
         "from": time_view(times[0]),
         "until": time_view(times[1] + timedelta(hours=1)),
         "scores": {str(score): getattr(row, f"score_{score}") for score in SCORES} if is_shown else None,
-        "comments": row.comments if is_shown else None,
-        "different_comments": row.different if is_shown else None,
+        "comments": len(comments) if are_comments_shown else None,
+        "different_comments": len(set(comments)) if are_comments_shown else None,
     }
 
 

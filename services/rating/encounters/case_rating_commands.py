@@ -99,7 +99,7 @@ def save_closing(tx: Transaction, case: RatedCase, score: int, comment: str | No
     default_ratings.cancel(tx, case.number)
     if pending_anonymous_ratings.is_rated(tx, case.number):
         raise CaseAlreadyRated(case.number)
-    sequence = store.save_rating(tx.session, case, score=score, comment=comment, channel=tx.actor.channel, at=tx.now)
+    sequence = store.save_rating(tx, case, score=score, comment=comment, channel=tx.actor.channel, at=tx.now)
     if sequence is None:
         raise CaseAlreadyRated(case.number)
     citizen = replace(tx.actor, roles=())

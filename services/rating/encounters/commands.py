@@ -102,7 +102,7 @@ def change_rating(
     if rater is None:
         raise NotPermitted("change_rating")
     encounter = domain.require_encounter(shown, sequence)
-    rating = store.lock_rating(tx.session, encounter)
+    rating = store.lock_rating(tx, encounter)
     if rating is None:
         if sequence is None:
             raise NotFound("rating", encounter.case.number)
@@ -114,7 +114,7 @@ def change_rating(
     opinion = replace(_opinion(tx, encounter, content), pictures=kept)
     before = replace(_opinion(tx, encounter, rating.said), pictures=known)
     if opinion != before:
-        changes = store.change_rating(tx.session, encounter, content)
+        changes = store.change_rating(tx, encounter, content)
         event = _event(RatingChanged if encounter.is_closing else EncounterRatingChanged, encounter, content)
         outbox.add(tx.session, event, sequence=changes, actor=replace(tx.actor, roles=()))
         mark(tx, opinion, find_raised(content.score, rating.said.score))
@@ -130,7 +130,7 @@ def _save(tx: Transaction, encounter: Encounter, content: RatingContent) -> None
         store.save_details(tx.session, encounter, content)
     _claim(tx, encounter)
     if not encounter.is_closing:
-        store.add_rating(tx.session, encounter, content, tx.actor.channel, tx.now)
+        store.add_rating(tx, encounter, content, tx.actor.channel, tx.now)
         event = _event(EncounterRated, encounter, content)
         outbox.add(tx.session, event, sequence=1, actor=replace(tx.actor, roles=()))
 

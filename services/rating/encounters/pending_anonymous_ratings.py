@@ -17,10 +17,10 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.db.database import Session
 from services.rating.encounters import anonymous_store
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.coercion_flags import Pressure
+from services.rating.texts import tables
 from services.rating.transaction import Transaction
 
 
@@ -49,7 +49,7 @@ _LISTED: Final = ", ".join(_COLUMNS)
 _ADD = text(f"INSERT INTO waiting_ratings ({_LISTED}) VALUES ({', '.join(f':{name}' for name in _COLUMNS)})")  # noqa: S608
 _CHANGE = text(
     "UPDATE waiting_ratings SET score = :score, comment = :comment, reasons = :reasons, about = :about,"
-    " pressure = :pressure WHERE id = :id"
+    " encrypted_comment = :encrypted_comment, pressure = :pressure WHERE id = :id"
 )
 _OF_CODE = text(f"SELECT {_LISTED} FROM waiting_ratings WHERE code_hash = :code_hash")  # noqa: S608
 _OF_ACCOUNT = text(
@@ -73,35 +73,35 @@ _RATED = text(
 _MARK = text("INSERT INTO rated_anonymously (mark) SELECT unnest(CAST(:marks AS text[])) ON CONFLICT DO NOTHING")
 
 
-def add(session: Session, pending: PendingRating) -> None:
-    session.execute(_ADD, values_of(pending))
+def add(tx: Transaction, pending: PendingRating) -> None:
+    tx.session.execute(_ADD, tx.texts.encode(tables.PENDING_RATINGS, values_of(pending)))
 
 
-def change(session: Session, pending: PendingRating) -> None:
-    session.execute(_CHANGE, values_of(pending))
+def change(tx: Transaction, pending: PendingRating) -> None:
+    tx.session.execute(_CHANGE, tx.texts.encode(tables.PENDING_RATINGS, values_of(pending)))
 
 
-def find(session: Session, code_hash: str) -> PendingRating | None:
-    row = session.execute(_OF_CODE, {"code_hash": code_hash}).one_or_none()
-    return None if row is None else pending_of(row)
+def find(tx: Transaction, code_hash: str) -> PendingRating | None:
+    row = tx.session.execute(_OF_CODE, {"code_hash": code_hash}).one_or_none()
+    return None if row is None else _read(tx, row)
 
 
 def list_due(tx: Transaction) -> list[PendingRating]:
     """List the anonymous ratings that nobody can change any more. Those that wait for an auditor are left out
     (`burst_detection`)."""
-    return [pending_of(row) for row in tx.session.execute(_DUE, {"now": tx.now})]
+    return [_read(tx, row) for row in tx.session.execute(_DUE, {"now": tx.now})]
 
 
 def take(tx: Transaction, ids: Collection[str]) -> list[PendingRating]:
     """Remove anonymous ratings that nobody can change any more from this table, and return them."""
-    return [pending_of(row) for row in tx.session.execute(_TAKE, {"ids": list(ids), "now": tx.now})] if ids else []
+    return [_read(tx, row) for row in tx.session.execute(_TAKE, {"ids": list(ids), "now": tx.now})] if ids else []
 
 
 def lock_of_rater(tx: Transaction, encounter: str, account: str) -> PendingRating | None:
     """Return the anonymous rating of a service encounter and lock it, if this account may still change it. Return None
     otherwise."""
     row = tx.session.execute(_OF_ACCOUNT, {"encounter": encounter, "account": account, "now": tx.now}).one_or_none()
-    return None if row is None else pending_of(row)
+    return None if row is None else _read(tx, row)
 
 
 def is_rated(tx: Transaction, encounter: str) -> bool:
@@ -124,10 +124,14 @@ def mark(tx: Transaction, encounters: Iterable[str]) -> None:
     tx.session.execute(_MARK, {"marks": sorted(_mark(tx, encounter) for encounter in encounters)})
 
 
-def pending_of(row: Row[Any]) -> PendingRating:
+def _read(tx: Transaction, row: Row[Any]) -> PendingRating:
+    return pending_of(row, tx.texts.read(tables.PENDING_RATINGS, row, "comment"))
+
+
+def pending_of(row: Row[Any], comment: str | None) -> PendingRating:
     pressure = tuple(Pressure(*each) for each in row.pressure)
     return PendingRating(
-        anonymous_store.rating_of(row), pressure=pressure, **{name: getattr(row, name) for name in _OWN}
+        anonymous_store.rating_of(row, comment), pressure=pressure, **{name: getattr(row, name) for name in _OWN}
     )
 
 

@@ -47,7 +47,7 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
         not shown["is_by_code"]
         and may_see(actor, shown["department"], shown["region"], Target(applicant, shown["item"]), township)
     )
-    named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
+    named = {rating.encounter: rating for rating in store.list_ratings(tx, [number])}
     if named and may_see_ratings:
         access_log.log_rating_access(
             tx, number, applicant, shown["department"], shown["region"], shown["item"], township
@@ -95,7 +95,7 @@ def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | Non
     if not anonymous_queries.may_read(tx.actor):
         raise NotPermitted("list_anonymous_ratings")
     size, after = require_limit(limit), _decode_cursor(cursor)
-    found = anonymous_queries.list_page(tx.session, tx.actor, after, size + 1)
+    found = anonymous_queries.list_page(tx, after, size + 1)
     names = anonymous_store.list_venue_names(tx.session, {rating.place for rating in found if rating.place})
     pictures = list_of_opinions(tx.session, [rating.id for rating in found])
     return page(

@@ -14,12 +14,13 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from onehall.contracts.actors import Actor
 from onehall.contracts.authorization import Target, is_applicant
 from onehall.contracts.encounters import CLOSING
 from services.rating.domain import RatedCase
 from services.rating.encounters.domain import Encounter, rating_id
 from services.rating.encounters.rating_content import RatingContent
+from services.rating.texts import tables
+from services.rating.transaction import Transaction
 
 _MAX_DIGITS: Final = 10
 """The sequence of an entry in a case's history always has fewer digits than this."""
@@ -76,12 +77,15 @@ _CLOSING = text(
     "SELECT department, region, responsible, at FROM encounters"  # noqa: S608
     f" WHERE number = :number AND event = '{CLOSING}' ORDER BY sequence LIMIT 1"
 )
-_SET_CONTENT: Final = "score = :score, about = :about, served_by = :window, reasons = :reasons, comment = :comment"
+_SET_CONTENT: Final = (
+    "score = :score, about = :about, served_by = :window, reasons = :reasons,"
+    " comment = :comment, encrypted_comment = :encrypted_comment"
+)
 _ADD = text(
     """
     INSERT INTO encounter_ratings
-        (number, encounter, score, about, served_by, reasons, comment, channel, rated_at, sequence)
-    VALUES (:number, :encounter, :score, :about, :window, :reasons, :comment, :channel, :at, 1)
+        (number, encounter, score, about, served_by, reasons, comment, encrypted_comment, channel, rated_at, sequence)
+    VALUES (:number, :encounter, :score, :about, :window, :reasons, :comment, :encrypted_comment, :channel, :at, 1)
     """
 )
 _CHANGE = text(
@@ -96,9 +100,15 @@ _DETAILS = text(
 _CHANGE_CLOSING = text(
     f"UPDATE ratings SET {_SET_CONTENT}, sequence = sequence + 1 WHERE number = :number RETURNING sequence"  # noqa: S608
 )
-_SHOWN: Final = "score, comment, reasons, about, served_by, channel, rated_at"
-_LOCK = text(f"SELECT {_SHOWN} FROM encounter_ratings WHERE number = :number AND encounter = :encounter FOR UPDATE")  # noqa: S608
-_LOCK_CLOSING = text(f"SELECT {_SHOWN} FROM ratings WHERE number = :number AND score IS NOT NULL FOR UPDATE")  # noqa: S608
+_SHOWN: Final = "score, comment, encrypted_comment, reasons, about, served_by, channel, rated_at"
+_LOCK = text(
+    f"SELECT number, encounter, {_SHOWN} FROM encounter_ratings"  # noqa: S608
+    " WHERE number = :number AND encounter = :encounter FOR UPDATE"
+)
+_LOCK_CLOSING = text(
+    f"SELECT number, NULL AS encounter, {_SHOWN} FROM ratings"  # noqa: S608
+    " WHERE number = :number AND score IS NOT NULL FOR UPDATE"
+)
 _LIST = text(
     f"""
     SELECT number, encounter, {_SHOWN} FROM encounter_ratings WHERE number = ANY (:numbers)
@@ -182,9 +192,9 @@ def mark_closing(session: Session, case: RatedCase) -> tuple[int | None, str | N
     return (None, None) if row is None else (row.sequence, row.hall)
 
 
-def add_rating(session: Session, encounter: Encounter, content: RatingContent, channel: str, at: datetime) -> None:
+def add_rating(tx: Transaction, encounter: Encounter, content: RatingContent, channel: str, at: datetime) -> None:
     own = {"number": encounter.case.number, "encounter": encounter.sequence, "channel": channel, "at": at}
-    session.execute(_ADD, _content_values(content) | own)
+    tx.session.execute(_ADD, tx.texts.encode(tables.ENCOUNTER_RATINGS, _content_values(content) | own))
 
 
 def save_details(session: Session, encounter: Encounter, content: RatingContent) -> None:
@@ -192,27 +202,28 @@ def save_details(session: Session, encounter: Encounter, content: RatingContent)
     session.execute(_DETAILS, _content_values(content) | {"number": encounter.case.number, "hall": encounter.hall})
 
 
-def lock_rating(session: Session, encounter: Encounter) -> Rating | None:
+def lock_rating(tx: Transaction, encounter: Encounter) -> Rating | None:
     """Lock a rating that was given under a name, so that it can be changed, and return it."""
     number, sequence = encounter.case.number, None if encounter.is_closing else encounter.sequence
-    row = session.execute(
+    row = tx.session.execute(
         _LOCK_CLOSING if encounter.is_closing else _LOCK, {"number": number, "encounter": sequence}
     ).one_or_none()
-    return None if row is None else _rating(number, sequence, row)
+    return None if row is None else _rating(tx, row)
 
 
-def change_rating(session: Session, encounter: Encounter, content: RatingContent) -> int:
+def change_rating(tx: Transaction, encounter: Encounter, content: RatingContent) -> int:
     """Save a changed rating. `lock_rating` must have locked it in this transaction. Return the sequence for the event
     about the change."""
     values = _content_values(content) | {"number": encounter.case.number, "encounter": encounter.sequence}
     statement = _CHANGE_CLOSING if encounter.is_closing else _CHANGE
-    sequence: int = session.execute(statement, values).scalar_one()
+    table = tables.CASE_RATINGS if encounter.is_closing else tables.ENCOUNTER_RATINGS
+    sequence: int = tx.session.execute(statement, tx.texts.encode(table, values)).scalar_one()
     return sequence
 
 
-def list_ratings(session: Session, numbers: list[str]) -> list[Rating]:
+def list_ratings(tx: Transaction, numbers: list[str]) -> list[Rating]:
     """List the ratings of these cases that were given under a name."""
-    return [_rating(row.number, row.encounter, row) for row in session.execute(_LIST, {"numbers": numbers})]
+    return [_rating(tx, row) for row in tx.session.execute(_LIST, {"numbers": numbers})]
 
 
 def change_applicant(session: Session, number: str, previous: str, applicant: str) -> None:
@@ -220,13 +231,13 @@ def change_applicant(session: Session, number: str, previous: str, applicant: st
         session.execute(statement, {"number": number, "former": previous, "applicant": applicant})
 
 
-def list_own(session: Session, actor: Actor, numbers: list[str]) -> list[Rating]:
+def list_own(tx: Transaction, numbers: list[str]) -> list[Rating]:
     """List the ratings that the applicant gave to these cases, as far as the actor's mandate covers them."""
-    rows = session.execute(_OWN, {"applicant": actor.subject, "numbers": numbers})
+    rows = tx.session.execute(_OWN, {"applicant": tx.actor.subject, "numbers": numbers})
     return [
-        _rating(row.number, row.encounter, row)
+        _rating(tx, row)
         for row in rows
-        if is_applicant(actor, Target(actor.subject, row.item, joint_item=row.joint_item))
+        if is_applicant(tx.actor, Target(tx.actor.subject, row.item, joint_item=row.joint_item))
     ]
 
 
@@ -250,9 +261,9 @@ def list_rated(session: Session, number: str) -> set[int]:
     return set(session.execute(_RATED, {"number": number}).scalars())
 
 
-def _rating(number: str, encounter: int | None, row: Row[Any]) -> Rating:
-    content = RatingContent(row.score, row.comment, tuple(row.reasons), row.about, row.served_by)
-    return Rating(number, encounter, content, row.channel, row.rated_at)
+def _rating(tx: Transaction, row: Row[Any]) -> Rating:
+    content = RatingContent(row.score, tx.texts.read_comment(row), tuple(row.reasons), row.about, row.served_by)
+    return Rating(row.number, row.encounter, content, row.channel, row.rated_at)
 
 
 def _content_values(content: RatingContent) -> dict[str, Any]:

@@ -78,7 +78,7 @@ def is_duplicate(
     """
     if not isinstance(read, int) or read >= ticket.sequence:
         return False
-    last, actor = store.list_entries(tx.session, ticket.id)[-1], None if ASKER in parties else tx.actor.subject
+    last, actor = store.list_entries(tx, ticket.id)[-1], None if ASKER in parties else tx.actor.subject
     return (last.action, last.text, last.actor) == (action, require_text(note, "/note", needed=False), actor)
 
 
@@ -93,7 +93,7 @@ def require_read(tx: Transaction, ticket: Ticket, revision: object) -> None:
     if not isinstance(revision, int) or isinstance(revision, bool):
         raise InvalidInput([Fault(pointer="/revision", rule="type", value="integer")])
     if revision < ticket.sequence:
-        entries = store.list_entries(tx.session, ticket.id)
+        entries = store.list_entries(tx, ticket.id)
         if any(entry.text for entry in entries if entry.sequence > revision):
             raise TextChanged(ticket.kind, ticket.id, ticket.sequence)
 
@@ -254,4 +254,4 @@ def _enter(tx: Transaction, ticket: Ticket, action: str, role: str, text: str | 
         actor=tx.actor.subject if is_staff else None if tx.actor.speaks_for_applicant else tx.actor.act,
         text=text,
     )
-    store.add_entry(tx.session, ticket.id, entry)
+    store.add_entry(tx, ticket.id, entry)

@@ -82,7 +82,7 @@ def described(tx: Transaction, ticket: Ticket, steps: Mapping[str, Step]) -> dic
 
     The caller must have checked that the actor may see it.
     """
-    entries: list[Entry] = store.list_entries(tx.session, ticket.id)
+    entries: list[Entry] = store.list_entries(tx, ticket.id)
     parties = parties_of(tx.actor, ticket)
     return ticket_view(tx, ticket) | {
         "actions": allowed(steps, ticket, parties),

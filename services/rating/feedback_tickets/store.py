@@ -12,7 +12,9 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence, in_department
 from services.rating.feedback_tickets.domain import Entry, Ticket
+from services.rating.texts import tables
 from services.rating.township_filter import in_township
+from services.rating.transaction import Transaction
 
 _COLUMNS: Final = tuple(field.name for field in fields(Ticket))
 # in quotation marks, because "window" is a keyword of SQL
@@ -27,12 +29,12 @@ _GET = f"SELECT {_LISTED} FROM matters WHERE id = :id"  # noqa: S608
 _LOAD, _LOCK = text(_GET), text(f"{_GET} FOR UPDATE")
 _LOAD_ALL = text(f"SELECT {_LISTED} FROM matters WHERE id = ANY (:ids)")  # noqa: S608
 _ADD_ENTRY = text(
-    "INSERT INTO matter_entries (matter, sequence, at, action, role, department, actor, text)"
-    " VALUES (:matter, :sequence, :at, :action, :role, :department, :actor, :text)"
+    "INSERT INTO matter_entries (matter, sequence, at, action, role, department, actor, text, encrypted_text)"
+    " VALUES (:matter, :sequence, :at, :action, :role, :department, :actor, :text, :encrypted_text)"
 )
 _ENTRIES = text(
-    "SELECT sequence, at, action, role, department, actor, text FROM matter_entries"
-    " WHERE matter = :matter ORDER BY sequence"
+    "SELECT matter, sequence, at, action, role, department, actor, text, encrypted_text FROM matter_entries"
+    " WHERE matter = ANY (:ids) ORDER BY matter, sequence"
 )
 
 
@@ -115,12 +117,22 @@ def lock(session: Session, ticket_id: str) -> Ticket | None:
     return _one(session, _LOCK, ticket_id)
 
 
-def add_entry(session: Session, ticket_id: str, entry: Entry) -> None:
-    session.execute(_ADD_ENTRY, asdict(entry) | {"matter": ticket_id})
+def add_entry(tx: Transaction, ticket_id: str, entry: Entry) -> None:
+    tx.session.execute(_ADD_ENTRY, tx.texts.encode(tables.ENTRIES, asdict(entry) | {"matter": ticket_id}))
 
 
-def list_entries(session: Session, ticket_id: str) -> list[Entry]:
-    return [Entry(*row) for row in session.execute(_ENTRIES, {"matter": ticket_id})]
+def list_entries(tx: Transaction, ticket_id: str) -> list[Entry]:
+    return load_histories(tx, [ticket_id])[ticket_id]
+
+
+def load_histories(tx: Transaction, ids: Sequence[str]) -> dict[str, list[Entry]]:
+    histories: dict[str, list[Entry]] = {ticket_id: [] for ticket_id in ids}
+    rows = tx.session.execute(_ENTRIES, {"ids": list(ids)}) if ids else ()
+    for row in rows:
+        written = tx.texts.read(tables.ENTRIES, row, "text")
+        entry = Entry(row.sequence, row.at, row.action, row.role, row.department, row.actor, written)
+        histories[row.matter].append(entry)
+    return histories
 
 
 def list_open(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:

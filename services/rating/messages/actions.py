@@ -39,7 +39,7 @@ from services.rating.messages import domain, store
 from services.rating.messages.domain import Message
 from services.rating.messages.events import emit
 from services.rating.messages.pii_detection import ID_NUMBER, find_identifying
-from services.rating.messages.queries import SILENCE, described, require_readable, texts_of
+from services.rating.messages.queries import SILENCE, described, list_actions, require_readable, texts_of
 from services.rating.messages.submission import enforce_rate_limit
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
@@ -86,7 +86,7 @@ def act_on_message(
     if tickets.is_duplicate(tx, ticket, parties_of(tx.actor, ticket), action, note, read):
         return described(tx, ticket.id)
     require_readable(tx.actor, ticket)
-    message = store.load(tx.session, ticket.id)
+    message = store.load(tx, ticket.id)
     step = domain.require_action(tx.actor, ticket, message, action)
     tickets.require_read(tx, ticket, details.get("revision"))
     text = require_text(note, "/note", needed=step.needs_text)
@@ -121,7 +121,7 @@ def recalculate_reply_deadline(tx: Transaction, ticket: Ticket, due: Due) -> dat
 def restore_limit(tx: Transaction, due: Due) -> None:
     """Give a message the earliest limit among its own and those of the messages that still wait for its answer."""
     ticket = tickets.lock(tx, MESSAGE, due.data["from"])
-    message = store.load(tx.session, ticket.id)
+    message = store.load(tx, ticket.id)
     if ticket.status != domain.OPEN or message.own_due_on is None:
         return
     waiting = store.list_merged_limits(tx.session, ticket.id)
@@ -180,7 +180,7 @@ def _refer(ctx: ActionContext) -> None:
     """Close a message for which no department of the platform is competent, and tell the writer who is."""
     competent = require_text(ctx.details.get("competent"), "/competent", max_length=domain.MAX_COMPETENT)
     for ticket, message in ((ctx.ticket, ctx.message), *_release_merged(ctx)):
-        store.save(ctx.tx.session, replace(message, competent=competent))
+        store.save_competent(ctx.tx, message.id, competent)
         referred = _take(ctx.tx, ticket, "refer", ctx.step, ctx.text, outcome=domain.REFERRED)
         emit(ctx.tx, referred, MessageReferred)
 
@@ -241,7 +241,7 @@ def _is_front_office(ctx: ActionContext, department: str) -> bool:
     """Return whether a message now goes to a front office: to the one in the settings, or back to the one that has
     chosen the actor's department. If a message was handed on and can be handed on again, it came from a front
     office."""
-    entries = ticket_store.list_entries(ctx.tx.session, ctx.ticket.id)
+    entries = ticket_store.list_entries(ctx.tx, ctx.ticket.id)
     chosen_by = [entry.department for entry in entries if entry.action == "hand_on"][-1:]
     goes_back = not ctx.message.is_at_front_office and chosen_by == [department]
     return goes_back or department == ctx.tx.settings.message_department
@@ -306,7 +306,7 @@ def _merge(ctx: ActionContext) -> None:
     for _, message in merged:
         store.save(ctx.tx.session, replace(message, merged_into=target.id))
     store.save(ctx.tx.session, replace(_with_own_limit(ctx.ticket, ctx.message), merged_into=target.id))
-    leading = _with_own_limit(target, store.load(ctx.tx.session, target.id))
+    leading = _with_own_limit(target, store.load(ctx.tx, target.id))
     # a writer who has been notified of one delay already is not notified of another one
     store.save(ctx.tx.session, replace(leading, is_prolonged=leading.is_prolonged or ctx.message.is_prolonged))
     tickets.share_limit(ctx.tx, target, ctx.ticket)
@@ -332,7 +332,9 @@ def _ask(ctx: ActionContext) -> None:
         ctx = ctx._replace(step=step)
         _stop_waiting(ctx)
     elif ticket.status != domain.OPEN:
-        store.save(tx.session, replace(message, is_prolonged=False, competent=None, score=None, own_due_on=None))
+        store.save(tx.session, replace(message, is_prolonged=False, score=None, own_due_on=None))
+        if message.competent is not None:
+            store.save_competent(tx, message.id, None)
     if ticket.handler and ticket.status != domain.OPEN and not keeps(tx, ticket):
         changes["handler"] = None
     due_on = changes.get("due_on", ticket.due_on)
@@ -362,7 +364,11 @@ def _publish(ctx: ActionContext) -> None:
     """Publish a question and its answer, word for word. If the text may identify somebody, the officer must have
     checked that first."""
     tx, ticket = ctx.tx, ctx.ticket
-    texts = texts_of(ticket_store.list_entries(tx.session, ticket.id))
+    history = ticket_store.list_entries(tx, ticket.id)
+    possible = list_actions(tx.actor, ticket, ctx.message, history)
+    if ctx.name not in possible:
+        raise ActionNotAllowed(ctx.name, ticket.status, possible)
+    texts = texts_of(history)
     found = find_identifying(text for _, text in texts)
     if any(kind == ID_NUMBER for kind, _ in found):
         raise InvalidInput([Fault(pointer="/action", rule="identifying", value=ID_NUMBER)])
@@ -399,7 +405,7 @@ def _merged(ctx: ActionContext) -> list[tuple[Ticket, Message]]:
     merged = []
     for each in store.list_merged(ctx.tx.session, ctx.ticket.id):
         ticket = tickets.lock(ctx.tx, MESSAGE, each)
-        message = store.load(ctx.tx.session, each)
+        message = store.load(ctx.tx, each)
         if message.merged_into == ctx.ticket.id:
             merged.append((ticket, message))
     return merged

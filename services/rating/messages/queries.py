@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from itertools import groupby
 from typing import Any, Final
 
 from chassis.db import job_scheduler
 from chassis.domain.department_filter import Competence, find_competence
 from chassis.domain.region_filter import township_or_area
+from chassis.domain.text_placeholders import UNREADABLE
 from chassis.domain.working_days import day_of
 from chassis.util.pagination import decode, page, require_limit
 from onehall.contracts.actors import Actor, Mandate
@@ -23,6 +23,7 @@ from services.rating.feedback_tickets import store as ticket_store
 from services.rating.feedback_tickets.domain import ASKER, MESSAGE, Entry, Ticket, parties_of
 from services.rating.feedback_tickets.views import entry_view
 from services.rating.messages import domain, store
+from services.rating.messages.domain import Message
 from services.rating.messages.pii_detection import find_identifying
 from services.rating.messages.views import BEGINNING, message_view, published_view
 from services.rating.pictures.queries import with_pictures
@@ -80,11 +81,11 @@ def list_statuses(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
 def described(tx: Transaction, message_id: str) -> dict[str, Any]:
     """Return a message with its history as the actor sees it. The caller must have checked that the actor may read
     it."""
-    ticket, message = require_ticket(tx, message_id), store.load(tx.session, message_id)
+    ticket, message = require_ticket(tx, message_id), store.load(tx, message_id)
     access_log.log_ticket_access(tx, ticket)
-    entries = ticket_store.list_entries(tx.session, ticket.id)
+    entries = ticket_store.list_entries(tx, ticket.id)
     shown = message_view(tx, ticket, message) | {
-        "actions": domain.actions_of(tx.actor, ticket, message),
+        "actions": list_actions(tx.actor, ticket, message, entries),
         "history": [entry_view(entry) for entry in entries],
         "closes_on": _closes_on(tx, ticket),
     }
@@ -98,6 +99,14 @@ def described(tx: Transaction, message_id: str) -> dict[str, Any]:
         "offices": _other_offices(tx, ticket) if "hand_on" in shown["actions"] else [],
         "identifying": [{"looks_like": kind, "words": words} for kind, words in identifying],
     }
+
+
+def list_actions(actor: Actor, ticket: Ticket, message: Message, entries: list[Entry]) -> list[str]:
+    """Return what the actor may do now. A message is published word for word, so not while a text is unreadable."""
+    actions = domain.actions_of(actor, ticket, message)
+    if "publish" in actions and any(text == UNREADABLE for _, text in texts_of(entries)):
+        actions.remove("publish")
+    return actions
 
 
 def _other_offices(tx: Transaction, ticket: Ticket) -> list[dict[str, Any]]:
@@ -141,9 +150,9 @@ def texts_to_publish(tx: Transaction, message_id: str) -> tuple[str, ...]:
     ticket = ticket_store.load(tx.session, message_id) if is_name(message_id) else None
     if ticket is None or ticket.kind != MESSAGE or not parties_of(tx.actor, ticket):
         return ()
-    if "publish" not in domain.actions_of(tx.actor, ticket, store.load(tx.session, ticket.id)):
+    if "publish" not in domain.actions_of(tx.actor, ticket, store.load(tx, ticket.id)):
         return ()
-    return tuple(text for _, text in texts_of(ticket_store.list_entries(tx.session, ticket.id)))
+    return tuple(text for _, text in texts_of(ticket_store.list_entries(tx, ticket.id)))
 
 
 def list_own_messages(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
@@ -160,20 +169,17 @@ def list_answers(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, str
     writer = domain.require_writer(tx.actor)
     if len(ids) > MAX_IDS:
         raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MAX_IDS)])
-    rows = store.list_answers(tx.session, writer, [each for each in ids if is_name(each)])
-    return {row.matter: {"department": row.department, "text": row.text} for row in rows}
+    return store.list_answers(tx, writer, [each for each in ids if is_name(each)])
 
 
 def list_written(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the caller's own messages with all their texts. This is a part of the export of all their personal data."""
     listed = list_own_messages(tx, cursor, limit)
     ids = [each["id"] for each in listed["items"]]
-    rows, pictures = store.list_entries_of(tx.session, ids), list_pictures(tx.session, ids)
+    pictures = list_pictures(tx.session, ids)
     histories = {
-        ticket: [
-            entry_view(Entry(*row[1:])) | {"pictures": pictures.get((ticket, row.sequence), [])} for row in of_ticket
-        ]
-        for ticket, of_ticket in groupby(rows, key=lambda row: row.matter)
+        ticket: [entry_view(entry) | {"pictures": pictures.get((ticket, entry.sequence), [])} for entry in entries]
+        for ticket, entries in ticket_store.load_histories(tx, ids).items()
     }
     return listed | {"items": [each | {"history": histories.get(each["id"], [])} for each in listed["items"]]}
 
@@ -189,7 +195,7 @@ def list_work(
     listed = _list_open(tx, shown, cursor, limit)
     staff_names.save_name(tx, name)
     names = staff_names.names_of(tx, listed["items"])
-    known = store.load_all(tx.session, [ticket.id for ticket in listed["items"]])
+    known = store.load_all(tx, [ticket.id for ticket in listed["items"]])
     items = [
         message_view(tx, ticket, known[ticket.id]) | {"assigned_name": names.get(ticket.handler or "")}
         for ticket in listed["items"]
@@ -251,7 +257,7 @@ def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
     """Return a page of messages with more data: for each message, the fields that only messages have, and the beginning
     of its text. This takes one query."""
     tickets_listed: list[Ticket] = listed["items"]
-    known = store.load_with_beginnings(tx.session, [ticket.id for ticket in tickets_listed], BEGINNING)
+    known = store.load_with_beginnings(tx, [ticket.id for ticket in tickets_listed], BEGINNING)
     access_log.log_messages_access(tx, tickets_listed)
     items = [
         message_view(tx, ticket, known[ticket.id][0]) | {"beginning": known[ticket.id][1]} for ticket in tickets_listed

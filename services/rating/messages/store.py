@@ -9,26 +9,34 @@ from dataclasses import asdict, fields
 from datetime import date, datetime
 from typing import Any, Final
 
-from sqlalchemy import text
+from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import Competence, in_department
+from chassis.domain.text_placeholders import UNREADABLE
 from services.rating.feedback_tickets.domain import Ticket
 from services.rating.messages.domain import Message
+from services.rating.texts import tables
 from services.rating.township_filter import in_township
+from services.rating.transaction import Transaction
 
-_COLUMNS: Final = tuple(field.name for field in fields(Message))
+_TEXTS: Final = tables.MESSAGES.columns
+_STATE: Final = tuple(field.name for field in fields(Message) if field.name not in _TEXTS)
+_COLUMNS: Final = (*_STATE, *_TEXTS, *(f"encrypted_{name}" for name in _TEXTS))
 _LISTED: Final = ", ".join(_COLUMNS)
 
 _ADVISORY_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))")
 # a row lock is written to the WAL, so the repeat's commit waits until the synchronous standby has the message
-_REPEATED = text("SELECT id, request FROM messages WHERE request_key = :key FOR KEY SHARE")
+_REPEATED = text("SELECT id, request, encrypted_request FROM messages WHERE request_key = :key FOR KEY SHARE")
 _ADD = text(
-    f"INSERT INTO messages ({_LISTED}, request_key, request)"  # noqa: S608
-    f" VALUES ({', '.join(f':{name}' for name in _COLUMNS)}, :request_key, :request)"
+    f"INSERT INTO messages ({_LISTED}, request_key)"  # noqa: S608
+    f" VALUES ({', '.join(f':{name}' for name in _COLUMNS)}, :request_key)"
 )
 _SAVE = text(
-    f"UPDATE messages SET {', '.join(f'{name} = :{name}' for name in _COLUMNS if name != 'id')} WHERE id = :id"  # noqa: S608
+    f"UPDATE messages SET {', '.join(f'{name} = :{name}' for name in _STATE if name != 'id')} WHERE id = :id"  # noqa: S608
+)
+_SAVE_COMPETENT = text(
+    "UPDATE messages SET competent = :competent, encrypted_competent = :encrypted_competent WHERE id = :id"
 )
 _GET = text(f"SELECT {_LISTED} FROM messages WHERE id = :id")  # noqa: S608
 _GET_ALL = text(f"SELECT {_LISTED} FROM messages WHERE id = ANY (:ids)")  # noqa: S608
@@ -38,18 +46,14 @@ _MERGED = text("SELECT id FROM messages WHERE merged_into = :id ORDER BY id")
 _MERGED_LIMITS = text("SELECT own_due_on FROM messages WHERE merged_into = :id AND own_due_on IS NOT NULL")
 _WITH_BEGINNING = text(
     f"""
-    SELECT {", ".join(f"messages.{name}" for name in _COLUMNS)}, left(entries.text, :length) AS beginning
+    SELECT {_LISTED}, matter, sequence, text, encrypted_text
     FROM messages JOIN matter_entries entries ON entries.matter = messages.id AND entries.sequence = 1
     WHERE messages.id = ANY (:ids)
     """  # noqa: S608
 )
-_ENTRIES_OF = text(
-    "SELECT matter, sequence, at, action, role, department, actor, text FROM matter_entries"
-    " WHERE matter = ANY (:ids) ORDER BY matter, sequence"
-)
 _ANSWERS = text(
     """
-    SELECT DISTINCT ON (entry.matter) entry.matter, entry.at, entry.department, entry.text
+    SELECT DISTINCT ON (entry.matter) entry.matter, entry.sequence, entry.department, entry.text, entry.encrypted_text
     FROM matter_entries AS entry JOIN matters ON matters.id = entry.matter
     WHERE entry.matter = ANY (:ids) AND matters.asker = :asker AND matters.kind = 'message' AND entry.action = 'answer'
     ORDER BY entry.matter, entry.sequence DESC
@@ -97,32 +101,50 @@ def lock_key(session: Session, key: str) -> None:
     session.execute(_ADVISORY_LOCK, {"key": key})
 
 
-def find_repeated(session: Session, key: str) -> tuple[str, str] | None:
+def find_repeated(tx: Transaction, key: str) -> tuple[str, str] | None:
     """Find out whether a message was saved before with this idempotency key. Return its id and the digest of that
     request, or None.
 
     The key is locked first, so that the second of two equal requests finds the message of the first.
     """
-    lock_key(session, key)
-    row = session.execute(_REPEATED, {"key": key}).one_or_none()
-    return None if row is None else (row.id, row.request)
+    lock_key(tx.session, key)
+    row = tx.session.execute(_REPEATED, {"key": key}).one_or_none()
+    return None if row is None else (row.id, tx.texts.read(tables.MESSAGES, row, "request"))
 
 
-def add(session: Session, message: Message, key: str | None, request: str) -> None:
-    session.execute(_ADD, asdict(message) | {"request_key": key, "request": request})
+def add(tx: Transaction, message: Message, key: str | None, request: str) -> None:
+    values = asdict(message) | {"request_key": key, "request": request}
+    tx.session.execute(_ADD, tx.texts.encode(tables.MESSAGES, values))
 
 
 def save(session: Session, message: Message) -> None:
-    session.execute(_SAVE, asdict(message))
+    """Save a message without its texts, so that one which is unreadable now is not overwritten."""
+    session.execute(_SAVE, {name: getattr(message, name) for name in _STATE})
 
 
-def load(session: Session, message_id: str) -> Message:
-    return Message(*session.execute(_GET, {"id": message_id}).one())
+def save_competent(tx: Transaction, message_id: str, competent: str | None) -> None:
+    tx.session.execute(_SAVE_COMPETENT, tx.texts.encode(tables.MESSAGES, {"id": message_id, "competent": competent}))
 
 
-def load_all(session: Session, ids: Sequence[str]) -> dict[str, Message]:
-    rows = session.execute(_GET_ALL, {"ids": list(ids)}) if ids else ()
-    return {row.id: Message(*row) for row in rows}
+def load(tx: Transaction, message_id: str) -> Message:
+    return _read(tx, tx.session.execute(_GET, {"id": message_id}).one())
+
+
+def load_all(tx: Transaction, ids: Sequence[str]) -> dict[str, Message]:
+    rows = tx.session.execute(_GET_ALL, {"ids": list(ids)}) if ids else ()
+    return {row.id: _read(tx, row) for row in rows}
+
+
+def _read(tx: Transaction, row: Row[Any]) -> Message:
+    latitude = tx.texts.read(tables.MESSAGES, row, "latitude")
+    longitude = tx.texts.read(tables.MESSAGES, row, "longitude")
+    address = tx.texts.read(tables.MESSAGES, row, "address")
+    if UNREADABLE in (latitude, longitude):
+        latitude = longitude = None
+        address = address or UNREADABLE
+    competent = tx.texts.read(tables.MESSAGES, row, "competent")
+    state = {name: getattr(row, name) for name in _STATE}
+    return Message(**state, latitude=latitude, longitude=longitude, address=address, competent=competent)
 
 
 def list_statuses(session: Session, ids: Sequence[str]) -> Sequence[Any]:
@@ -140,26 +162,23 @@ def list_merged_limits(session: Session, message_id: str) -> list[date]:
     return list(session.execute(_MERGED_LIMITS, {"id": message_id}).scalars())
 
 
-def load_with_beginnings(session: Session, ids: Sequence[str], length: int) -> dict[str, tuple[Message, str]]:
+def load_with_beginnings(tx: Transaction, ids: Sequence[str], length: int) -> dict[str, tuple[Message, str]]:
     """Return messages by their ids, each with the first characters of its text."""
-    rows = session.execute(_WITH_BEGINNING, {"ids": list(ids), "length": length}) if ids else ()
-    return {row.id: (Message(*row[:-1]), row.beginning) for row in rows}
-
-
-def list_entries_of(session: Session, ids: Sequence[str]) -> list[Any]:
-    """List the entries in the histories of several messages. The column `ticket` says to which message an entry
-    belongs."""
-    return list(session.execute(_ENTRIES_OF, {"ids": list(ids)})) if ids else []
+    rows = tx.session.execute(_WITH_BEGINNING, {"ids": list(ids)}) if ids else ()
+    return {row.id: (_read(tx, row), tx.texts.read(tables.ENTRIES, row, "text")[:length]) for row in rows}
 
 
 def change_writer(session: Session, previous: str, account: str) -> None:
     session.execute(_CHANGE_WRITER, {"former": previous, "account": account})
 
 
-def list_answers(session: Session, asker: str, ids: Sequence[str]) -> list[Any]:
+def list_answers(tx: Transaction, asker: str, ids: Sequence[str]) -> dict[str, dict[str, str]]:
     """List the department's last answer to each of these messages. Messages that the account `asker` has not written
     are left out."""
-    return list(session.execute(_ANSWERS, {"asker": asker, "ids": list(ids)})) if ids else []
+    rows = tx.session.execute(_ANSWERS, {"asker": asker, "ids": list(ids)}) if ids else ()
+    return {
+        row.matter: {"department": row.department, "text": tx.texts.read(tables.ENTRIES, row, "text")} for row in rows
+    }
 
 
 def count_outcomes(session: Session, competence: Competence, area: str | None, since: datetime) -> dict[str, int]:

@@ -81,7 +81,7 @@ def _write(
         raise NotFound("case", case.get("number"))
     request = _digest(written, case, message.get("department"), sent)
     request_key = _key_of(writer, key)
-    known = store.find_repeated(tx.session, request_key) if request_key else None
+    known = store.find_repeated(tx, request_key) if request_key else None
     if known is not None:
         if known[1] != request:
             raise IdempotencyKeyReused(key)
@@ -111,7 +111,7 @@ def _write(
     begun = tickets.begin(tx, ticket, domain.first_step(written.kind), role="citizen", text=written.text)
     location = (written.latitude, written.longitude, written.address)
     added = Message(begun.id, WISHED if written.is_public else PRIVATE, *location, is_at_front_office=not is_sorted)
-    store.add(tx.session, added, request_key, request)
+    store.add(tx, added, request_key, request)
     pictures.use(tx, begun, sent)
     emit(tx, begun, MessageReceived)
     return begun.id

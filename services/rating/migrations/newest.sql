@@ -198,6 +198,7 @@ CREATE TABLE anonymous_ratings (
     place text,
     month date NOT NULL,
     is_detached boolean DEFAULT false NOT NULL,
+    encrypted_comment bytea,
     CONSTRAINT anonymous_ratings_comment_check CHECK ((length(comment) <= 1000)),
     CONSTRAINT anonymous_ratings_month_check CHECK ((EXTRACT(day FROM month) = (1)::numeric)),
     CONSTRAINT anonymous_ratings_score_check CHECK (((score >= 1) AND (score <= 5)))
@@ -279,6 +280,7 @@ CREATE TABLE encounter_ratings (
     channel text NOT NULL,
     rated_at timestamp with time zone NOT NULL,
     sequence integer NOT NULL,
+    encrypted_comment bytea,
     CONSTRAINT encounter_ratings_comment_check CHECK ((length(comment) <= 1000)),
     CONSTRAINT encounter_ratings_score_check CHECK (((score >= 1) AND (score <= 5))),
     CONSTRAINT encounter_ratings_sequence_check CHECK ((sequence > 0)),
@@ -392,6 +394,7 @@ CREATE TABLE matter_entries (
     department text,
     actor text,
     text text,
+    encrypted_text bytea,
     CONSTRAINT matter_entries_text_check CHECK ((length(text) <= 4000))
 );
 
@@ -445,10 +448,15 @@ CREATE TABLE messages (
     competent text,
     score smallint,
     request_key text,
-    request text NOT NULL,
+    request text,
     is_at_front_office boolean DEFAULT false NOT NULL,
     own_due_on date,
     own_due_stage smallint DEFAULT 0 NOT NULL,
+    encrypted_latitude bytea,
+    encrypted_longitude bytea,
+    encrypted_address bytea,
+    encrypted_competent bytea,
+    encrypted_request bytea,
     CONSTRAINT messages_address_check CHECK ((length(address) <= 200)),
     CONSTRAINT messages_check CHECK ((merged_into <> id)),
     CONSTRAINT messages_check1 CHECK (((latitude IS NULL) = (longitude IS NULL))),
@@ -630,6 +638,7 @@ CREATE TABLE ratings (
     by_default_at timestamp with time zone,
     responsible text,
     township text,
+    encrypted_comment bytea,
     CONSTRAINT ratings_anonymous CHECK (((NOT is_anonymous) OR (score IS NULL))),
     CONSTRAINT ratings_begun CHECK (((invited_at IS NOT NULL) OR (rated_at IS NOT NULL) OR is_anonymous)),
     CONSTRAINT ratings_check CHECK (((score IS NULL) = (rated_at IS NULL))),
@@ -675,8 +684,9 @@ CREATE TABLE said_groups (
     topic text NOT NULL,
     people integer NOT NULL,
     is_listed boolean NOT NULL,
-    sentences text[] NOT NULL,
+    sentences text[],
     said text[] NOT NULL,
+    encrypted_sentences bytea,
     CONSTRAINT said_groups_about_check CHECK ((about = ANY (ARRAY['ratings'::text, 'messages'::text])))
 );
 
@@ -735,6 +745,7 @@ CREATE TABLE waiting_ratings (
     place text,
     month date NOT NULL,
     burst text,
+    encrypted_comment bytea,
     CONSTRAINT waiting_ratings_check CHECK (((encounter IS NOT NULL) OR (account IS NULL))),
     CONSTRAINT waiting_ratings_comment_check CHECK ((length(comment) <= 1000)),
     CONSTRAINT waiting_ratings_month_check CHECK ((EXTRACT(day FROM month) = (1)::numeric)),
@@ -759,8 +770,9 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN hall SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN place SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
+ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0030');
+INSERT INTO alembic_version VALUES ('0031');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -926,11 +938,17 @@ CREATE INDEX anonymous_ratings_attached ON anonymous_ratings USING btree (id) WH
 
 CREATE INDEX anonymous_ratings_of_department ON anonymous_ratings USING btree (department, month, id);
 
+CREATE INDEX anonymous_ratings_plain ON anonymous_ratings USING btree (id) WHERE (comment IS NOT NULL);
+
 CREATE INDEX burst_checks_checked_at ON burst_checks USING btree (checked_at);
 
 CREATE INDEX changes_at ON changes USING btree (at);
 
+CREATE INDEX encounter_ratings_plain ON encounter_ratings USING btree (number, encounter) WHERE (comment IS NOT NULL);
+
 CREATE INDEX encounters_by_time ON encounters USING brin (at, kept_at);
+
+CREATE INDEX matter_entries_plain ON matter_entries USING btree (matter, sequence) WHERE (text IS NOT NULL);
 
 CREATE INDEX matters_closed ON matters USING btree (kind, department, closed_at, id) WHERE (closed_at IS NOT NULL);
 
@@ -945,6 +963,8 @@ CREATE INDEX matters_open ON matters USING btree (kind, department, COALESCE(due
 CREATE INDEX matters_to_review ON matters USING btree (kind, reviewer, COALESCE(due_on, 'infinity'::date), id) WHERE ((closed_at IS NULL) AND (reviewer IS NOT NULL));
 
 CREATE INDEX messages_merged ON messages USING btree (merged_into) WHERE (merged_into IS NOT NULL);
+
+CREATE INDEX messages_plain ON messages USING btree (id) WHERE ((latitude IS NOT NULL) OR (longitude IS NOT NULL) OR (address IS NOT NULL) OR (competent IS NOT NULL) OR (request IS NOT NULL));
 
 CREATE INDEX outbox_unsent ON ONLY outbox USING btree (id) WHERE ("position" IS NULL);
 
@@ -964,9 +984,13 @@ CREATE INDEX rating_marks_by_day ON rating_marks USING btree (day, id);
 
 CREATE INDEX ratings_by_item ON ratings USING btree (department, item, score) WHERE (score IS NOT NULL);
 
+CREATE INDEX ratings_plain ON ratings USING btree (number) WHERE (comment IS NOT NULL);
+
 CREATE INDEX rectifications_of_opinion ON rectifications USING btree (opinion);
 
 CREATE INDEX replays_open ON replays USING btree (requested_at) WHERE (finished_at IS NULL);
+
+CREATE INDEX said_groups_plain ON said_groups USING btree (month, department, area, about, topic) WHERE (sentences IS NOT NULL);
 
 CREATE INDEX schedule_calendar ON schedule USING btree (name, COALESCE((((data)::jsonb ->> 'calendar'::text))::integer, 0)) WHERE (name = ANY (ARRAY['message-limit'::text, 'rectification-limit'::text, 'message-silence'::text]));
 
@@ -975,6 +999,8 @@ CREATE INDEX schedule_next ON schedule USING btree (name, next_at);
 CREATE INDEX schedule_overdue ON schedule USING btree (name, due_at);
 
 CREATE INDEX waiting_ratings_burst ON waiting_ratings USING btree (place, burst) WHERE (burst IS NOT NULL);
+
+CREATE INDEX waiting_ratings_plain ON waiting_ratings USING btree (id) WHERE (comment IS NOT NULL);
 
 CREATE INDEX waiting_ratings_until ON waiting_ratings USING btree (until);
 

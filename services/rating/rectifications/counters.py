@@ -37,7 +37,7 @@ def count(tx: Transaction, before: Ticket, after: Ticket, step: str) -> None:
         count_step(tx, after, "opened", -1)
     if step not in _FACT:
         return
-    taken = [entry.action for entry in store.list_entries(tx.session, after.id)]
+    taken = [entry.action for entry in store.list_entries(tx, after.id)]
     was_dissatisfied = "dissatisfied" in taken[:-1]
     if taken.count(step) > 1 or (step == SILENCE and was_dissatisfied):
         return
@@ -52,7 +52,7 @@ def follow_handover(tx: Transaction, ticket: Ticket) -> Ticket:
     """Move the counts of a locked rectification to whoever has it today. The caller saves the returned ticket."""
     if not _has_moved(tx, ticket):
         return ticket
-    taken = {entry.action for entry in store.list_entries(tx.session, ticket.id)}
+    taken = {entry.action for entry in store.list_entries(tx, ticket.id)}
     if "settle" in taken:
         return ticket
     moved = replace(ticket, counted_for=ticket.find_responsible(tx.places.successors))

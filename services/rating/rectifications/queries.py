@@ -102,7 +102,7 @@ def _for_staff(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
 
 def _for_rater(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
     rated = store.list_rated(tx.session, [ticket.id])[ticket.id]
-    shown = rater_view(ticket, ticket_store.list_entries(tx.session, ticket.id), rated)
+    shown = rater_view(ticket, ticket_store.list_entries(tx, ticket.id), rated)
     answered_by = None if ticket.is_anonymous else answer_day(tx, ticket)
     shown["department"] = ticket.find_responsible(tx.places.successors)
     return with_pictures(tx, shown | {"answer_by": answered_by.isoformat() if answered_by else None})

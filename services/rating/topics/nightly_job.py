@@ -52,7 +52,7 @@ def group_due(open_transaction: Open, offload: Offload) -> None:
 def group_month(open_transaction: Open, offload: Offload, month: date, day: date) -> None:
     """Group what people have said in a month. `day` is the day for which this is done."""
     with open_transaction() as tx:
-        feedback = store.list_feedback(tx.session, month, tx.places.successors)
+        feedback = store.list_feedback(tx, month)
         min_people = max(MIN_PEOPLE, tx.settings.figures_smallest_count)
     # outside of a transaction, because it starts a process and waits for it
     written = [index for index, each in enumerate(feedback) if each.text]
@@ -62,7 +62,7 @@ def group_month(open_transaction: Open, offload: Offload, month: date, day: date
             feedback[index] = replace(feedback[index], masked=masked.text, nouns=masked.nouns)
     groups = offload(group, feedback, min_people)
     with open_transaction() as tx:
-        store.save(tx.session, month, day, groups)
+        store.save(tx, month, day, groups)
     log.info("grouped what people said in %s: %s texts, %s groups", f"{month:%Y-%m}", len(written), len(groups))
 
 

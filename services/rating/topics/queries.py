@@ -8,6 +8,7 @@ from typing import Any, Final
 from sqlalchemy import Row
 
 from chassis.domain.small_count_suppression import Suppression
+from chassis.domain.text_placeholders import UNREADABLE
 from chassis.domain.topic_keywords import keywords
 from chassis.util.pagination import decode, encode, require_limit
 from onehall.contracts.actors import Actor
@@ -16,6 +17,7 @@ from onehall.contracts.regions import area_of
 from services.rating.domain import is_name
 from services.rating.encounters.score_reasons import REASONS
 from services.rating.statistics.validation import before, month_of
+from services.rating.texts import tables
 from services.rating.topics import source_texts, store
 from services.rating.topics.grouping import MESSAGES, MIN_PEOPLE, RATINGS, Scope
 from services.rating.transaction import Transaction
@@ -40,7 +42,7 @@ def get_said(tx: Transaction, month: str | None = None, department: str | None =
     # operators may not read single ratings, so they get no more of them than the public statistics show
     hiding = None if is_own else Suppression(max(MIN_PEOPLE, tx.settings.figures_smallest_count))
     day = store.get_day(tx.session, requested)
-    groups = [_group_view(row, hiding) for row in rows]
+    groups = [_group_view(tx, row, hiding) for row in rows]
     if tx.actor.township:
         # groups are those of the whole county, so their sentences may be from a neighbour's cases
         groups = [group | {"sentences": []} for group in groups]
@@ -78,7 +80,7 @@ def list_said(
     }
 
 
-def _group_view(row: Row[Any], hiding: Suppression | None) -> dict[str, Any]:
+def _group_view(tx: Transaction, row: Row[Any], hiding: Suppression | None) -> dict[str, Any]:
     numbers = {name: getattr(row, name) for name in ("people", "month_before", "year_before")}
     if hiding:
         numbers = {name: None if number is None else hiding.shown(number) for name, number in numbers.items()}
@@ -87,7 +89,7 @@ def _group_view(row: Row[Any], hiding: Suppression | None) -> dict[str, Any]:
         "about": row.about,
         **_name_of(row.topic),
         **numbers,
-        "sentences": [] if hiding else list(row.sentences),
+        "sentences": [] if hiding else tx.texts.read(tables.GROUPS, row, "sentences", if_unreadable=[UNREADABLE]),
     }
 
 

@@ -14,6 +14,7 @@ from services.rating import access_log
 from services.rating.domain import may_see
 from services.rating.feedback_tickets.domain import Ticket, parties_of
 from services.rating.feedback_tickets.store import load_all
+from services.rating.texts import tables
 from services.rating.topics.grouping import MESSAGES
 from services.rating.townships import find_township
 from services.rating.transaction import Transaction
@@ -21,19 +22,22 @@ from services.rating.transaction import Transaction
 _RATINGS: Final = text(
     """
     SELECT number AS id, number, department, region, applicant, item, score, reasons, comment, rated_at,
-        CAST(NULL AS date) AS month, township
+        CAST(NULL AS date) AS month, township, CAST(NULL AS integer) AS encounter, encrypted_comment
     FROM ratings WHERE number = ANY (:ids) AND score IS NOT NULL
     UNION ALL
     SELECT number || '-' || encounter, number, department, region, applicant, item, score, reasons, comment, rated_at,
-        NULL, township
+        NULL, township, encounter, encrypted_comment
     FROM encounter_ratings JOIN encounters USING (number)
     WHERE encounter = encounters.sequence AND number = ANY (:numbers) AND number || '-' || encounter = ANY (:ids)
     UNION ALL
-    SELECT id, NULL, department, region, NULL, item, score, reasons, comment, NULL, month, NULL
+    SELECT id, NULL, department, region, NULL, item, score, reasons, comment, NULL, month, NULL, NULL,
+        encrypted_comment
     FROM anonymous_ratings WHERE id = ANY (:ids)
     """
 )
-_TEXTS: Final = text("SELECT matter, text FROM matter_entries WHERE matter = ANY (:ids) AND sequence = 1")
+_TEXTS: Final = text(
+    "SELECT matter, sequence, text, encrypted_text FROM matter_entries WHERE matter = ANY (:ids) AND sequence = 1"
+)
 
 
 def read(tx: Transaction, about: str, ids: Sequence[str]) -> list[dict[str, Any]]:
@@ -59,7 +63,7 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
             "item": row.item,
             "score": row.score,
             "reasons": list(row.reasons),
-            "text": row.comment,
+            "text": tx.texts.read_comment(row),
             # the day of an anonymous rating is not known
             "day": day_of(row.rated_at).isoformat() if row.rated_at else None,
             "month": f"{row.month or day_of(row.rated_at):%Y-%m}",
@@ -71,7 +75,7 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
 def _read_messages(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
     readable: list[Ticket] = [ticket for ticket in load_all(tx.session, ids) if parties_of(tx.actor, ticket)]
     rows = tx.session.execute(_TEXTS, {"ids": [ticket.id for ticket in readable]})
-    texts = {row.matter: row.text for row in rows}
+    texts = {row.matter: tx.texts.read(tables.ENTRIES, row, "text") for row in rows}
     access_log.log_messages_access(tx, readable)
     return {
         ticket.id: {

@@ -9,38 +9,45 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.db.database import Session
+from chassis.domain.text_placeholders import UNREADABLE
 from chassis.domain.working_days import start_of
-from onehall.contracts.successors import NO_SUCCESSORS, Successors
 from services.rating.messages.domain import WITHDRAWN
 from services.rating.statistics.validation import before
+from services.rating.texts import tables
 from services.rating.topics.grouping import MESSAGES, RATINGS, Feedback, Group, Scope
+from services.rating.transaction import Transaction
 
 _MIDDLE: Final = 3
 """The highest score whose ratings are grouped. People who are satisfied do not say what should be better, even if they
 use the same words."""
 
 # anonymous ratings count as the department sees them: without a person, and in the month in which they were detached
-_FEEDBACK = text(
+_RATINGS = text(
     f"""
-    SELECT number AS id, '{RATINGS}' AS about, department, region, applicant AS person, reasons, comment AS text,
-        rated_at AS at, item
+    SELECT number AS id, number, CAST(NULL AS integer) AS encounter, department, region, applicant AS person, reasons,
+        comment, encrypted_comment, rated_at AS at, item
     FROM ratings WHERE score <= {_MIDDLE} AND rated_at >= :since AND rated_at < :until
-        AND (comment IS NOT NULL OR reasons <> '{{}}')
+        AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
-    SELECT number || '-' || encounter, '{RATINGS}', department, region, applicant, reasons, comment, rated_at, item
+    SELECT number || '-' || encounter, number, encounter, department, region, applicant, reasons,
+        comment, encrypted_comment, rated_at, item
     FROM encounter_ratings JOIN encounters USING (number)
     WHERE encounter = encounters.sequence AND score <= {_MIDDLE} AND rated_at >= :since AND rated_at < :until
-        AND (comment IS NOT NULL OR reasons <> '{{}}')
+        AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL OR reasons <> '{{}}')
     UNION ALL
-    SELECT id, '{RATINGS}', department, region, NULL, reasons, comment, NULL, item
+    SELECT id, NULL, NULL, department, region, NULL, reasons, comment, encrypted_comment, NULL, item
     FROM anonymous_ratings WHERE score <= {_MIDDLE} AND month = :month AND is_detached
-        AND (comment IS NOT NULL OR reasons <> '{{}}')
-    UNION ALL
-    SELECT id, '{MESSAGES}', matters.department, region, asker, '{{}}', text, created_at, item
+        AND (comment IS NOT NULL OR encrypted_comment IS NOT NULL OR reasons <> '{{}}')
+    ORDER BY at DESC NULLS LAST, id
+    """  # noqa: S608 - the names are our own
+)
+_MESSAGES = text(
+    f"""
+    SELECT id, matter, matter_entries.sequence, matters.department, region, asker AS person, text, encrypted_text, item
     FROM matters JOIN matter_entries ON matter = id AND matter_entries.sequence = 1
     WHERE kind = 'message' AND topic <> 'praise' AND outcome IS DISTINCT FROM '{WITHDRAWN}'
         AND matters.department IS NOT NULL AND created_at >= :since AND created_at < :until
-    ORDER BY at DESC NULLS LAST, id
+    ORDER BY created_at DESC, id
     """  # noqa: S608 - the names are our own
 )
 _DONE = text("SELECT month, as_of FROM said_months WHERE month >= :since")
@@ -51,13 +58,14 @@ _SAVE_MONTH = text(
 _FORGET = text("DELETE FROM said_groups WHERE month = :month")
 _ADD = text(
     """
-    INSERT INTO said_groups (month, department, area, about, topic, people, is_listed, sentences, said)
-    VALUES (:month, :department, :area, :about, :topic, :people, :is_listed, :sentences, :said)
+    INSERT INTO said_groups
+        (month, department, area, about, topic, people, is_listed, sentences, encrypted_sentences, said)
+    VALUES (:month, :department, :area, :about, :topic, :people, :is_listed, :sentences, :encrypted_sentences, :said)
     """
 )
 _GROUPS = text(
     """
-    SELECT about, topic, people, sentences, (
+    SELECT month, department, area, about, topic, people, sentences, encrypted_sentences, (
         SELECT people FROM said_groups AS former WHERE month = :month_before AND department = :department
             AND area = :area AND former.about = listed.about AND former.topic = listed.topic
     ) AS month_before, (
@@ -77,15 +85,28 @@ _MEMBERS = text(
 )
 
 
-def list_feedback(session: Session, month: date, successors: Successors = NO_SUCCESSORS) -> list[Feedback]:
+def list_feedback(tx: Transaction, month: date) -> list[Feedback]:
     """Return what people have said in a month, in ratings that are not good and in messages, the latest first.
     Each is for the department that has the work today, because only that one may read it."""
     period = {"month": month, "since": start_of(month), "until": start_of(before(month, -1))}
     found = []
-    for row in session.execute(_FEEDBACK, period):
-        department = successors.current(row.department, row.region, row.item)
-        found.append(Feedback(row.id, row.about, department, row.region, row.person, tuple(row.reasons), row.text))
+    for row in tx.session.execute(_RATINGS, period):
+        comment = tx.texts.read_comment(row)
+        found.append(_to_feedback(tx, row, RATINGS, comment, row.reasons))
+    for row in tx.session.execute(_MESSAGES, period):
+        written = tx.texts.read(tables.ENTRIES, row, "text")
+        found.append(_to_feedback(tx, row, MESSAGES, written))
     return found
+
+
+def _to_feedback(
+    tx: Transaction, row: Row[Any], about: str, written: str | None, reasons: Sequence[str] = ()
+) -> Feedback:
+    if written == UNREADABLE:
+        # the words of the placeholder must not become a topic
+        written = None
+    department = tx.places.successors.current(row.department, row.region, row.item)
+    return Feedback(row.id, about, department, row.region, row.person, tuple(reasons), written)
 
 
 def list_months(session: Session, since: date) -> dict[date, date]:
@@ -93,17 +114,17 @@ def list_months(session: Session, since: date) -> dict[date, date]:
     return {row.month: row.as_of for row in session.execute(_DONE, {"since": since})}
 
 
-def save(session: Session, month: date, as_of: date, groups: Iterable[Group]) -> None:
+def save(tx: Transaction, month: date, as_of: date, groups: Iterable[Group]) -> None:
     """Save the groups of a month in place of the previous ones."""
-    session.execute(_SAVE_MONTH, {"month": month, "as_of": as_of})
-    session.execute(_FORGET, {"month": month})
+    tx.session.execute(_SAVE_MONTH, {"month": month, "as_of": as_of})
+    tx.session.execute(_FORGET, {"month": month})
     rows = [
         {"month": month, **group.scope._asdict(), "topic": group.topic, "people": group.people}
         | {"is_listed": group.is_listed, "sentences": list(group.sentences), "said": list(group.member_ids)}
         for group in groups
     ]
     if rows:
-        session.execute(_ADD, rows)
+        tx.session.execute(_ADD, [tx.texts.encode(tables.GROUPS, row) for row in rows])
 
 
 def get_day(session: Session, month: date) -> date | None:

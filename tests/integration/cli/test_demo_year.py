@@ -69,7 +69,8 @@ def rating_session(rating_database):
     """The database of `rating` with the invented messages, as it is after the night."""
     with rating_database.transaction() as session:
         sample_messages.write(rating_transaction(session), PEOPLE, STAFF, LAST)
-        topic_store.save(session, LAST, LATER.date(), group(topic_store.list_feedback(session, LAST)))
+        tx = rating_transaction(session)
+        topic_store.save(tx, LAST, LATER.date(), group(topic_store.list_feedback(tx, LAST)))
         yield session
         session.rollback()
 

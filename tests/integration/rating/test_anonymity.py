@@ -8,6 +8,7 @@ import re
 import uuid
 from dataclasses import replace
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from pydantic import SecretStr
@@ -22,8 +23,10 @@ from services.rating import queries
 from services.rating.encounters import anonymous_author_access, case_rating_commands
 from services.rating.rectifications import anonymous_follow_up
 from services.rating.rectifications import commands as rectifications
+from services.rating.texts.tables import ANONYMOUS_RATINGS
 from tests.support.rating.encounters import MORNING, Case
 from tests.support.rating.nightly_jobs import NIGHT, pass_night, serve
+from tests.support.rating.texts import decrypt_all, reveal
 from tests.support.rating.transactions import rating_transaction
 
 SUBMITTED, CORRECTED, CLOSED = 1, 2, 3
@@ -60,11 +63,12 @@ class City:
         pass_night(self.database, day + NIGHT, **settings)
 
     def rows(self, columns="each"):
-        """Return every row of the database, each as a pair: its table, and its content as text."""
+        """Return every row of the database, each as a pair: its table, and its decrypted content as text."""
         with self.database.transaction() as session:
             tables = "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'outbox'"
+            contents = decrypt_all(session)
             return [
-                (table, *row)
+                (table, reveal(row[0], contents))
                 for table in session.execute(text(tables)).scalars()
                 for row in session.execute(text(f"SELECT CAST({columns} AS text) FROM {table} AS each"))  # noqa: S608
             ]
@@ -73,7 +77,12 @@ class City:
         """Return the rows of this department's anonymous ratings, in the order in which they are stored."""
         with self.database.transaction() as session:
             found = "SELECT * FROM anonymous_ratings WHERE department = :department ORDER BY ctid"
-            return session.execute(text(found), {"department": self.department}).all()
+            rows = session.execute(text(found), {"department": self.department})
+            texts = rating_transaction(session).texts
+            return [
+                SimpleNamespace(**row._asdict() | {"comment": texts.read(ANONYMOUS_RATINGS, row, "comment")})
+                for row in rows
+            ]
 
     def settle(self):
         """Let the department answer a bad anonymous rating, and say that it has put right what was bad. Return the id

@@ -101,6 +101,7 @@ def test_topic_texts(rating_database):
     def add():
         Case(rating_database, department=officer.department).rate(1, 1, reasons=["long-wait"])
         with rating_database.transaction() as session:
-            store.save(session, month, month, group(store.list_feedback(session, month), 1))
+            tx = rating_transaction(session)
+            store.save(tx, month, month, group(store.list_feedback(tx, month), 1))
 
     require_same_cost(rating_database, add, read)

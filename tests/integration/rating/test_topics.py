@@ -14,6 +14,7 @@ from services.rating.topics.grouping import MIN_PEOPLE, group
 from tests.support.rating.encounters import MORNING
 from tests.support.rating.nightly_jobs import NIGHT, pass_night, serve
 from tests.support.rating.topics import MONTH, Office
+from tests.support.rating.transactions import rating_transaction
 
 OPERATOR = Actor("olga", "web", roles=("operator",))
 
@@ -43,7 +44,8 @@ def test_other_months_are_compared(office):
     office.group()
     with office.database.transaction() as session:
         for month in (date(2026, 4, 1), date(2027, 3, 1)):
-            store.save(session, month, month, group(store.list_feedback(session, date(2026, 3, 1))))
+            tx = rating_transaction(session)
+            store.save(tx, month, month, group(store.list_feedback(tx, date(2026, 3, 1))))
     assert office.topics(month="2026-04")["ratings.long-wait"]["month_before"] == 5
     assert office.topics(month="2027-03")["ratings.long-wait"]["year_before"] == 5
 

@@ -9,6 +9,7 @@ from sqlalchemy import text
 from chassis.domain.masking import Masked
 from onehall.contracts.errors import ServiceUnavailable
 from services.rating.topics import nightly_job, queries
+from tests.support.rating.texts import decrypt_all, reveal
 from tests.support.rating.topics import Office
 from tests.support.rating.transactions import rating_transaction
 
@@ -59,6 +60,8 @@ def test_names_are_masked(nights):
     assert parking["sentences"] == ["大厅门口停车太难了！"]
     with nights.database.transaction() as session:
         rows = session.execute(text("SELECT CAST(said_groups AS text) FROM said_groups")).scalars().all()
+        contents = decrypt_all(session)
+    rows = [reveal(row, contents) for row in rows]
     assert not [row for row in rows if "建国" in row or "13800" in row]
 
 

@@ -43,7 +43,8 @@ class Office:
     def group(self, month=date(2026, 3, 1)):
         """Group what people have said in a month, as it is done at night."""
         with self.database.transaction() as session:
-            store.save(session, month, date(2026, 4, 1), group(store.list_feedback(session, month)))
+            tx = rating_transaction(session)
+            store.save(tx, month, date(2026, 4, 1), group(store.list_feedback(tx, month)))
 
     def topics(self, actor=None, month=None, department=None):
         groups = self.call(actor or self.supervisor, queries.get_said, month, department)["groups"]

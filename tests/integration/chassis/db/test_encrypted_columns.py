@@ -64,6 +64,7 @@ from services.identity.people.persons import personal_data_export, registration
 from services.identity.people.staff import role_sync
 from services.identity.people.staff.role_mapping_rules import Rules
 from services.identity.people.staff.tables import office_posts
+from services.rating.encrypted_columns import OF_RATING_KEY
 from tests.support.cases.records import SOCIAL, RecordDriver
 from tests.support.fakes.push_service import new_browser
 from tests.support.fakes.record_register import SampleRegister
@@ -116,7 +117,11 @@ EXEMPT = {
 }
 """Columns with binary data that `onehall key reseal` does not encrypt again in the usual way. Each has the reason."""
 
-COVERED = {"identity": ENCRYPTED_COLUMNS, "cases": (*cases_columns.OF_WEBHOOK_KEY, *cases_columns.OF_CASES_KEY)}
+COVERED = {
+    "identity": ENCRYPTED_COLUMNS,
+    "cases": (*cases_columns.OF_WEBHOOK_KEY, *cases_columns.OF_CASES_KEY),
+    "rating": OF_RATING_KEY,
+}
 
 _BYTES = text(
     "SELECT c.table_name || '.' || c.column_name FROM information_schema.columns c"

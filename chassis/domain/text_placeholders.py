@@ -1,0 +1,9 @@
+"""What stands in place of a typed text that cannot be shown. Typed texts are never translated, so each placeholder has
+both languages. API clients may compare with them."""
+
+from __future__ import annotations
+
+from typing import Final
+
+UNREADABLE: Final = "[内容无法读取 / This text cannot be read]"
+ERASED: Final = "[内容已删除 / This text was erased]"

@@ -1,0 +1,1 @@
+"""Encryption at rest of the free text in ratings, messages and rectifications."""
