@@ -179,7 +179,7 @@ class Casework:
             after = replace(before, reach=undelivered_request_hold.INFORMED)
         else:
             after = replace(before, call_task=call_tasks.DONE)
-        save_change(self._tx.session, Change(after, (), case.officer, before=before))
+        save_change(self._tx, Change(after, (), case.officer, before=before))
 
     def run_clock(self, case: SampleCase) -> None:
         """Do what the platform's timer would have done by now."""

@@ -37,6 +37,7 @@ _CASES = table("cases", column("number", Text), column("for_whom", LargeBinary))
 _FORMS = table(
     "case_forms", column("id", UUID(as_uuid=False)), column("content", LargeBinary), column("request", LargeBinary)
 )
+_TEXTS = table("case_texts", column("key", Text), column("content", LargeBinary))
 _FILERS = table("case_filers", column("number", Text), column("content", LargeBinary))
 _CONFIRMATIONS = table("form_confirmations", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
 _EVIDENCE = table("evidence", column("id", UUID(as_uuid=False)), column("content", LargeBinary))
@@ -69,6 +70,7 @@ OF_CASES_KEY: Final = (
     EncryptedColumn(_CASES, "for_whom", "number", encryption.FOR_WHOM, associated_data=_by_id),
     EncryptedColumn(_FORMS, "content", "id", encryption.FORMS, associated_data=partial(form_loader.bind_to, "content")),
     EncryptedColumn(_FORMS, "request", "id", encryption.FORMS, associated_data=partial(form_loader.bind_to, "request")),
+    EncryptedColumn(_TEXTS, "content", "key", encryption.TEXTS, associated_data=_by_id),
     EncryptedColumn(_FILERS, "content", "number", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_CONFIRMATIONS, "content", "id", encryption.FILERS, associated_data=_by_id),
     EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),

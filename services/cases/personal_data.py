@@ -132,6 +132,8 @@ TABLES: Final[Tables] = {
     "case_notices": _of_case(Withheld("they repeat the history, and the page of the case has them as PDFs")),
     "case_references": _of_case(Withheld("the numbers under which other organisations know the case")),
     "case_reservations": _of_case(_INTERNAL, mentions="officer"),
+    # Internal texts are withheld like the rows to which they belong.
+    "case_texts": _of_case("cases.items.history"),
     "counted_answers": _of_case(_DERIVED),
     "document_outcomes": _of_case(_DERIVED),
     "findings": _of_case(_DERIVED),
@@ -266,14 +268,7 @@ TABLES: Final[Tables] = {
 }
 
 IN_CLEAR: Final = {
-    "case_history.details": InClear.FREE_TEXT,
-    "case_history.note": InClear.FREE_TEXT,
-    "case_notes.text": InClear.FREE_TEXT,
-    "case_notes.words": InClear.FREE_TEXT,
     "case_references.found_by": InClear.FREE_TEXT,
     "case_references.reference": InClear.FREE_TEXT,
-    "opinions.answer": InClear.FREE_TEXT,
-    "opinions.question": InClear.FREE_TEXT,
     "searches_in_vain.words": InClear.FREE_TEXT,
-    "second_officer_requests.note": InClear.FREE_TEXT,
 }

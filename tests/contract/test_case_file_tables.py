@@ -16,6 +16,7 @@ PACKED = {
     "case_notes": "entries",
     "case_notices": "files",
     "case_references": "references",
+    "case_texts": "history",
     "cases": "answers",
     "decision_grounds": "results",
     "declaration_checks": "declaration_check",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
@@ -213,7 +214,7 @@ def _list_answers(words: Wording) -> Sequence[Table]:
 def _describe_gap(words: Wording, gap: Gap, files: Sequence[File]) -> Row:
     about = gap["about"] or ""
     names = [file["name"] for file in files if file["path"] == about]
-    if gap["kind"] == "answers-not-kept":
+    if re.match(r"\d{4}-\d\d-\d\dT\d\d:", about):
         about = words.moment(about)
     return words.document(about) or "—", join_lines(*names, words.translate(f"archive.gap-{gap['kind']}"))
 

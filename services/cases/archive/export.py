@@ -9,6 +9,7 @@ from sqlalchemy import text
 
 from chassis.domain.case_record import SCHEMA_VERSION, CaseRecord, Export, Licence, Offer, Office
 from chassis.domain.responses.notices import Notice
+from chassis.domain.text_placeholders import UNREADABLE
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from onehall.contracts.errors import NotFound
@@ -29,6 +30,7 @@ from services.cases.core import access_log, store
 from services.cases.core.for_whom.views import describe_record
 from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.holdings.subject import find_subject
+from services.cases.core.texts import entries as entry_texts
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.queries import get_filed_by
 from services.cases.documents.attachments import store as attachments
@@ -93,9 +95,12 @@ def _collect_record(
 ) -> CaseRecord:
     case = found.case
     item = tx.item(case.item, case.item_version)
-    rows = store.load_history(tx.session, case.number)
+    rows = store.load_history(tx, case.number)
     filer = get_filed_by(tx, found)
     history = list_history(tx, case, item, rows, filer)
+    for entry in history:
+        if UNREADABLE in entry_texts.list_texts(entry["note"], entry["details"]).values():
+            inventory.add_gap("key-lost", entry["at"])
     corrections = form_versions.list_for_case(tx, case, rows)
     forms = [found.form, *(change["before"] for change in corrections if change["before"])]
     check = declarations.load_check(tx.session, case.number)

@@ -104,7 +104,7 @@ def act_on_case(
             procedure=requested_rows.with_cells(procedure, item.form, answers),
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
-            history=store.load_history(tx.session, number) if rule.needs_history(case, procedure) else (),
+            history=store.load_history(tx, number) if rule.needs_history(case, procedure) else (),
             deemed_on=load_deemed_day(tx, case, procedure) if isinstance(rule, Accept) else None,
         )
         if rule.completes_step:
@@ -125,7 +125,7 @@ def act_on_case(
     change = requested_rows.with_labels(change, parsed.missing, item.form, answers)
     if next_decision:
         change = replace(change, events=(change.case.event(CaseAccepted, decision=next_decision), *change.events[1:]))
-    store.save_change(tx.session, change, handler.select_history_note())
+    store.save_change(tx, change, handler.select_history_note())
     issue_notice(tx, change, text)
     if rule.brings_form:
         _confirm_again(tx, change, parsed.confirmations or ())
@@ -239,7 +239,7 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, sent: Any) -> 
         validation.require_valid(form, item.validator, filed, omissible)
     licence_choices.require_choice(tx, item, case, form)
     ended = invalidation_on_form_change.follow_form(tx, item, case, form)
-    requested = correction_history.fields_requested_last(store.load_history(tx.session, case.number))
+    requested = correction_history.fields_requested_last(store.load_history(tx, case.number))
     details = save_corrected(tx, case, form, requested)
     if set(details[answer_changes.CHANGED]).intersection(list_account_questions(item)):
         payee.record_correction(tx, case.number)

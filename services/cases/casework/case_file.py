@@ -136,7 +136,7 @@ def get_history(tx: Transaction, number: str, purpose: str | None = None) -> His
     """Return the history of a case. The access is logged if the reader is not the applicant."""
     case = _require_visible(tx, number).case
     access_log.log_access(tx, case, access.HISTORY, purpose)
-    entries = readable(store.load_history(tx.session, number), tx.actor)
+    entries = readable(store.load_history(tx, number), tx.actor)
     askers = confirmation_queries.requesters_of(tx, case, entries)
     names = _names_in(tx, case, entries, askers.values())
     return {"items": [entry_view(entry, names, askers) for entry in entries], "next": None}
@@ -157,7 +157,7 @@ def get_step_records(tx: Transaction, number: str, purpose: str | None = None) -
     case = _require_visible(tx, number).case
     access_log.log_access(tx, case, access.CASE, purpose)
     attached = attachments.list_of_case(tx.session, tx.ciphers.files, number)
-    history = store.load_history(tx.session, number)
+    history = store.load_history(tx, number)
     return {"items": records_for(tx, case, tx.item(case.item, case.item_version).procedure, attached, history)}
 
 
@@ -165,7 +165,7 @@ def get_answer_changes(tx: Transaction, number: str, purpose: str | None = None)
     """Return what corrections have done to the answers. The access is logged if the reader is not the applicant."""
     case = _require_visible(tx, number).case
     access_log.log_access(tx, case, access.CASE, purpose)
-    return {"items": form_versions.list_for_case(tx, case, store.load_history(tx.session, number))}
+    return {"items": form_versions.list_for_case(tx, case, store.load_history(tx, number))}
 
 
 def get_questions(tx: Transaction, number: str, purpose: str | None = None) -> QuestionThread:
@@ -183,7 +183,7 @@ def get_version(tx: Transaction, number: str) -> int:
     case = _require_visible(tx, number).case
     if tx.actor.speaks_for_applicant:
         return case.sequence
-    return int(readable(store.load_history(tx.session, number), tx.actor)[-1].sequence)
+    return int(readable(store.load_history(tx, number), tx.actor)[-1].sequence)
 
 
 def get_case_file(

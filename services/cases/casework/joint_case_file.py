@@ -86,7 +86,7 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     progress = domain.progress(parts)
     before = _open_before(tx.actor, roles, parts, seen)
     items = {part.item: tx.item(part.item, part.item_version) for part in parts}
-    entries = readable(store.load_history(tx.session, joint.number), tx.actor)
+    entries = readable(store.load_history(tx, joint.number), tx.actor)
     shown = [
         _part_view(tx, each, items[each.part.item])
         | {"before": [entry_view(entry) for entry in entries if _is_before(entry, each.part, before)]}

@@ -20,7 +20,7 @@ def handle_rating(tx: Transaction, envelope: Envelope) -> None:
         enter_rating(tx, case, rating.score, envelope.channel)
     else:
         change = actions.rate(case, rating.score, CaseRatingChanged, channel=envelope.channel, at=tx.now)
-        store.save_change(tx.session, change)
+        store.save_change(tx, change)
 
 
 def enter_rating(tx: Transaction, case: Case, score: int, channel: str) -> Case:
@@ -32,5 +32,5 @@ def enter_rating(tx: Transaction, case: Case, score: int, channel: str) -> Case:
     if store.has_entry(tx.session, case.number, CaseRated.type):
         return case
     change = actions.rate(case, score, channel=channel, at=tx.now)
-    store.save_change(tx.session, change)
+    store.save_change(tx, change)
     return change.case

@@ -60,7 +60,7 @@ def describe_begun_from(tx: Transaction, number: str) -> BegunFrom:
     case = store.load_case(tx.session, number)
     if case is None or not roles.roles_of(tx.actor, case):
         return BegunFrom(number=number, may_open=False, ending=None)
-    history = [store.Entry(**row._asdict()) for row in store.load_history(tx.session, number)]
+    history = store.load_history(tx, number)
     ending = describe_ending(tx, case, history)
     return BegunFrom(number=number, may_open=True, ending=ending)
 

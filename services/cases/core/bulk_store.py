@@ -13,6 +13,8 @@ from chassis.domain.department_filter import in_department
 from chassis.domain.region_filter import in_area
 from services.cases.core.forms import store as form_store
 from services.cases.core.store import case_history, cases
+from services.cases.core.texts import loader as text_loader
+from services.cases.core.texts import store as text_store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OPEN
@@ -20,10 +22,11 @@ from services.cases.rules.workflow.states import OPEN
 Rows = Sequence[Mapping[str, Any]]
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
+_NOTE_IDS: Final = text("SELECT nextval('case_notes_id_seq') FROM generate_series(1, :count)")
 # without words: the service makes the index of notes, which takes longer than saving them
 _ADD_NOTE: Final = text(
-    "INSERT INTO case_notes (number, at, author, role, department, text)"
-    " VALUES (:number, :at, :author, :role, :department, :text)"
+    "INSERT INTO case_notes (id, number, at, author, role, department, text) OVERRIDING SYSTEM VALUE"
+    " VALUES (:id, :number, :at, :author, :role, :department, :text)"
 )
 # the sequence differs if somebody has acted on the case since
 _ASSIGN: Final = text("UPDATE cases SET assignee = :assignee WHERE number = :number AND sequence = :sequence")
@@ -41,12 +44,19 @@ def add_cases(tx: Transaction, rows: Rows, history: Rows) -> None:
         form_store.save(tx.session, tx.ciphers.forms, forms, is_new=True)
         rows = [{**row, "form": None, "held_licence": form_store.find_licence(row["form"])} for row in rows]
     tx.session.execute(insert(cases), rows)
-    tx.session.execute(insert(case_history), history)
+    tx.session.execute(insert(case_history), text_store.save_entry_texts(tx, history))
 
 
-def add_notes(session: Session, notes: Rows) -> None:
-    if notes:
-        session.execute(_ADD_NOTE, notes)
+def add_notes(tx: Transaction, notes: Rows) -> None:
+    if not notes:
+        return
+    ids = tx.session.execute(_NOTE_IDS, {"count": len(notes)}).scalars()
+    rows = [{**note, "id": note_id} for note, note_id in zip(notes, ids, strict=True)]
+    if tx.encrypts_texts:
+        texts = [text_store.Plain(text_loader.NOTE.key_of(row["id"]), row["number"], row["text"]) for row in rows]
+        text_store.save(tx.session, tx.ciphers.texts, texts)
+        rows = [row | {"text": text_loader.MARKER} for row in rows]
+    tx.session.execute(_ADD_NOTE, rows)
 
 
 def save_assignees(session: Session, assigned: Collection[Case]) -> None:

@@ -88,7 +88,7 @@ def add_history_entry(
     """
     after = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
     case_event = case.event(event, **{name: fact for name, fact in facts.items() if isinstance(fact, str)})
-    store.save_change(tx.session, Change(after, (case_event,), actor, facts), note)
+    store.save_change(tx, Change(after, (case_event,), actor, facts), note)
     return after
 
 

@@ -48,6 +48,8 @@ from services.cases.core import origins, responsibility
 from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.forms import loader as form_loader
 from services.cases.core.forms import store as form_store
+from services.cases.core.texts import entries as entry_texts
+from services.cases.core.texts import store as text_store
 from services.cases.core.transaction import Transaction
 from services.cases.rules.company import Company
 from services.cases.rules.workflow.case import Case, Change
@@ -201,9 +203,10 @@ _ASSIGNED_OF_ITEMS = text(
     WHERE item = ANY (:items) AND status = ANY (:open) AND assignee IS NOT NULL ORDER BY number
     """  # noqa: S608
 )
+_ENTRY_COLUMNS: Final = f"{', '.join(case_history.c.keys())}, {entry_texts.select()} AS texts"
 _HISTORY = Prepared(
     "case_history",
-    f"SELECT {', '.join(case_history.c.keys())} FROM case_history WHERE number = :number ORDER BY sequence",  # noqa: S608
+    f"SELECT {_ENTRY_COLUMNS} FROM case_history WHERE number = :number ORDER BY sequence",  # noqa: S608
 )
 _LOAD_WITH_HISTORY = Prepared(
     "case_with_history",
@@ -329,7 +332,7 @@ class Filed(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """A row of `case_history`."""
+    """A row of `case_history`, with its texts decrypted."""
 
     number: str
     sequence: int
@@ -497,7 +500,7 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
     row = _LOAD_WITH_HISTORY.execute(tx.session, {"number": number}).one_or_none()
     if row is None:
         return None
-    history = [Entry(**entry | {"at": datetime.fromisoformat(entry["at"])}) for entry in row[-1] or ()]
+    history = [_read_entry(tx, entry | {"at": datetime.fromisoformat(entry["at"])}) for entry in row[-1] or ()]
     return _make_loaded(tx, row[:-1]), history
 
 
@@ -604,13 +607,17 @@ def list_entries_since(session: Session, number: str, read: int) -> list[Row[Any
     return list(session.execute(_ENTRIES_SINCE, {"number": number, "read": read}))
 
 
-def load_history(session: Session, number: str) -> list[Row[Any]]:
-    return list(_HISTORY.execute(session, {"number": number}))
+def load_history(tx: Transaction, number: str) -> list[Entry]:
+    return [_read_entry(tx, row._asdict()) for row in _HISTORY.execute(tx.session, {"number": number})]
 
 
-def save_change(session: Session, change: Change, note: str | None = None) -> None:
+def _read_entry(tx: Transaction, row: Mapping[str, Any]) -> Entry:
+    return Entry(**entry_texts.restore_row(tx.ciphers.texts, row))
+
+
+def save_change(tx: Transaction, change: Change, note: str | None = None) -> None:
     """Save the new state of a locked case, the new entries of its history, and its events."""
-    case = change.case
+    session, case = tx.session, change.case
     values = {f"new_{name}": getattr(case, name) for name in _MUTABLE}
     session.execute(_CHANGE, values | {"case_number": case.number})
     if change.events:
@@ -618,7 +625,7 @@ def save_change(session: Session, change: Change, note: str | None = None) -> No
             _entry(change, sequence, event.type, note) | {"responsible": responsibility.find_current(session, event)}
             for sequence, event in change.entries
         ]
-        session.execute(_ADD_ENTRY, entries)
+        session.execute(_ADD_ENTRY, text_store.save_entry_texts(tx, entries))
     add_events(session, change)
 
 

@@ -79,7 +79,7 @@ def _assign(tx: Transaction, case: Case, taker: str, read: Versions, is_system: 
     change = change_by(tx, case, "assign", Details(to=taker), read)
     if change is not None:
         change = assignable_officers.with_system(change) if is_system else change
-        store.save_change(tx.session, change)
+        store.save_change(tx, change)
     return change
 
 

@@ -48,7 +48,7 @@ def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
         return []
     if case.status not in AWAITING:
         return [_named(item, {"document": code}, {}) for code in load_for_case(tx, case).lacking]
-    correction_requests = requests_in(store.load_history(tx.session, case.number))
+    correction_requests = requests_in(store.load_history(tx, case.number))
     left = load_for_case(tx, case, is_for_applicant=True).requested
     requested = [each.to_dict() for each in correction_requests[-1].named] if correction_requests else []
     return [

@@ -170,7 +170,7 @@ def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bo
     ranked = (sorted(found, key=lambda item: scope.department not in item.departments) for found in filed)
     items = tuple(item.code for found in ranked for item in found[:MAX_ITEMS])
     words = tokenize(list_filters.q) if with_notes else []
-    noted = store.find_noted(tx.session, words, scope) if words else ()
+    noted = store.find_noted(tx, words, scope) if words else ()
     return SearchMatches(items, (*theirs, *noted))
 
 

@@ -8,7 +8,7 @@ from chassis.runtime.timer import timer
 from services.cases.casework.progress.codes import ProgressKeys
 from services.cases.core import beneficiary_name
 from services.cases.core.base import rpc_in_transaction
-from services.cases.core.handling.notes import index_notes
+from services.cases.core.texts.note_index import index_notes
 from services.cases.lists import bulk_assignment, export, next_case, person_search, queries, worklist
 from services.cases.lists.granted_cases import queries as granted_cases
 from services.cases.lists.my_cases import link_owner
@@ -41,7 +41,7 @@ class ListEntrypoints(OverviewEntrypoints):
         This runs in every replica; each one skips rows that another has locked.
         """
         with self.transaction() as tx:
-            index_notes(tx.session, _NOTES_BATCH_SIZE)
+            index_notes(tx.session, tx.ciphers, _NOTES_BATCH_SIZE)
 
     list_work = rpc_in_transaction(worklist.list_work)
     assign_cases = rpc_in_transaction(bulk_assignment.assign_cases)

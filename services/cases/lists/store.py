@@ -24,6 +24,8 @@ from onehall.contracts.regions import significant
 from services.cases.core import authorization_sql
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.region_filter import in_area
+from services.cases.core.texts import note_index
+from services.cases.core.transaction import Transaction
 from services.cases.lists import worklist_order
 from services.cases.lists.filters import FILED, TURN, Filters
 from services.cases.reports.findings import list_filter
@@ -394,14 +396,14 @@ def _key(filters: Filters, number: str, due_on: date | None, turn: int) -> str:
 _NOTED: Final = text(
     f"""
     SELECT DISTINCT n.number FROM case_notes n JOIN cases c ON c.number = n.number
-    WHERE n.words @> CAST(:words AS text[])
+    WHERE {note_index.has_words("n")}
     AND (CAST(:department AS text) IS NULL OR {in_department("c.department")} OR {in_department("c.handler")})
     ORDER BY n.number DESC LIMIT :most
     """  # noqa: S608
 )
 
 
-def find_noted(session: Session, words: Sequence[str], scope: Scope) -> tuple[str, ...]:
+def find_noted(tx: Transaction, words: Sequence[str], scope: Scope) -> tuple[str, ...]:
     """Return the newest cases with a note that has all the words."""
-    values = department_values(scope.reader) | {"words": list(words), "department": scope.department, "most": MAX_NOTES}
-    return tuple(session.execute(_NOTED, values).scalars())
+    values = department_values(scope.reader) | {"department": scope.department, "most": MAX_NOTES}
+    return tuple(tx.session.execute(_NOTED, values | note_index.bind_words(tx.ciphers, words)).scalars())

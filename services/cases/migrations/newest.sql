@@ -43,6 +43,19 @@ CREATE FUNCTION drop_partner_delivery() RETURNS trigger
             RETURN NEW;
         END $$;
 
+CREATE FUNCTION has_plain_text(note text, details jsonb) RETURNS boolean
+    LANGUAGE plpgsql IMMUTABLE COST 1000
+    AS $_$ BEGIN
+        RETURN (
+            note NOT IN ('', '[encrypted]')
+            OR details ->> 'tracking' NOT IN ('', '[encrypted]')
+            OR details ->> 'former_step' NOT IN ('', '[encrypted]')
+            OR details #>> '{appointment,place}' NOT IN ('', '[encrypted]')
+            OR details #>> '{appointment,who}' NOT IN ('', '[encrypted]')
+            OR details @? '$.missing[*].text ? (@ != null && @ != "" && @ != "[encrypted]" && @ != "收款账户")'
+        ) IS TRUE;
+    END $_$;
+
 CREATE FUNCTION look_at_seal() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ BEGIN
@@ -56,6 +69,29 @@ CREATE FUNCTION look_at_seal() RETURNS trigger
         WHERE result = NEW.id;
         RETURN NULL;
     END $$;
+
+CREATE FUNCTION mask_details(details jsonb) RETURNS jsonb
+    LANGUAGE plpgsql IMMUTABLE STRICT
+    AS $_$
+    DECLARE
+        path text[];
+    BEGIN
+        FOR path IN
+            VALUES (ARRAY['tracking']), ('{former_step}'), ('{appointment,place}'), ('{appointment,who}')
+            UNION ALL SELECT ARRAY['missing', CAST(place - 1 AS text), 'text']
+            FROM jsonb_path_query(details, '$.missing[*]') WITH ORDINALITY AS missing (thing, place)
+            WHERE thing ->> 'text' <> '收款账户'
+        LOOP
+            IF details #>> path <> '' THEN
+                details := jsonb_set(details, path, '"[encrypted]"');
+            END IF;
+        END LOOP;
+        RETURN details;
+    END $_$;
+
+CREATE FUNCTION mask_text(typed text) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$ SELECT CASE WHEN typed <> '' THEN '[encrypted]' ELSE typed END $$;
 
 CREATE FUNCTION next_case_number(day date) RETURNS text
     LANGUAGE plpgsql
@@ -114,7 +150,19 @@ CREATE FUNCTION record_case_file_change() RETURNS trigger
 
 CREATE FUNCTION refuse_change() RETURNS trigger
     LANGUAGE plpgsql
-    AS $$ BEGIN RAISE EXCEPTION 'the case history is append-only'; END $$;
+    AS $$
+    DECLARE
+        masked record := OLD;
+    BEGIN
+        masked.note := mask_text(OLD.note);
+        masked.details := mask_details(OLD.details);
+        IF TG_OP = 'UPDATE' AND NEW IS NOT DISTINCT FROM masked
+            AND EXISTS (SELECT FROM case_texts WHERE key = 'entry ' || OLD.number || ' ' || OLD.sequence)
+        THEN
+            RETURN NEW;
+        END IF;
+        RAISE EXCEPTION 'the case history is append-only';
+    END $$;
 
 CREATE FUNCTION refuse_change_of_item() RETURNS trigger
     LANGUAGE plpgsql
@@ -306,7 +354,8 @@ CREATE TABLE case_notes (
     role text NOT NULL,
     department text,
     text text NOT NULL,
-    words text[]
+    words text[],
+    hashed_with text
 );
 
 ALTER TABLE case_notes ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
@@ -357,6 +406,12 @@ CREATE TABLE case_staff (
     username text,
     represents text DEFAULT ''::text NOT NULL,
     township text
+);
+
+CREATE TABLE case_texts (
+    key text NOT NULL,
+    number text NOT NULL,
+    content bytea
 );
 
 CREATE TABLE cases (
@@ -1675,7 +1730,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0155');
+INSERT INTO alembic_version VALUES ('0156');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1779,6 +1834,9 @@ ALTER TABLE ONLY case_reservations
 
 ALTER TABLE ONLY case_staff
     ADD CONSTRAINT case_staff_pkey PRIMARY KEY (subject);
+
+ALTER TABLE ONLY case_texts
+    ADD CONSTRAINT case_texts_pkey PRIMARY KEY (key);
 
 ALTER TABLE ONLY cases
     ADD CONSTRAINT cases_applicant_idempotency_key_key UNIQUE (applicant, idempotency_key);
@@ -2211,11 +2269,15 @@ CREATE INDEX case_file_changes_by_time ON case_file_changes USING btree (at);
 
 CREATE INDEX case_history_acts ON case_history USING btree (actor_subject, at) WHERE (event = ANY (ARRAY['case.accepted'::text, 'case.provisionally-accepted'::text, 'case.not-accepted'::text, 'case.correction-requested'::text, 'case.photo-requested'::text, 'case.suspended'::text, 'case.resumed'::text, 'case.step-finished'::text, 'case.approved'::text, 'case.refused'::text, 'case.delegated'::text, 'case.handed-back'::text, 'case.transferred'::text, 'case.passed-on'::text, 'case.papers-received'::text, 'case.papers-returned'::text, 'case.delivered'::text, 'case.reopened'::text, 'case.result-revoked'::text, 'case.declaration-checked'::text, 'case.closed'::text]));
 
+CREATE INDEX case_history_plain ON case_history USING btree (number, sequence) WHERE has_plain_text(note, details);
+
 CREATE INDEX case_holders_hashes ON case_holders USING gin (hashes) WITH (fastupdate=off);
 
 CREATE INDEX case_holders_unread ON case_holders USING btree (number) WHERE (made_by = ''::text);
 
 CREATE INDEX case_notes_of_case ON case_notes USING btree (number, id);
+
+CREATE INDEX case_notes_plain_text ON case_notes USING btree (id) WHERE (text <> ALL (ARRAY[''::text, '[encrypted]'::text]));
 
 CREATE INDEX case_notes_unread ON case_notes USING btree (id) WHERE (words IS NULL);
 
@@ -2331,6 +2393,10 @@ CREATE UNIQUE INDEX offers_number ON offers USING btree (number) WHERE (number I
 
 CREATE INDEX opinions_of_case ON opinions USING btree (number, asked_at);
 
+CREATE INDEX opinions_plain_answer ON opinions USING btree (id) WHERE (answer <> ALL (ARRAY[''::text, '[encrypted]'::text]));
+
+CREATE INDEX opinions_plain_question ON opinions USING btree (id) WHERE (question <> ALL (ARRAY[''::text, '[encrypted]'::text]));
+
 CREATE INDEX opinions_wanted ON opinions USING btree (department, until) WHERE (ended_at IS NULL);
 
 CREATE INDEX outbox_unsent ON ONLY outbox USING btree (id) WHERE ("position" IS NULL);
@@ -2386,6 +2452,8 @@ CREATE INDEX schedule_overdue ON schedule USING btree (name, due_at);
 CREATE INDEX second_officer_of_case ON second_officer_requests USING btree (number) WHERE (outcome = 'confirmed'::text);
 
 CREATE INDEX second_officer_of_department ON second_officer_requests USING btree (department, asked_at, number) WHERE (ended_at IS NULL);
+
+CREATE INDEX second_officer_requests_plain_note ON second_officer_requests USING btree (id) WHERE (note <> ALL (ARRAY[''::text, '[encrypted]'::text]));
 
 CREATE UNIQUE INDEX second_officer_waiting ON second_officer_requests USING btree (number) WHERE (ended_at IS NULL);
 

@@ -14,6 +14,7 @@ from services.cases.casework.progress import store as progress
 from services.cases.casework.reminders import commands as reminders
 from tests.support.cases.driver import CLERK, NOW, CaseDriver
 from tests.support.cases.second_officer import Department
+from tests.support.cases.transactions import transaction
 
 VISIT = {"on": "2026-03-10", "time": "14:30", "place": "8 Renmin Road", "who": "Ms Li"}
 
@@ -45,7 +46,7 @@ class Visited(CaseDriver, Department):
 
     def appointment(self):
         with self.database.transaction() as session:
-            return progress.list_appointments(session, [self.number]).get(self.number)
+            return progress.list_appointments(transaction(session), [self.number]).get(self.number)
 
     def planned(self):
         found = text("SELECT due_at FROM schedule WHERE name = 'remind-appointment' AND key = :number")

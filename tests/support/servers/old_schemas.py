@@ -68,5 +68,6 @@ def allow_encrypted_forms(session: Session) -> None:
     """Let today's code file cases in an old schema of `cases`. The migration accepts that these exist."""
     session.exec_driver_sql(
         "CREATE TABLE case_forms (id uuid PRIMARY KEY, key text NOT NULL UNIQUE, content bytea, request bytea);"
+        " CREATE TABLE case_texts (key text PRIMARY KEY, number text NOT NULL, content bytea);"
         " ALTER TABLE cases ALTER form DROP NOT NULL, ADD held_licence text"
     )

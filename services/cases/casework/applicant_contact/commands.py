@@ -69,7 +69,7 @@ def record_delivery(tx: Transaction, number: str, *, is_reached: bool | None) ->
             is_reached
         ],
     )
-    store.save_change(tx.session, Change(after, (), tx.actor, before=case))
+    store.save_change(tx, Change(after, (), tx.actor, before=case))
     if undelivered_request_hold.is_held(after):
         staff_notifications.ask_to_call(tx, after)
 
@@ -89,7 +89,7 @@ def update_call_task(tx: Transaction, number: str, about: str, *, is_needed: boo
     # a partner passes a decision on, but never gets the text of a question
     if is_needed and about == call_tasks.DECISION and _has_partner(tx, case):
         return
-    store.save_change(tx.session, Change(replace(case, call_task=task), (), tx.actor, before=case))
+    store.save_change(tx, Change(replace(case, call_task=task), (), tx.actor, before=case))
     if is_needed:
         staff_notifications.ask_to_call(tx, case)
 
@@ -138,7 +138,7 @@ def record_call(
     if about is None:
         _restart_deadline(tx, case, outcome)
     else:
-        store.save_change(tx.session, Change(replace(case, call_task=call_tasks.DONE), (), tx.actor, before=case))
+        store.save_change(tx, Change(replace(case, call_task=call_tasks.DONE), (), tx.actor, before=case))
 
 
 def name_missing(tx: Transaction, number: str, missing: str) -> None:
@@ -162,7 +162,7 @@ def name_missing_from_list(tx: Transaction, missing: Mapping[str, str]) -> None:
 
 def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor: Actor) -> None:
     # the answers that the certificate needs were named when the case was imported
-    named = correction_history.requestable_again(store.load_history(tx.session, case.number))
+    named = correction_history.requestable_again(store.load_history(tx, case.number))
     listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
     days = undelivered_request_hold.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
     after = replace(
@@ -206,7 +206,7 @@ def _restart_deadline(tx: Transaction, case: Case, outcome: str | None) -> None:
 
 def _save(tx: Transaction, change: Change) -> None:
     case = change.case
-    store.save_change(tx.session, change)
+    store.save_change(tx, change)
     issue_notice(tx, change)
     reminders.plan(tx, case, tx.item(case.item, case.item_version))
     deadline_timers.schedule_next(tx, case)

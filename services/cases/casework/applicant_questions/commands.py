@@ -84,7 +84,7 @@ def _lock(tx: Transaction, number: str) -> tuple[Case, list[Any]]:
     case, _ = deadline_timers.lock_to_act(tx, number, None)
     roles.require_visible(tx.actor, case)
     assignable_officers.remember(tx)
-    return case, [entry for entry in store.load_history(tx.session, number) if entry.event in EVENTS]
+    return case, [entry for entry in store.load_history(tx, number) if entry.event in EVENTS]
 
 
 def _invalid(rule: str, value: int) -> InvalidInput:

@@ -99,7 +99,7 @@ def _lock(tx: Transaction, number: str, action: str) -> Case:
 
 def _current_suspension(tx: Transaction, case: Case) -> tuple[dict[str, Any], str | None]:
     """Return what the history says about the present suspension, and the note of its appointment if it has one."""
-    history = store.load_history(tx.session, case.number) if case.status == states.SUSPENDED else []
+    history = store.load_history(tx, case.number) if case.status == states.SUSPENDED else []
     entry = next((each for each in reversed(history) if each.event == CaseSuspended.type), None)
     if entry is None:
         return {}, None
@@ -124,5 +124,5 @@ def _add_history_entry(
     event = case.event(CaseSuspended, reason=reason, **days)
     details = facts_in(event) | ({"appointment": appointment.to_dict()} if appointment else {})
     after = replace(case, sequence=case.sequence + 1, updated_at=tx.now, appointment_on=on)
-    store.save_change(tx.session, Change(after, (event,), tx.actor.as_staff(states.OFFICER), details, case), note)
+    store.save_change(tx, Change(after, (event,), tx.actor.as_staff(states.OFFICER), details, case), note)
     reminders.plan(tx, after, tx.item(case.item, case.item_version))

@@ -38,7 +38,7 @@ def find(tx: Transaction, case: Case, appointment: Appointment, previous: Mappin
         return []
     found = [] if is_same_day or tx.calendars.of(case.region).is_working(appointment.on) else [DAY_OFF]
     values = {"applicant": case.applicant, "day": appointment.on, "number": case.number}
-    others = list_appointments(tx.session, tx.session.execute(_ON_THE_DAY, values).scalars().all())
+    others = list_appointments(tx, tx.session.execute(_ON_THE_DAY, values).scalars().all())
     times = {each.get("time") for each in others.values()}
     if appointment.time and any(each and _overlap(each, appointment.time) for each in times):
         found.append(SAME_TIME)

@@ -68,7 +68,7 @@ def ask(tx: Transaction, number: str, to: object, question: object, until: objec
         raise InvalidInput([validation.field_error(*error_args)])
     about = (str(uuid.uuid4()), case.number, question_text, last, tx.actor.hand, str(tx.actor.department), tx.now)
     opinion = Opinion(*about, *party)
-    store.add(tx.session, opinion)
+    store.add(tx, opinion)
     _update_read_access(tx, case, [*open_questions, opinion])
     job_scheduler.at(tx.session, end_of(last), DEADLINE_EVENT, opinion.id, {"number": case.number})
     _notify(tx, OpinionWanted, case, opinion.department, opinion.officer)
@@ -136,7 +136,7 @@ def give(tx: Transaction, number: str, opinion: str, answer: object, name: str |
         return
     if found.outcome is not None:
         raise ActionNotAllowed(GIVE, found.outcome)
-    store.end(tx.session, found, GIVEN, tx.now, tx.actor.hand, answer_text)
+    store.end(tx, found, GIVEN, tx.now, tx.actor.hand, answer_text)
     _update_read_access(tx, case, _open(tx, case))
     if found.officer is None:
         # the other officers of the department need not answer any more
@@ -152,7 +152,7 @@ def end(tx: Transaction, number: str, opinion: str) -> None:
     if not may_end(tx.actor, case, found):
         raise NotPermitted(END)
     if found.outcome is None:
-        store.end(tx.session, found, ENDED, tx.now, tx.actor.hand, None)
+        store.end(tx, found, ENDED, tx.now, tx.actor.hand, None)
         _update_read_access(tx, case, _open(tx, case))
         _notify_adviser(tx, case, found)
 
@@ -183,7 +183,7 @@ def expire(tx: Transaction, due: Due) -> None:
         # release 0.3 may have ended the case without ending its questions
         follow(tx, case)
         return
-    store.end(tx.session, found, MISSED, tx.now, None, None)
+    store.end(tx, found, MISSED, tx.now, None, None)
     _update_read_access(tx, case, _open(tx, case))
     _notify_adviser(tx, case, found)
     _notify_of_end(tx, OpinionMissed, case, found)
@@ -192,7 +192,7 @@ def expire(tx: Transaction, due: Due) -> None:
 def follow(tx: Transaction, case: Case) -> None:
     """End the open questions of a case that has ended. The case must be locked."""
     if case.status in states.ENDED:
-        for opinion in store.end_all(tx.session, case.number, tx.now):
+        for opinion in store.end_all(tx, case.number, tx.now):
             _notify_adviser(tx, case, opinion)
 
 
@@ -203,11 +203,11 @@ def _lock(tx: Transaction, number: str) -> Case:
 
 
 def _open(tx: Transaction, case: Case) -> list[Opinion]:
-    return [each for each in store.list_of_case(tx.session, case.number) if each.outcome is None]
+    return [each for each in store.list_of_case(tx, case.number) if each.outcome is None]
 
 
 def _find(tx: Transaction, case: Case, opinion: object) -> Opinion:
-    found = next((each for each in store.list_of_case(tx.session, case.number) if each.id == opinion), None)
+    found = next((each for each in store.list_of_case(tx, case.number) if each.id == opinion), None)
     if found is None:
         roles.require_visible(tx.actor, case)
         raise NotFound("opinion", str(opinion)[:64])
@@ -221,7 +221,7 @@ def _update_read_access(tx: Transaction, case: Case, opinions: list[Opinion]) ->
     """
     advisers = advisers_in(opinions)
     if advisers != case.advisers:
-        cases.save_change(tx.session, Change(replace(case, advisers=advisers), (), tx.actor))
+        cases.save_change(tx, Change(replace(case, advisers=advisers), (), tx.actor))
 
 
 def _notify_adviser(tx: Transaction, case: Case, opinion: Opinion) -> None:

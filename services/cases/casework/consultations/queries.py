@@ -64,7 +64,7 @@ def list_for(tx: Transaction, case: Case) -> list[Opinion]:
     parts = roles.roles_of(tx.actor, case)
     if not {*states.STAFF, states.ADVISER} & set(parts):
         return []
-    listed = consultations.list_of_case(tx.session, case.number)
+    listed = consultations.list_of_case(tx, case.number)
     return [each for each in listed if states.ADVISER not in parts or is_for(tx.actor, case, each)]
 
 
@@ -106,7 +106,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     size, after = require_limit(limit), decode(cursor, _is_key)
     day, _, last = (after or "").partition(" ")
     position = (date.fromisoformat(day), last) if after else None
-    rows = consultations.list_waiting(tx.session, whose(tx), position, size + 1)
+    rows = consultations.list_waiting(tx, whose(tx), position, size + 1)
     return page(
         rows,
         size,

@@ -9,17 +9,24 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import in_department
 from services.cases.casework.consultations.domain import ENDED, Opinion
 from services.cases.core.authorization_sql import is_unrelated
 from services.cases.core.region_filter import in_area
+from services.cases.core.texts import loader as text_loader
+from services.cases.core.texts import store as text_store
+from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.states import OPEN
 
 _NAMES: Final = tuple(each.name for each in fields(Opinion))
-_COLUMNS: Final = ", ".join(f"CAST(opinion.{name} AS text)" if name == "id" else f"opinion.{name}" for name in _NAMES)
+_SELECTED_AS: Final = {
+    "id": "CAST(opinion.id AS text)",
+    "question": text_loader.QUESTION.select("opinion"),
+    "answer": text_loader.ANSWER.select("opinion"),
+}
+_COLUMNS: Final = ", ".join(_SELECTED_AS.get(name, f"opinion.{name}") for name in _NAMES)
 _CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
 _ADD = text(
     f"""
@@ -58,30 +65,40 @@ _LIST = text(
 )
 
 
-def add(session: Session, opinion: Opinion) -> None:
-    session.execute(_ADD, asdict(opinion))
+def add(tx: Transaction, opinion: Opinion) -> None:
+    question = text_store.save_text(tx, text_loader.QUESTION.key_of(opinion.id), opinion.number, opinion.question)
+    tx.session.execute(_ADD, asdict(opinion) | {"question": question})
 
 
-def list_of_case(session: Session, number: str) -> list[Opinion]:
+def list_of_case(tx: Transaction, number: str) -> list[Opinion]:
     """List all questions about a case, the oldest first."""
-    return [Opinion(*row) for row in _OF_CASE.execute(session, {"number": number})]
+    return [_read(tx, row) for row in _OF_CASE.execute(tx.session, {"number": number})]
 
 
-def end(session: Session, opinion: Opinion, outcome: str, now: datetime, by: str | None, answer: str | None) -> None:
+def end(tx: Transaction, opinion: Opinion, outcome: str, now: datetime, by: str | None, answer: str | None) -> None:
+    answer = text_store.save_text(tx, text_loader.ANSWER.key_of(opinion.id), opinion.number, answer)
     values = {"id": opinion.id, "outcome": outcome, "now": now, "by": by, "answer": answer}
-    session.execute(_END, values)
+    tx.session.execute(_END, values)
 
 
-def end_all(session: Session, number: str, now: datetime) -> list[Opinion]:
+def end_all(tx: Transaction, number: str, now: datetime) -> list[Opinion]:
     """End the open questions of a case, because the case has ended, and return them."""
-    return [Opinion(*row) for row in session.execute(_END_ALL, {"number": number, "now": now})]
+    return [_read(tx, row) for row in tx.session.execute(_END_ALL, {"number": number, "now": now})]
 
 
 def list_waiting(
-    session: Session, whose: Mapping[str, Any], after: tuple[date, str] | None, limit: int
+    tx: Transaction, whose: Mapping[str, Any], after: tuple[date, str] | None, limit: int
 ) -> Sequence[tuple[Opinion, Case]]:
     """List the open questions for an officer with their cases, the one that is due first at the top. `whose` has the
     values of `FOR_ME`."""
     until, last = after or (None, None)
-    rows = session.execute(_LIST, {**whose, "until": until, "id": last, "most": limit})
-    return [(Opinion(*row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]
+    rows = tx.session.execute(_LIST, {**whose, "until": until, "id": last, "most": limit})
+    return [(_read(tx, row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]
+
+
+def _read(tx: Transaction, row: Sequence[Any]) -> Opinion:
+    values = dict(zip(_NAMES, row, strict=True))
+    values["question"] = text_loader.read(tx.ciphers.texts, values["question"])
+    if values["answer"] is not None:
+        values["answer"] = text_loader.read(tx.ciphers.texts, values["answer"])
+    return Opinion(**values)

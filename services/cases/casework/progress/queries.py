@@ -98,7 +98,7 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     known = case_store.load_cases(tx.session, [number for number in numbers if is_case_number(number)])
     cases = list(known.values())
     correction_requests = store.list_requests(tx.session, [case.number for case in cases if case.answer_by])
-    appointments = store.list_appointments(tx.session, [case.number for case in cases if case.status == SUSPENDED])
+    appointments = store.list_appointments(tx, [case.number for case in cases if case.status == SUSPENDED])
     ends, replaced = store.list_ends(tx.session, [case.number for case in cases if case.decision])
     late = {case.number: case for case in cases if case.clock_from and case.due_stage >= OVERDUE}
     officers = store.list_officers(tx.session, {case.assignee for case in late.values() if case.assignee})
@@ -152,7 +152,7 @@ def _progress_or_error(tx: Transaction, case: Case | ServiceError) -> dict[str, 
         return case
     item = tx.item(case.item, case.item_version)
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
-    return progress_view(tx.catalogue, case, item, case_store.load_history(tx.session, case.number), promised)
+    return progress_view(tx.catalogue, case, item, case_store.load_history(tx, case.number), promised)
 
 
 def code_for(tx: Transaction, keys: ProgressKeys, case: CaseView) -> str | None:

@@ -49,7 +49,7 @@ def look_up_encounters(
 
 def _encounters(tx: Transaction, case: Case, *, is_by_code: bool) -> dict[str, Any]:
     name = tx.item(case.item, case.item_version).name
-    history = store.load_history(tx.session, case.number)
+    history = store.load_history(tx, case.number)
     undone = undone_in(history)
     # what happened before the case was imported from another system counts there
     entries = [

@@ -29,6 +29,8 @@ from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.casework.progress.codes import Access
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
 from services.cases.core.store import case_history, cases, metadata
+from services.cases.core.texts import entries as entry_texts
+from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.store import document_in, is_unsent
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import REQUESTS
@@ -56,8 +58,7 @@ _ENDS = text(
     " WHERE number = ANY (:numbers) AND (status = 'valid' OR end_reason = 'renewed') ORDER BY number, serial"
 )
 _SUSPENDED = text(
-    "SELECT DISTINCT ON (number) number, details -> 'appointment' AS appointment,"
-    " details ->> 'called_off' AS called_off FROM case_history"
+    f"SELECT DISTINCT ON (number) number, details, {entry_texts.select()} AS texts FROM case_history"  # noqa: S608
     " WHERE number = ANY (:numbers) AND event = 'case.suspended' ORDER BY number, sequence DESC"
 )
 _HELPERS = Prepared(
@@ -98,7 +99,8 @@ def list_officers(session: Session, subjects: Collection[str]) -> dict[str, str]
 def list_requests(session: Session, numbers: Collection[str]) -> dict[str, list[Any]]:
     """Map case numbers to the entries of their history in which staff asked the applicant for something, in order.
 
-    Each has the documents in `unsent` that the applicant has uploaded for an answer and not submitted yet.
+    Each has the documents in `unsent` that the applicant has uploaded for an answer and not submitted yet. Lists show
+    no typed texts, so these are not decrypted.
     """
     if not numbers:
         return {}
@@ -110,11 +112,18 @@ def list_requests(session: Session, numbers: Collection[str]) -> dict[str, list[
     return found
 
 
-def list_appointments(session: Session, numbers: Collection[str]) -> dict[str, dict[str, str]]:
+def list_appointments(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, str]]:
     """Map the numbers of suspended cases to the appointment that the applicant has. If it was cancelled, there is only
     the day that it had (`on`)."""
-    rows = session.execute(_SUSPENDED, {"numbers": list(numbers)}) if numbers else ()
-    return {row.number: row.appointment or {"on": row.called_off} for row in rows if row.appointment or row.called_off}
+    rows = tx.session.execute(_SUSPENDED, {"numbers": list(numbers)}) if numbers else ()
+    appointments = {}
+    for row in rows:
+        details = entry_texts.restore(tx.ciphers.texts, None, row.details, row.texts).details or {}
+        if details.get("appointment"):
+            appointments[row.number] = details["appointment"]
+        elif details.get("called_off"):
+            appointments[row.number] = {"on": details["called_off"]}
+    return appointments
 
 
 def list_ends(session: Session, numbers: Collection[str]) -> tuple[dict[str, date | None], set[str]]:

@@ -44,13 +44,13 @@ def ask(
         note_text = _require_possible(tx, case, str(act), reason, note, versions_read(tx, case, versions))
     if not needs_second_officer(tx, case, str(act), is_mistake=reason in (None, ERROR)):
         raise ActionNotAllowed(ASK, case.status)
-    waiting = store.load_waiting(tx.session, number)
+    waiting = store.load_waiting(tx, number)
     if waiting is not None and waiting.asked_by != tx.actor.hand:
         raise ActionNotAllowed(ASK, case.status)
     store.end(tx.session, number, tx.actor.hand, tx.now)
     code = str(reason) if act == REVOKE else None
     request = Request(str(uuid.uuid4()), case.number, str(act), code, note_text, tx.actor.hand, tx.now)
-    store.add(tx.session, case, request)
+    store.add(tx, case, request)
     return request.id
 
 
@@ -103,7 +103,7 @@ def end(tx: Transaction, number: str, request_id: object) -> None:
 
 
 def _require_waiting(tx: Transaction, case: Case, request_id: object, action: str) -> Request:
-    request = store.load_waiting(tx.session, case.number)
+    request = store.load_waiting(tx, case.number)
     if states.OFFICER not in roles.roles_of(tx.actor, case):
         raise NotPermitted(action)
     if request is None or request.id != request_id:

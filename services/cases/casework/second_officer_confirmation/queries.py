@@ -34,7 +34,7 @@ def requesters_of(tx: Transaction, case: Case, history: Sequence[Any]) -> dict[d
 def waiting_of(tx: Transaction, case: Case) -> Request | None:
     """Return the open request of a closed case, for officers."""
     is_possible = case.status == states.CLOSED and states.OFFICER in roles.roles_of(tx.actor, case)
-    return store.load_waiting(tx.session, case.number) if is_possible else None
+    return store.load_waiting(tx, case.number) if is_possible else None
 
 
 class SecondOfficerField(TypedDict, total=False):
@@ -68,7 +68,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     if not (roles.is_staff(tx.actor) and tx.actor.has_role(states.OFFICER)) or roles.is_api_client(tx.actor):
         raise NotPermitted("list_second_officer_requests")
     size = require_limit(limit)
-    rows = store.list_waiting(tx.session, tx.actor, decode_timestamp(cursor, is_case_number), size + 1)
+    rows = store.list_waiting(tx, decode_timestamp(cursor, is_case_number), size + 1)
     names = assignable_officers.names_of(tx, (request.asked_by for request, _ in rows))
     return page(
         rows,

@@ -49,7 +49,7 @@ def save(tx: Transaction, number: str, code: str, form: object, revision: int | 
 
 def _is_outdated(tx: Transaction, number: str, record: store.Record) -> bool:
     """Whoever saves an outdated record again confirms it for the applicant's new answers."""
-    return answer_changes.compare_since(cases.load_history(tx.session, number), record.saved_at)["outcome"] != "same"
+    return answer_changes.compare_since(cases.load_history(tx, number), record.saved_at)["outcome"] != "same"
 
 
 def require_record(tx: Transaction, case: Case, procedure: Procedure, *, on_paper: bool) -> None:

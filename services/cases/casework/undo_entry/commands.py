@@ -45,7 +45,7 @@ def undo_entry(tx: Transaction, number: str, sequence: int) -> CaseView:
     if not parts or not roles.is_staff(tx.actor):
         raise NotPermitted(UNDO)
     assignable_officers.remember(tx)
-    history = store.load_history(tx.session, number)
+    history = store.load_history(tx, number)
     entry = find_undoable(case, history, tx.actor)
     if entry is None or entry.sequence != sequence:
         raise ActionNotAllowed(UNDO, case.status)
@@ -82,7 +82,7 @@ def _add_history_entry(
 ) -> Case:
     after = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
     case_event = case.event(event, entry=entry.sequence)
-    store.save_change(tx.session, Change(after, (case_event,), actor, {"entry": entry.sequence, "undone": entry.event}))
+    store.save_change(tx, Change(after, (case_event,), actor, {"entry": entry.sequence, "undone": entry.event}))
     return after
 
 
@@ -108,7 +108,7 @@ def _ask_again(
     if labels := (request_entry.details or {}).get("labels"):
         details["labels"] = labels
     change = Change(moved, (case_event,), actor, details, case)
-    store.save_change(tx.session, change, request_entry.note)
+    store.save_change(tx, change, request_entry.note)
     issue_notice(tx, change, request_entry.note)
     return moved
 

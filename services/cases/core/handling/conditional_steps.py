@@ -26,7 +26,7 @@ def follow_answers(tx: Transaction, item: ServiceItem, case: Case) -> Case:
     if not item.procedure.has_conditions or case.status not in (ACCEPTED, PROVISIONALLY_ACCEPTED):
         return case
     procedure = load_procedure(tx, item, case).at(case.department)
-    history = store.load_history(tx.session, case.number)
+    history = store.load_history(tx, case.number)
     current = procedure.step(case.step, case.status)
     due = step_conditions.find_due_step(procedure, current, history)
     if due is current:
@@ -37,7 +37,7 @@ def follow_answers(tx: Transaction, item: ServiceItem, case: Case) -> Case:
     actor = as_platform(tx.actor)
     context = ActionContext(case, actor, tx.now, None, NO_DETAILS, procedure, calendar, tx.rules, history)
     change = effects.move_to_step(context, due)
-    store.save_change(tx.session, change, None)
+    store.save_change(tx, change, None)
     staff_notifications.notify_assignment(tx.session, change)
     applicant_step_reminders.announce(tx, case, change.case, procedure)
     deadline_timers.schedule_next(tx, change.case)

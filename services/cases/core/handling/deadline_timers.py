@@ -75,7 +75,7 @@ def pass_time(tx: Transaction, due: Due) -> Case | None:
         case = _follow_calendar(tx, case)
     before = case
     while change := automatic_changes.pass_time(case, tx.now, procedure=procedure, calendar=calendar, rules=tx.rules):
-        store.save_change(tx.session, change)
+        store.save_change(tx, change)
         case = change.case
     since = datetime.fromisoformat(due.data[_SINCE]) if _SINCE in due.data else due.due_at
     staff_notifications.notify_escalation(tx, before, case, since)
@@ -102,7 +102,7 @@ def follow_region(tx: Transaction, change: Change) -> Change:
     procedure = tx.item(case.item, case.item_version).procedure
     moved = automatic_changes.follow_region(case, tx.now, procedure=procedure, previous=previous, calendar=calendar)
     if moved.case != case:
-        store.save_change(tx.session, moved)
+        store.save_change(tx, moved)
     return replace(change, case=moved.case)
 
 
@@ -111,11 +111,11 @@ def recount_from_history(tx: Transaction, due: Due) -> None:
     case = lock_or_reschedule(tx, due.key, RECOUNT, due)
     if case is None or case.status not in OPEN:
         return
-    history = [(entry.event, entry.at) for entry in store.load_history(tx.session, case.number)]
+    history = [(entry.event, entry.at) for entry in store.load_history(tx, case.number)]
     procedure, calendar = tx.item(case.item, case.item_version).procedure, tx.calendars.of(case.region)
     change = recount(case, history, tx.now, procedure=procedure, calendar=calendar, rules=tx.rules)
     if change.case != case:
-        store.save_change(tx.session, change)
+        store.save_change(tx, change)
     schedule_next(tx, change.case)
 
 
@@ -123,5 +123,5 @@ def _follow_calendar(tx: Transaction, case: Case) -> Case:
     procedure, calendar = tx.item(case.item, case.item_version).procedure, tx.calendars.of(case.region)
     change = automatic_changes.follow_calendar(case, tx.now, procedure=procedure, calendar=calendar, rules=tx.rules)
     if change.case != case:
-        store.save_change(tx.session, change)
+        store.save_change(tx, change)
     return change.case

@@ -23,4 +23,4 @@ def load_deemed_day(tx: Transaction, case: Case, procedure: Procedure, history: 
     # Version skew with 0.8: a deadline must not depend on which replica accepts the case.
     if not feature_gates.is_finished(tx.session, "0.9.0"):
         return None
-    return find_deemed_day(history or store.load_history(tx.session, case.number), procedure, calendar, today)
+    return find_deemed_day(history or store.load_history(tx, case.number), procedure, calendar, today)

@@ -6,7 +6,6 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -14,7 +13,9 @@ from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.core import store
 from services.cases.core.handling.idempotency import is_repeated
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
-from services.cases.core.handling.tokenizer import tokenize
+from services.cases.core.texts import loader as text_loader
+from services.cases.core.texts import note_index
+from services.cases.core.texts import store as text_store
 from services.cases.core.transaction import Transaction
 from services.cases.rules import validation
 from services.cases.rules.case_number import is_case_number
@@ -25,23 +26,21 @@ MAX_NOTES: Final = 100
 """The largest number of notes on one case. Longer discussions need a meeting."""
 
 _ADD = text(
-    "INSERT INTO case_notes (number, at, author, role, department, text, words)"
-    " SELECT :number, :at, :author, :role, :department, :text, CAST(:words AS text[])"
+    "INSERT INTO case_notes (number, at, author, role, department, text, words, hashed_with)"
+    " SELECT :number, :at, :author, :role, :department, :text, CAST(:words AS text[]), :hashed_with"
     " WHERE (SELECT count(*) FROM case_notes WHERE number = :number) < :most RETURNING id"
 )
-_IS_DUPLICATE = text(
-    "SELECT EXISTS (SELECT FROM (SELECT author, text FROM case_notes WHERE number = :number ORDER BY id OFFSET :read)"
-    " AS unread WHERE author = :author AND text = :text)"
+_UNREAD = text(
+    f"SELECT author, {text_loader.NOTE.select()} AS stored FROM case_notes"  # noqa: S608
+    " WHERE number = :number ORDER BY id OFFSET :read"
 )
 _OF_CASE = Prepared(
     "notes_of_case",
-    "SELECT at, author, role, note.department, text,"  # noqa: S608 - the text is our own
+    f"SELECT at, author, role, note.department, {text_loader.NOTE.select('note')} AS stored,"  # noqa: S608
     f" {DISAMBIGUATED_NAME} AS name FROM case_notes AS note"
     " LEFT JOIN case_staff AS staff ON staff.subject = author AND staff.department = :department"
     " WHERE number = :number ORDER BY id",
 )
-_UNINDEXED: Final = text("SELECT id, text FROM case_notes WHERE words IS NULL LIMIT :most FOR UPDATE SKIP LOCKED")
-_SAVE_WORDS: Final = text("UPDATE case_notes SET words = CAST(:words AS text[]) WHERE id = :id")
 
 
 def add_note(
@@ -70,25 +69,29 @@ def save_note(tx: Transaction, number: str, words: object, read: int | None = No
     note_text = validation.require_text(words, "/text", validation.MAX_NOTE)
     if note_text is None:
         raise InvalidInput([validation.field_error("/text", "required", True)])
-    values = {"number": number, "at": tx.now, "author": tx.actor.hand, "role": role, "department": tx.actor.department}
-    if read is not None and tx.session.execute(_IS_DUPLICATE, values | {"text": note_text, "read": read}).scalar_one():
+    if read is not None and _is_duplicate(tx, number, note_text, read):
         return case
-    if (
-        tx.session.execute(
-            _ADD, values | {"text": note_text, "words": tokenize(note_text), "most": MAX_NOTES}
-        ).scalar_one_or_none()
-        is None
-    ):
+    values = {
+        "number": number,
+        "at": tx.now,
+        "author": tx.actor.hand,
+        "role": role,
+        "department": tx.actor.department,
+        "text": text_loader.MARKER if tx.encrypts_texts else note_text,
+        "most": MAX_NOTES,
+        **note_index.index_text(tx.ciphers, note_text, is_encrypted=tx.encrypts_texts),
+    }
+    note_id = tx.session.execute(_ADD, values).scalar_one_or_none()
+    if note_id is None:
         raise InvalidInput([validation.field_error("/text", "maxItems", MAX_NOTES)])
+    text_store.save_text(tx, text_loader.NOTE.key_of(note_id), number, note_text)
     return case
 
 
-def index_notes(session: Session, limit: int) -> int:
-    """Make notes searchable that were saved without their words, and return how many."""
-    rows = [{"id": note.id, "words": tokenize(note.text)} for note in session.execute(_UNINDEXED, {"most": limit})]
-    if rows:
-        session.execute(_SAVE_WORDS, rows)
-    return len(rows)
+def _is_duplicate(tx: Transaction, number: str, note_text: str, read: int) -> bool:
+    unread = tx.session.execute(_UNREAD, {"number": number, "read": read})
+    own = [note.stored for note in unread if note.author == tx.actor.hand]
+    return any(text_loader.read(tx.ciphers.texts, stored) == note_text for stored in own)
 
 
 def may_read(actor: Actor, case: Case) -> bool:
@@ -113,7 +116,7 @@ def notes_for(tx: Transaction, case: Case) -> list[dict[str, Any]]:
             "department": row.department,
             "is_mine": tx.actor.hand in (row.author, roles.system_of(row.author)),
             "name": row.name,
-            "text": row.text,
+            "text": text_loader.read(tx.ciphers.texts, row.stored),
         }
         for row in _OF_CASE.execute(tx.session, {"number": case.number, "department": tx.actor.department})
     ]

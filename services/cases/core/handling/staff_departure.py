@@ -41,7 +41,7 @@ def release_cases(tx: Transaction, account: str) -> None:
             job_scheduler.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
         elif case.assignee == account and not _may_keep(tx, post, case, since):
             item = tx.item(case.item, case.item_version)
-            store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
+            store.save_change(tx, automatic_changes.release(case, tx.now, item.procedure))
             released += 1
 
 
@@ -57,7 +57,7 @@ def release_moved(tx: Transaction) -> bool:
         case = store.try_lock_case(tx.session, seen.number)
         if case is not None and case.sequence == seen.sequence:
             item = tx.item(case.item, case.item_version)
-            store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
+            store.save_change(tx, automatic_changes.release(case, tx.now, item.procedure))
             released += 1
         if released == BATCH_SIZE:
             return True
@@ -75,7 +75,7 @@ def release_own_cases(tx: Transaction) -> None:
         case = store.try_lock_case(tx.session, seen.number)
         if case is not None and case.assignee == tx.actor.subject:
             item = tx.item(case.item, case.item_version)
-            store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
+            store.save_change(tx, automatic_changes.release(case, tx.now, item.procedure))
 
 
 def require_at_work(tx: Transaction) -> None:

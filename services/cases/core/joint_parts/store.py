@@ -19,6 +19,7 @@ from services.cases.core.forms import loader as form_loader
 from services.cases.core.forms import store as form_store
 from services.cases.core.forms.store import Plain, part_key
 from services.cases.core.joint_parts.domain import JointCase, Part
+from services.cases.core.texts import entries as entry_texts
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
@@ -95,10 +96,10 @@ _ENTRY = "at, event, channel, actor, note, details, hall"
 _HISTORY = text(
     f"""
     SELECT h.number, h.sequence, {", ".join(f"h.{name}" for name in _ENTRY.split(", "))}, p.item, p.position,
-        NULL AS part_entry
+        NULL AS part_entry, {entry_texts.select("h")} AS texts
     FROM joint_parts p JOIN case_history h ON h.number = p.number WHERE p.joint = :joint
     UNION ALL
-    SELECT NULL, NULL, b.at, b.event, b.channel, b.actor, NULL, NULL, b.hall, p.item, p.position, b.id
+    SELECT NULL, NULL, b.at, b.event, b.channel, b.actor, NULL, NULL, b.hall, p.item, p.position, b.id, NULL
     FROM joint_parts p JOIN joint_part_history b ON (b.joint, b.item) = (p.joint, p.item) WHERE p.joint = :joint
     ORDER BY at, position, sequence NULLS FIRST, part_entry
     """  # noqa: S608
@@ -235,12 +236,28 @@ def load_forms(tx: Transaction, joint: str) -> dict[str, dict[str, Any]]:
     }
 
 
-def load_history(session: Session, joint: str) -> list[Row[Any]]:
+class PartEntry(NamedTuple):
+    number: str | None
+    sequence: int | None
+    at: datetime
+    event: str
+    channel: str
+    actor: str
+    note: str | None
+    details: dict[str, Any] | None
+    hall: str | None
+    item: str
+    position: int
+    part_entry: int | None
+
+
+def load_history(tx: Transaction, joint: str) -> list[PartEntry]:
     """Return the history of all parts in order of time, each entry with its `item`.
 
     Entries from before the part began have no `number`.
     """
-    return list(session.execute(_HISTORY, {"joint": joint}))
+    rows = tx.session.execute(_HISTORY, {"joint": joint})
+    return [PartEntry(**entry_texts.restore_row(tx.ciphers.texts, row._asdict())) for row in rows]
 
 
 def load_before(session: Session, joint: str, item: str) -> list[Row[Any]]:

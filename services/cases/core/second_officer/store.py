@@ -12,14 +12,17 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.department_filter import department_values, in_department
-from onehall.contracts.actors import Actor
 from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.core.second_officer.domain import ACTIONS, CONFIRMED, ENDED, Approval, Request
+from services.cases.core.texts import loader as text_loader
+from services.cases.core.texts import store as text_store
+from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case
 
 _NAMES: Final = tuple(each.name for each in fields(Request))
-_COLUMNS: Final = ", ".join("CAST(id AS text) AS id" if name == "id" else name for name in _NAMES)
+_SELECTED_AS: Final = {"id": "CAST(request.id AS text)", "note": text_loader.REQUEST.select("request")}
+_COLUMNS: Final = ", ".join(_SELECTED_AS.get(name, f"request.{name}") for name in _NAMES)
 _APPROVAL = Prepared(
     "last_approval",
     """
@@ -69,7 +72,7 @@ _ADD_CONFIRMED = text(
 )
 _WAITING = Prepared(
     "second_officer_request",
-    f"SELECT {_COLUMNS} FROM second_officer_requests WHERE number = :number AND ended_at IS NULL",  # noqa: S608
+    f"SELECT {_COLUMNS} FROM second_officer_requests AS request WHERE number = :number AND ended_at IS NULL",  # noqa: S608
 )
 _END = text(
     "UPDATE second_officer_requests SET ended_at = :now, ended_by = :by, outcome = :outcome"
@@ -81,7 +84,7 @@ _CONFIRMED = Prepared(
 )
 _CASE: Final = ", ".join(f"cases.{field.name}" for field in fields(Case))
 _LIST: Final = f"""
-SELECT {", ".join(f"request.{name}" for name in _NAMES if name != "id")}, CAST(request.id AS text) AS id, {_CASE}
+SELECT {_COLUMNS}, {_CASE}
 FROM second_officer_requests AS request JOIN cases ON cases.number = request.number
 WHERE {in_department("request.department", "request.region", "cases.item")}
     AND request.ended_at IS NULL AND NOT {has_conflict()}%s
@@ -104,18 +107,24 @@ def load_lone_reopener(session: Session, number: str) -> str | None:
     return session.execute(_REOPENED_ALONE_BY, {"number": number}).scalar()
 
 
-def add(session: Session, case: Case, request: Request) -> None:
-    session.execute(_ADD, asdict(request) | {"department": case.department, "region": case.region})
+def add(tx: Transaction, case: Case, request: Request) -> None:
+    tx.session.execute(_ADD, _save_note(tx, request) | {"department": case.department, "region": case.region})
 
 
-def add_confirmed(session: Session, request: Request, *, by: str, department: str, region: str) -> None:
+def add_confirmed(tx: Transaction, request: Request, *, by: str, department: str, region: str) -> None:
     """Save a request that a colleague (`by`) has confirmed at once."""
-    session.execute(_ADD_CONFIRMED, asdict(request) | {"by": by, "department": department, "region": region})
+    tx.session.execute(_ADD_CONFIRMED, _save_note(tx, request) | {"by": by, "department": department, "region": region})
 
 
-def load_waiting(session: Session, number: str) -> Request | None:
-    row = _WAITING.execute(session, {"number": number}).one_or_none()
-    return None if row is None else Request(*row)
+def _save_note(tx: Transaction, request: Request) -> dict[str, Any]:
+    """Return the values for the request's row."""
+    note = text_store.save_text(tx, text_loader.REQUEST.key_of(request.id), request.number, request.note)
+    return asdict(request) | {"note": note}
+
+
+def load_waiting(tx: Transaction, number: str) -> Request | None:
+    row = _WAITING.execute(tx.session, {"number": number}).one_or_none()
+    return None if row is None else _read(tx, row)
 
 
 def confirm(session: Session, number: str, by: str, now: datetime) -> None:
@@ -133,18 +142,18 @@ def list_requesters(session: Session, number: str) -> dict[datetime, str]:
     return {row.ended_at: row.asked_by for row in _CONFIRMED.execute(session, {"number": number})}
 
 
-def list_waiting(
-    session: Session, officer: Actor, after: tuple[datetime, str] | None, limit: int
-) -> list[tuple[Request, Case]]:
+def list_waiting(tx: Transaction, after: tuple[datetime, str] | None, limit: int) -> list[tuple[Request, Case]]:
     """List the open requests of a department with their cases, the oldest first."""
-    area = area_of(officer)
-    values = conflict_values(officer) | department_values(officer) | {"most": limit}
+    area = area_of(tx.actor)
+    values = conflict_values(tx.actor) | department_values(tx.actor) | {"most": limit}
     values |= {"area": area} if area else {}
     values |= {"asked_at": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)
-    return [_from_row(tuple(row)) for row in session.execute(text(_LIST % conditions), values)]
+    rows = tx.session.execute(text(_LIST % conditions), values)
+    return [(_read(tx, row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]
 
 
-def _from_row(row: Sequence[Any]) -> tuple[Request, Case]:
-    count = len(_NAMES)
-    return Request(row[count - 1], *row[: count - 1]), Case(*row[count:])
+def _read(tx: Transaction, row: Sequence[Any]) -> Request:
+    values = dict(zip(_NAMES, row, strict=True))
+    values["note"] = text_loader.read(tx.ciphers.texts, values["note"])
+    return Request(**values)

@@ -151,7 +151,7 @@ def for_answer(tx: Transaction, upload_target: UploadTarget, document: str) -> U
     for part in joint_store.load_parts(tx.session, upload_target.joint):
         if part.case is None or part.case.status not in states.AWAITING:
             continue
-        correction_requests = requests_in(case_store.load_history(tx.session, part.case.number))
+        correction_requests = requests_in(case_store.load_history(tx, part.case.number))
         requested = correction_requests[-1].documents if correction_requests else ()
         if document in (joint_code(part.documents, each) for each in requested):
             return replace(upload_target, number=part.case.number, answers=part.case.sequence)

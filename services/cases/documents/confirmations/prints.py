@@ -33,7 +33,7 @@ def get_case_print(tx: Transaction, number: str, document: str, purpose: str | N
     if case.joint:
         raise NotFound("document", document[:64])
     confirmation = find_confirmation(store.list_for_case(tx, case), document)
-    if confirmation and document in documents_demanded(cases.load_history(tx.session, number)):
+    if confirmation and document in documents_demanded(cases.load_history(tx, number)):
         # staff want a signature in its place
         confirmation = None
     printed = describe_case_print(tx, case, document, found.form, confirmation)

@@ -163,7 +163,7 @@ def _answering_since(tx: Transaction, case: Case) -> datetime | None:
     for this answer is private to the applicant until the answer is submitted."""
     if case.status not in states.AWAITING:
         return None
-    return requests_in(load_history(tx.session, case.number))[-1].at
+    return requests_in(load_history(tx, case.number))[-1].at
 
 
 def _is_since(evidence: Evidence, moment: datetime | None) -> bool:

@@ -156,7 +156,7 @@ def give_time(tx: Transaction, case: Case, evidence: Evidence) -> None:
     locked."""
     waiting = with_time_for(tx, case, evidence)
     if waiting != case:
-        cases.save_change(tx.session, Change(waiting, (), SYSTEM, before=case))
+        cases.save_change(tx, Change(waiting, (), SYSTEM, before=case))
         deadline_timers.schedule_next(tx, waiting)
 
 

@@ -40,7 +40,7 @@ def get_notice(tx: Transaction, number: str, sequence: int, purpose: str | None 
 def load_notices(tx: Transaction, number: str) -> list[Notice]:
     """The caller checks and logs the access."""
     contents = store.load(tx.session, tx.ciphers.notices, number)
-    summaries = summarize_notices(cases.load_history(tx.session, number), contents)
+    summaries = summarize_notices(cases.load_history(tx, number), contents)
     return [{"case": number, **summary, **contents[summary["sequence"]]} for summary in summaries]
 
 

@@ -99,7 +99,7 @@ def lacks_corrected_form(tx: Transaction, item: ServiceItem, case: Case) -> bool
     """Return whether a correction is why a form is missing. One that never came may be at the office on paper."""
     if case.joint or not item.online_forms:
         return False
-    affected = {code for entry in cases.load_history(tx.session, case.number) for code in list_forms_to_redo(entry)}
+    affected = {code for entry in cases.load_history(tx, case.number) for code in list_forms_to_redo(entry)}
     return bool(affected) and not affected.isdisjoint(loaders.load_for_case(tx, case).due)
 
 

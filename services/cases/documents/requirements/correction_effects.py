@@ -33,7 +33,7 @@ def set_aside_unwanted(tx: Transaction, case: Case, item: dict[str, Any]) -> Non
     files that nothing asks for. The correction must not be in the history yet, because that submits its files."""
     if not conditional_documents.has_conditions(item):
         return
-    history = store.load_history(tx.session, case.number)
+    history = store.load_history(tx, case.number)
     requested = {code for request in requests_in(history) for code in request.documents}
     resolved = conditional_documents.resolve(item, store.load_form(tx, case.number), requested)
     applicable = domain.documents_of(resolved)

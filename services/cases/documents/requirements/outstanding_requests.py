@@ -31,7 +31,7 @@ def load_requestable(tx: Transaction, case: Case) -> tuple[Missing, ...]:
         return ()
     item = tx.item(case.item, case.item_version)
     form = store.load_form(tx, case.number) if item.online_forms else {}
-    named = list_requestable(item, form, store.load_history(tx.session, case.number))
+    named = list_requestable(item, form, store.load_history(tx, case.number))
     if not may_need_account(tx, item):
         return named
     return add_account(named, list_missing_account(tx, load_subject(tx, case.number)))
@@ -58,7 +58,7 @@ def answer_errors(tx: Transaction, case: Case, item: ServiceItem, form: object, 
     case was imported from a legacy system, its certificate may need answers that nobody has asked for. Staff could not
     ask for them later, so they count as asked for, too.
     """
-    history = store.load_history(tx.session, case.number)
+    history = store.load_history(tx, case.number)
     requests = requests_in(history)
     if not requests:
         return []

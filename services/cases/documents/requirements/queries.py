@@ -50,7 +50,7 @@ def get_checklist(tx: Transaction, number: object, purpose: str | None = None) -
         tx,
         found,
         item,
-        history=cases.load_history(tx.session, case.number),
+        history=cases.load_history(tx, case.number),
         files=attachments.list_of_case(tx.session, tx.ciphers.files, case.number) if found.has_files else [],
         evidence=loaders.load_evidence(tx, case.number) if sources_of(item, tx.catalogue) else {},
     )

@@ -183,7 +183,7 @@ def revoke(tx: Transaction, number: str, reason: object, note: object, versions:
     revoked = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
     event = case.event(CaseResultRevoked, paper=result.paper, reason=reason, restored=revocation.restored)
     role = replace(tx.actor, roles=(states.OFFICER,))
-    cases.save_change(tx.session, add_remedy(tx, Change(revoked, (event,), role, {"reason": reason})), explanation)
+    cases.save_change(tx, add_remedy(tx, Change(revoked, (event,), role, {"reason": reason})), explanation)
     notify_lost_basis(tx, revoked)
     return revoked
 

@@ -82,7 +82,7 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
     has_photo = document in store.list_checked(tx.session, case.number)
     if document is None or has_photo or case.status not in states.OPEN:
         raise ActionNotAllowed(ASK, case.status)
-    history = cases.load_history(tx.session, case.number)
+    history = cases.load_history(tx, case.number)
     if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - REQUEST_INTERVAL for entry in history):
         role = next(part for part in roles.roles_of(tx.actor, case) if part in states.STAFF)
         locking_and_history.add_history_entry(

@@ -171,4 +171,4 @@ def _record_request(
 ) -> None:
     """Save who has asked for the action, for the history that colleagues read."""
     request = Request(str(uuid.uuid4()), number, act, reason, note, str(tx.asked_by), tx.now)
-    requests.add_confirmed(tx.session, request, by=tx.actor.hand, department=department, region=region)
+    requests.add_confirmed(tx, request, by=tx.actor.hand, department=department, region=region)

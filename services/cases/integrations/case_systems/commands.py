@@ -133,7 +133,7 @@ def _move(tx: Transaction, key: str, job: dict[str, Any]) -> dict[str, Any]:
         is_left = is_left or case is None
         change = _change(tx, case, system, is_given=items is not None) if case is not None else None
         if change is not None:
-            cases.save_change(tx.session, change)
+            cases.save_change(tx, change)
             moved += 1
     has_more = len(numbers) == BATCH_SIZE
     by = {"subject": tx.actor.subject, "department": tx.actor.department, "region": tx.actor.region}

@@ -12,6 +12,7 @@ from onehall.contracts.actors import SYSTEM_SUBJECT
 from onehall.contracts.events import CaseTakenOver
 from services.cases.core import bulk_store
 from services.cases.core.store import load_cases
+from services.cases.core.texts import loader as text_loader
 from services.cases.core.transaction import Transaction
 from services.cases.integrations.legacy_import import store
 from services.cases.integrations.legacy_import.assignees import Assignees
@@ -20,14 +21,16 @@ from services.cases.integrations.legacy_import.legacy_case import LegacyCase
 from services.cases.rules.workflow.states import CITIZEN, OPEN
 
 _PROGRESS: Final = text(
-    """
-    SELECT number, ARRAY(SELECT text FROM case_notes WHERE number = first.number AND author = :system) AS notes,
+    f"""
+    SELECT number, ARRAY(
+            SELECT {text_loader.NOTE.select()} FROM case_notes WHERE number = first.number AND author = :system
+        ) AS notes,
         EXISTS (
             SELECT FROM case_history
             WHERE number = first.number AND sequence > 1 AND actor <> :citizen AND actor_subject <> :system
         ) AS is_begun
     FROM case_history AS first WHERE number = ANY (CAST(:numbers AS text[])) AND sequence = 1 AND event = :event
-    """
+    """  # noqa: S608 - the names are our own
 )
 
 
@@ -56,7 +59,8 @@ def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tupl
         legacy, case = listed[row.number], stored[row.number]
         if case.status not in OPEN:
             continue
-        notes = [Note(tx.now, each) for each in list_remarks(legacy) if each not in row.notes]
+        known = {text_loader.read(tx.ciphers.texts, note) for note in row.notes}
+        notes = [Note(tx.now, each) for each in list_remarks(legacy) if each not in known]
         imported = assignees.assign(ImportedCase(legacy, replace(case, assignee=None), {}, notes=notes))
         if notes:
             updates.noted.append(imported)
@@ -71,4 +75,4 @@ def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tupl
 
 def save(tx: Transaction, updates: Updates) -> None:
     bulk_store.save_assignees(tx.session, [imported.case for imported in updates.assigned])
-    store.add_notes(tx.session, updates.noted)
+    store.add_notes(tx, updates.noted)

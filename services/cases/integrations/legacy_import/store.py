@@ -55,11 +55,11 @@ def insert_all(tx: Transaction, imported: Sequence[ImportedCase]) -> None:
     """Save cases that have their numbers and applicants, with their history and notes."""
     history = [entry for case in imported for entry in _history(case)]
     bulk_store.add_cases(tx, [_row(case) for case in imported], history)
-    add_notes(tx.session, imported)
+    add_notes(tx, imported)
 
 
-def add_notes(session: Session, imported: Sequence[ImportedCase]) -> None:
-    bulk_store.add_notes(session, [note for case in imported for note in _notes(case)])
+def add_notes(tx: Transaction, imported: Sequence[ImportedCase]) -> None:
+    bulk_store.add_notes(tx, [note for case in imported for note in _notes(case)])
 
 
 def _row(imported: ImportedCase) -> dict[str, Any]:

@@ -13,6 +13,7 @@ from services.cases.casework.consultations import commands as consultations
 from services.cases.core import store
 from services.cases.rules.workflow import actions
 from tests.support.cases.served_case import ServedCase
+from tests.support.cases.transactions import transaction
 
 ASKS = {
     "场所": {
@@ -41,7 +42,7 @@ class Shop(ServedCase):
         case = store.lock_case(tx.session, self.number)
         procedure = tx.item(case.item, case.item_version).procedure
         store.save_form(tx, self.number, store.load_form(tx, self.number) | {"place": "旧街1号"})
-        store.save_change(tx.session, actions.act(case, tx.actor, "correct", at=tx.now, note=None, procedure=procedure))
+        store.save_change(tx, actions.act(case, tx.actor, "correct", at=tx.now, note=None, procedure=procedure))
 
     def changes(self):
         return self.api(self.eve, "GET", "answer-changes").json()["items"]
@@ -128,7 +129,7 @@ def test_versions_are_encrypted_exported_and_hidden_from_strangers(shop):
     shop.correct(**PHONE)
     with shop.database.transaction() as session:
         contents = b"".join(session.scalars(text("SELECT content FROM case_form_versions")))
-        assert PHONE["telephone"] not in f"{contents}{store.load_history(session, shop.number)}"
+        assert PHONE["telephone"] not in f"{contents}{store.load_history(transaction(session), shop.number)}"
     [exported] = shop.do(personal_data_export.list_own_cases, None, None)["items"]
     assert exported["answer_changes"] == shop.changes()
     assert shop.api(Actor("nobody", "web"), "GET", "answer-changes").status_code == 404

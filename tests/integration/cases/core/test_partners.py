@@ -87,7 +87,7 @@ class Town:
             assert case is not None
             case = enter_rating(tx, case, 1, "web")
             change = actions.rate(case, 2, CaseRatingChanged, channel="web", at=tx.now)
-            store.save_change(tx.session, change)
+            store.save_change(tx, change)
             locking_and_history.add_history_entry(tx, change.case, CaseRectificationOpened, SYSTEM)
 
     def routed(self, number: str, subscription: str) -> list[str]:

@@ -352,7 +352,7 @@ def test_originals_are_seen_at_a_counter_only(alice):
             desk._do(lambda tx, seen=seen: submission.submit_draft(tx, draft, seen=[seen]))
     clerk = alice.through("hall", act="clerk-1")
     number = clerk._do(lambda tx: submission.submit_draft(tx, draft, seen=[card]))["number"]
-    assert alice._do(lambda tx: documents_seen(cases_store.load_history(tx.session, number))).keys() == {card}
+    assert alice._do(lambda tx: documents_seen(cases_store.load_history(tx, number))).keys() == {card}
 
 
 def newer_catalogue(cases_database):

@@ -26,12 +26,13 @@ from services.cases.casework.progress.queries import list_standing
 from services.cases.core import store as cases
 from services.cases.core.external_references.store import find_cases
 from services.cases.core.handling import assignable_officers, deadline_timers
+from services.cases.core.texts import loader as text_loader
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.lists import queries as lists
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, opened
-from tests.support.factories.encryption_keys import KEY
+from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.legacy_exports import TABLES, LegacySystem, as_csv, when
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.servers.command_line import call_command
@@ -75,6 +76,17 @@ def run(seeded, cases_database, tmp_path):
         return code, {row["former_number"].strip(): row["number"].strip() for row in rows}, output
 
     return run
+
+
+def list_notes(database, *numbers):
+    """Return each note with the assignee of its case. All of them must be encrypted."""
+    statement = (
+        f"SELECT assignee, text, {text_loader.NOTE.select()} FROM cases JOIN case_notes USING (number)"  # noqa: S608
+        " WHERE number = ANY (:n) ORDER BY id"
+    )
+    notes = rows(database, statement, n=list(numbers))
+    assert {plain for _, plain, _ in notes} == {text_loader.MARKER}
+    return [(assignee, text_loader.read(CIPHERS.texts, stored)) for assignee, _, stored in notes]
 
 
 def rows(database, statement, **values):
@@ -364,8 +376,7 @@ def test_assignees_and_remarks_are_imported(run, system, number, cases_database,
     code, listed, report = run(system)
     assert code == 0, report
     assert "1 of the assignee 赵六 stay unassigned" in report
-    statement = "SELECT assignee, text FROM cases JOIN case_notes USING (number) WHERE number = ANY (:n) ORDER BY id"
-    assert rows(cases_database, statement, n=list(listed.values())) == [
+    assert list_notes(cases_database, *listed.values()) == [
         *(("eve", "承办人：李敏"), ("eve", "备注：行动不便"), (None, "承办人：赵六")),
     ]
 
@@ -385,10 +396,9 @@ def test_a_repeated_run_adds_assignees_and_remarks_once(run, system, number, cas
     assert "1 got their assignee and 2 a note" in report
     assert "1 of the assignee 赵六 stay unassigned" in report
     assert "got their assignee" not in run(system)[2]
-    statement = "SELECT assignee, text FROM cases JOIN case_notes USING (number) WHERE number = :n ORDER BY id"
     notes = ("承办人：赵六", "承办人：李敏", "备注：行动不便")
-    assert rows(cases_database, statement, n=listed[0]) == [("eve", each) for each in notes]
-    assert rows(cases_database, statement, n=listed[1]) == [("bob", each) for each in notes]
+    assert list_notes(cases_database, listed[0]) == [("eve", each) for each in notes]
+    assert list_notes(cases_database, listed[1]) == [("bob", each) for each in notes]
 
 
 def test_files_come_with_their_cases_once_and_wait_for_the_check(run, system, number, cases_database, tmp_path):

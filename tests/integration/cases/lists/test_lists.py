@@ -15,14 +15,15 @@ from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import notes
-from services.cases.core.handling.notes import index_notes
 from services.cases.core.handling.tokenizer import tokenize
+from services.cases.core.texts.note_index import index_notes
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.integrations.subscriptions import queries as subscription_queries
 from services.cases.lists import export, person_search, queries, worklist
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
+from tests.support.factories.encryption_keys import CIPHERS
 
 CATALOGUE = shipped()
 DEPARTMENT = f"lists-{uuid.uuid4().hex[:8]}"
@@ -387,8 +388,8 @@ def test_existing_notes_are_indexed_by_a_backfill(cases_database, listed):
             ),
             {"n": number},
         )
-        assert index_notes(session, 10) > 0
-        assert index_notes(session, 10) == 0
+        assert index_notes(session, CIPHERS, 10) > 0
+        assert index_notes(session, CIPHERS, 10) == 0
     assert [case["number"] for case in listed(q="备注")] == [number]
 
 

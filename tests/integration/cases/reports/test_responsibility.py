@@ -157,7 +157,7 @@ def test_an_event_keeps_its_department_and_key_and_names_who_was_responsible(cit
     assert json.loads(filed.body)["data"]["responsible"] == city.name
     assert (data["department"], data["responsible"], data["township"]) == (city.name, city.heir, EAST)
     assert accepted.routing_key.startswith(f"case.accepted.{city.name}.")
-    assert [entry.details for entry in case_store.load_history(city.session, number)] == [None, None]
+    assert [entry.details for entry in case_store.load_history(transaction(city.session), number)] == [None, None]
 
 
 @pytest.mark.parametrize(("item", "is_permitted"), [("", True), ("elderly-card", False)], ids=["merger", "service"])

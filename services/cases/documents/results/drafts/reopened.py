@@ -77,7 +77,7 @@ def list_granted(tx: Transaction, draft: Draft) -> dict[str, Any]:
 
 
 def _load_corrections(tx: Transaction, basis: Basis) -> Corrections:
-    history = cases.load_history(tx.session, basis.case.number)
+    history = cases.load_history(tx, basis.case.number)
     approved_in = max((entry.sequence for entry in history if entry.event == CaseApproved.type), default=0)
     is_for_whom_changed = False
     for entry in history:

@@ -119,7 +119,7 @@ def is_deemed_granted(tx: Transaction, pending: PendingRenewal) -> bool:
     if day_of(tx.now) <= pending.last_day or not pending.is_filed_in_time:
         return False
     case = pending.case
-    history = cases.load_history(tx.session, case.number)
+    history = cases.load_history(tx, case.number)
     procedure = tx.item(case.item, case.item_version).procedure
     return was_with_office(history, procedure, pending.last_day) and _was_chosen_in_time(tx, pending, history)
 

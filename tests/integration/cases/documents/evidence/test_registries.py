@@ -86,7 +86,7 @@ def test_an_answer_about_an_inherited_case_names_the_successor_as_responsible(ha
     hall.consent(case)
     hall.work()
     with hall.database.transaction() as session:
-        entry = case_store.load_history(session, case)[-1]
+        entry = case_store.load_history(transaction(session), case)[-1]
     assert (entry.event, entry.responsible) == ("case.evidence-answered", "heir")
 
 
@@ -411,7 +411,7 @@ def file_of(hall, case):
     """Return the answers in the form of a case, and its history. Each entry is a tuple: event, role and details."""
     with hall.database.transaction() as session:
         found = case_store.load_case_with_form(transaction(session), case)
-        history = [entry_view(each) for each in case_store.load_history(session, case)]
+        history = [entry_view(each) for each in case_store.load_history(transaction(session), case)]
     return found[1], [(entry["event"], entry["actor"], entry.get("details")) for entry in history]
 
 

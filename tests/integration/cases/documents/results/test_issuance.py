@@ -15,6 +15,7 @@ from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from services.cases.casework import case_actions, case_file
 from services.cases.casework.progress import rateable_encounters
+from services.cases.core.store import load_history
 from services.cases.documents.results import commands as result_commands
 from services.cases.documents.results import domain, issuer_backfill, queries
 from services.cases.documents.results.rate_limits import VERIFY_IP
@@ -288,11 +289,8 @@ def test_a_revoked_result_verifies_as_revoked_and_cannot_be_downloaded_or_delive
     with office.database.transaction() as session:
         assert "deliver" not in case_file.get_case_file(transaction(session, CLERK), number)["actions"]
     with office.database.transaction() as session:
-        row = session.execute(
-            text("SELECT event, note, details FROM case_history WHERE number = :n ORDER BY sequence DESC LIMIT 1"),
-            {"n": number},
-        ).one()
-    assert tuple(row) == ("case.result-revoked", "because", {"reason": "error"})
+        entry = load_history(transaction(session), number)[-1]
+    assert (entry.event, entry.note, entry.details) == ("case.result-revoked", "because", {"reason": "error"})
 
 
 def test_a_result_names_the_department_that_decided(office):

@@ -96,8 +96,12 @@ def test_an_original_at_the_counter_counts_for_every_part_that_asks_for_it(birth
     assert filed.value.args == ("draft", draft, "joint case", birth.number)
     with birth.database.transaction() as session:
         parts = birth.parts()
-        assert documents_seen(case_store.load_history(session, parts[REGISTRATION]["number"])).keys() == {CARDS}
-        assert documents_seen(case_store.load_history(session, parts[INSURANCE]["number"])).keys() == {CARDS}
+        assert documents_seen(case_store.load_history(transaction(session), parts[REGISTRATION]["number"])).keys() == {
+            CARDS
+        }
+        assert documents_seen(case_store.load_history(transaction(session), parts[INSURANCE]["number"])).keys() == {
+            CARDS
+        }
         whole = draft_queries.list_documents(
             transaction(session, birth.citizen, catalogue=CATALOGUE), {"joint": birth.number}
         )
@@ -105,7 +109,9 @@ def test_an_original_at_the_counter_counts_for_every_part_that_asks_for_it(birth
     assert CARDS not in whole["missing"]
     birth.decide(REGISTRATION)
     with birth.database.transaction() as session:
-        begun_later = documents_seen(case_store.load_history(session, birth.parts()[CARD]["number"])).keys()
+        begun_later = documents_seen(
+            case_store.load_history(transaction(session), birth.parts()[CARD]["number"])
+        ).keys()
     assert begun_later == {PHOTOGRAPH}
 
 

@@ -1,0 +1,1 @@
+"""Encryption of what applicants and staff type about a case."""

@@ -1,0 +1,238 @@
+"""What people type about a case is encrypted at rest, older texts are converted, and a lost one stops nothing."""
+# ruff: noqa: S608 - the names are our own
+
+import json
+import random
+import string
+from dataclasses import replace
+
+import pytest
+from sqlalchemy import text
+from sqlalchemy.exc import DBAPIError
+
+from chassis.db.key_rotation import reencrypt
+from chassis.domain.for_whom import ACCOUNT_REQUEST
+from chassis.domain.text_placeholders import UNREADABLE
+from services.cases.core.encryption import ciphers_of
+from services.cases.core.store import load_history
+from services.cases.core.texts import conversion, entries, note_index, store
+from services.cases.encrypted_columns import OF_CASES_KEY
+from services.cases.lists.queries import list_cases
+from tests.support.cases.driver import OFFICER, CaseDriver
+from tests.support.cases.joint import REGISTRATION, Birth
+from tests.support.factories.encryption_keys import CIPHERS, KEY
+
+COLLEAGUE = replace(OFFICER, subject="texts-colleague")
+NEW_KEY = "B" * 43
+
+
+class Office(CaseDriver):
+    item = "elderly-card"
+    versions = "*"
+    note = None
+    encrypts_texts = True
+    ciphers = CIPHERS
+
+    def __init__(self, database):
+        super().__init__(database)
+        self.number = self.file()
+        self.typed = []
+
+    def context(self, at):
+        return super().context(at) | {"encrypts_texts": self.encrypts_texts, "ciphers": self.ciphers}
+
+    def word(self):
+        self.typed.append("".join(random.choices(string.ascii_lowercase, k=16)))
+        return self.typed[-1]
+
+    def work(self, entrypoint, *arguments, actor=OFFICER):
+        return self.call(entrypoint, self.number, *arguments, actor=actor)
+
+    def add_note(self):
+        self.work("add_note", f"行动不便 {self.word()}")
+        return self.typed[-1]
+
+    def type_everywhere(self):
+        """Go through a case with each kind of text, and pause wherever one of them waits for somebody."""
+        self.add_note()
+        self.act("request_correction", note=self.word(), missing=[{"text": self.word()}])
+        yield
+        self.act("correct", self.citizen, note=self.word())
+        self.act("accept")
+        self.work("ask_applicant", self.word())
+        self.do(list_cases, None, 1, None, "王芳", actor=COLLEAGUE)
+        opinion = self.work("ask_for_opinion", COLLEAGUE.subject, self.word(), "2026-03-03")
+        yield
+        self.work("answer_question", self.word(), actor=self.citizen)
+        self.work("give_opinion", opinion, self.word(), actor=COLLEAGUE)
+        visit = {"on": "2026-03-04", "place": self.word(), "who": self.word()}
+        self.act("suspend", reason="inspection", appointment=visit)
+        yield
+        self.act("resume")
+        self.act("approve")
+        self.act("deliver", way="post", tracking=self.word())
+        request = self.work("ask_second_officer", "revoke", "error", self.word(), "*")["id"]
+        yield
+        self.work("confirm_for_colleague", request, actor=COLLEAGUE)
+
+    def convert(self):
+        while self.do(lambda tx: conversion.encrypt_batch(tx.session, self.ciphers)):
+            pass
+
+    def count_plain(self):
+        return self.do(lambda tx: conversion.count_plain(tx.session))
+
+    def list_in_dump(self):
+        tables = self.sql("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")
+        rows = " UNION ALL ".join(f"SELECT CAST(saved AS text) AS line FROM {table} AS saved" for table in tables)
+        dump = "".join(self.sql(f"SELECT line FROM ({rows}) AS dump WHERE strpos(line, :n) > 0", n=self.number))
+        return [word for word in self.typed if word in dump or word.encode().hex() in dump]
+
+    def finds(self, word):
+        found = self.do(list_cases, None, None, {"q": word}, actor=OFFICER)["items"]
+        return [case["number"] for case in found] == [self.number]
+
+
+@pytest.fixture
+def office(cases_database):
+    office = Office(cases_database)
+    office.convert()
+    return office
+
+
+@pytest.fixture
+def before(office):
+    """The same case, at a replica that does not encrypt yet."""
+    return office.given(encrypts_texts=False)
+
+
+def test_no_typed_text_is_in_a_dump_and_all_are_on_the_page_and_in_the_case_file(office):
+    for _ in office.type_everywhere():
+        page = str(office.read_case())
+        assert [word for word in office.typed if word not in page] == []
+    assert (office.list_in_dump(), office.count_plain()) == ([], 0)
+    export = str(office.work("export_case", True))
+    assert [word for word in office.typed if word not in export] == []
+    assert "key-lost" not in export
+
+
+def test_a_conversion_that_is_interrupted_in_every_batch_changes_no_text(office, before, monkeypatch):
+    monkeypatch.setattr(conversion, "BATCH_SIZE", 3)
+    list(before.type_everywhere())
+    assert office.list_in_dump() == office.typed
+    shown = office.read_case(), office.work("export_case", True)
+    while left := office.count_plain():
+        with pytest.raises(InterruptedError), office.transaction() as tx:  # noqa: PT012
+            conversion.encrypt_batch(tx.session, CIPHERS)
+            raise InterruptedError
+        assert office.count_plain() == left
+        assert office.do(lambda tx: conversion.encrypt_batch(tx.session, CIPHERS))
+        assert (before.read_case(), before.work("export_case", True)) == shown
+        assert office.finds(office.typed[0])
+    assert office.list_in_dump() == []
+
+
+@pytest.mark.parametrize("entrypoint", ["add_note", "ask_applicant"])
+def test_a_text_that_reads_back_differently_stays_plain(office, before, monkeypatch, entrypoint):
+    before.work(entrypoint, office.word())
+    plain = store.Plain
+    monkeypatch.setattr(store, "Plain", lambda key, number, content: plain(key, number, content.upper()))
+    with pytest.raises(conversion.TextChanged):
+        office.convert()
+    assert office.list_in_dump() == office.typed
+
+
+def test_the_conversion_does_not_wait_for_a_locked_row(office, before):
+    before.add_note()
+    before.work("ask_applicant", office.word())
+    with office.transaction() as tx:
+        tx.session.execute(text("SELECT FROM case_history WHERE number = :n FOR UPDATE"), {"n": office.number})
+        office.convert()
+    assert office.list_in_dump() == office.typed[1:]
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        "DELETE FROM case_texts",
+        "UPDATE case_texts SET content = (SELECT content FROM case_texts WHERE number <> :n AND content <> '' LIMIT 1)",
+    ],
+)
+def test_unreadable_texts_are_shown_as_such_and_stop_nothing(office, damage):
+    Office(office.database).add_note()
+    try:
+        for _ in office.type_everywhere():
+            office.sql(f"{damage} WHERE number = :n", n=office.number)
+            assert UNREADABLE in str(office.read_case(office.citizen))
+            assert "[encrypted]" not in str(office.read_case())
+        export = office.work("export_case", True)
+    finally:
+        office.sql("DELETE FROM case_texts WHERE number = :n", n=office.number)
+    assert [entry["text"] for entry in export["internal"]["entries"]] == [UNREADABLE] * 4
+    assert [gap["kind"] for gap in export["internal"]["gaps"]] == ["key-lost"] * 4
+    assert [gap["kind"] for gap in export["record"]["gaps"]].count("key-lost") == 7
+
+
+def test_notes_are_found_at_each_stage_of_a_key_rotation(office, before):
+    (column,) = (column for column in OF_CASES_KEY if column.name == "case_texts.content")
+
+    def reseal(ciphers):
+        reencrypt(office.database, column, ciphers.texts)
+        return note_index.rehash(office.database, ciphers)
+
+    behind, ahead = office.given(ciphers=ciphers_of(KEY, NEW_KEY)), office.given(ciphers=ciphers_of(NEW_KEY, KEY))
+    after = office.given(ciphers=replace(ciphers_of(NEW_KEY), forms=CIPHERS.forms))
+    try:
+        words = [replica.add_note() for replica in (before, behind, ahead)]
+        assert all(replica.finds(f"行动 {word}") for replica in (behind, ahead) for word in words)
+        assert not after.finds(words[1])
+        assert reseal(ahead.ciphers) > 0
+        assert reseal(ahead.ciphers) == 0
+        assert all(after.finds(word) and word in str(after.work("list_notes")) for word in words)
+    finally:
+        reseal(behind.ciphers)
+
+
+def test_a_bundle_shows_the_reason_of_its_part(cases_database):
+    birth = Birth(cases_database)
+    birth.number = birth.file()["number"]
+    part = birth.parts()[REGISTRATION]
+    officer = replace(OFFICER, department=birth.catalogue.get(REGISTRATION).department)
+    birth.call("act_on_case", part["number"], "request_correction", "出生证明不清晰", actor=officer)
+    assert "出生证明不清晰" in str(birth.call("get_joint_case", birth.number))
+
+
+@pytest.mark.parametrize(
+    ("note", "details", "paths"),
+    [
+        ("", None, []),
+        (None, {"appointment": "2026-03-04", "missing": [{"text": ACCOUNT_REQUEST}, {"text": None}]}, []),
+        (None, {"missing": None, "tracking": ""}, []),
+        (None, {"missing": [{"field": "a"}, {"document": "b", "text": '"\\\n𠮷'}]}, ["missing/1/text"]),
+        (None, {"appointment": {"on": "2026-03-04", "place": "家"}}, ["appointment/place"]),
+        (None, {"appointment": {"who": "李敏"}}, ["appointment/who"]),
+        (None, {"tracking": "EMS1"}, ["tracking"]),
+        (None, {"former_step": "上门核实"}, ["former_step"]),
+        ("原因", {}, ["note"]),
+    ],
+)
+def test_the_database_and_the_service_agree_on_what_is_typed(cases_database, note, details, paths):
+    statement = text(
+        "SELECT mask_text(:note), mask_details(:details), has_plain_text(:note, :details),"
+        " has_plain_text(mask_text(:note), mask_details(:details))"
+    )
+    with cases_database.transaction() as session:
+        row = session.execute(statement, {"note": note, "details": None if details is None else json.dumps(details)})
+        assert row.one() == (*entries.mask(note, details), bool(paths), False)
+    assert list(entries.list_texts(note, details)) == paths
+
+
+@pytest.mark.parametrize(
+    ("encrypts", "change"),
+    [(False, "note = mask_text(note)"), (True, "note = NULL"), (True, "actor = 'x'"), (True, "details = '{}'")],
+)
+def test_the_history_allows_no_other_change_than_the_conversion(office, encrypts, change):
+    office.given(encrypts_texts=encrypts).work("ask_applicant", office.word())
+    with pytest.raises(DBAPIError, match="append-only"):
+        office.sql(f"UPDATE case_history SET {change} WHERE number = :n AND note IS NOT NULL", n=office.number)
+    assert office.do(load_history, office.number)[-1].note == office.typed[0]
