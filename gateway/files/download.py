@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any, Final
 
 from starlette.requests import Request
@@ -10,6 +11,7 @@ from starlette.responses import Response, StreamingResponse
 from werkzeug.datastructures import Range
 from werkzeug.http import parse_range_header
 
+from chassis.formats.images.metadata_filter import filter_metadata
 from gateway.files.download_names import attachment
 from gateway.files.store import FileStore, in_thread, translate_store_errors
 from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
@@ -51,6 +53,16 @@ async def stream(
     store: FileStore, file: dict[str, Any], start: int, stop: int, status: int, headers: dict[str, str]
 ) -> Response:
     chunks = store.chunks(file["id"], [(name, length) for name, length in file["parts"]], start, stop)
+    return await _respond(chunks, status, headers)
+
+
+async def show_photo(store: FileStore, file: dict[str, Any], headers: dict[str, str]) -> Response:
+    """Respond with an uploaded JPEG or PNG without its metadata, such as the GPS position. Raise `FileRefused`."""
+    chunks = store.chunks(file["id"], [(name, length) for name, length in file["parts"]])
+    return await _respond(filter_metadata(chunks), 200, headers_of_picture(file["media_type"]) | headers)
+
+
+async def _respond(chunks: Iterator[bytes], status: int, headers: dict[str, str]) -> Response:
     # read the first piece before the headers are sent: if the store is down, the response is an error and not a broken
     # download
     with translate_store_errors():

@@ -262,6 +262,7 @@ _add(guardianships.router, VISIT_CHANNEL.base)
 _add(counter_companies.router, VISIT_CHANNEL.base)
 for prefix in ("", APP_CHANNEL.base, KIOSK_CHANNEL.base):
     _add(halls.router, prefix)
+    _add(preview.pictures, prefix)
 for prefix in ("", HALL_CHANNEL.base):
     _add(staff_guide.router, prefix)
 for prefix in ("/account", VISIT_CHANNEL.base):

@@ -12,13 +12,10 @@ from __future__ import annotations
 import io
 from typing import IO, Final
 
-from PIL import ExifTags, Image
+from PIL import Image
 
 from chassis.formats.images.colour_conversion import normalize
-
-_NOTES: Final = ("xmp", "XML:com.adobe.xmp", "photoshop", "comment")
-_QUALITY: Final = 92
-"""The quality of a JPEG that has other pictures inside, as phones write it. Any other JPEG keeps its quality."""
+from chassis.formats.images.metadata_filter import filter_metadata
 
 _LONGEST_SIDE: Final = 2560
 """The most pixels on the longer side of a picture in a rating or message. The small print of a photographed document
@@ -27,24 +24,11 @@ can still be read."""
 
 def strip_metadata(file: IO[bytes]) -> bytes | None:
     """Return a JPEG or PNG without the metadata that a camera or other software has written into it. Return `None` if
-    the picture has no such data. The picture is still shown upright. Raise `OSError` if the picture is incomplete."""
-    with Image.open(file, formats=["JPEG", "PNG"]) as picture:
-        found = picture.getexif()
-        retained = Image.Exif()
-        if ExifTags.Base.Orientation in found:
-            retained[ExifTags.Base.Orientation] = found[ExifTags.Base.Orientation]
-        has_notes = any(picture.info.get(name) for name in _NOTES) or bool(getattr(picture, "text", None))
-        if dict(found) == dict(retained) and not has_notes:
-            return None
-        output = io.BytesIO()
-        colours = picture.info.get("icc_profile")
-        if picture.format == "PNG":
-            is_moving = getattr(picture, "is_animated", False)
-            picture.save(output, "PNG", save_all=is_moving, exif=retained, icc_profile=colours)
-        else:
-            quality = "keep" if picture.format == "JPEG" else _QUALITY
-            picture.save(output, "JPEG", quality=quality, exif=retained, icc_profile=colours, comment=b"")
-        return output.getvalue()
+    the picture has no such data. The picture is still shown upright. Raise `FileRefused`."""
+    file.seek(0)
+    original = file.read()
+    stripped = b"".join(filter_metadata([original]))
+    return None if stripped == original else stripped
 
 
 def only_pixels(file: IO[bytes]) -> bytes:

@@ -1,5 +1,5 @@
-"""Previews documents as pictures: a photo as it is, and a PDF page by page. Whoever may download a file may see it
-here."""
+"""Previews documents as pictures: a photo without its metadata, and a PDF page by page. Whoever may download a file
+may see it here."""
 
 from __future__ import annotations
 
@@ -20,6 +20,8 @@ from onehall.contracts.errors import NotFound
 from onehall.contracts.files import MEDIA_TYPES, PDF, PICTURES
 
 router = Router(prefix="/documents")
+pictures = Router(prefix="/documents")
+"""Kiosks show these, too."""
 
 WIDTH: Final = 1_400
 """The width of a PDF's page in pixels. The page stays sharp when it is enlarged."""
@@ -48,13 +50,16 @@ async def show_pages(page: ThisPage, file: str) -> Response:
     )
 
 
-@router.get("/{file:code}/pages/{sheet:id}")
+@pictures.get("/{file:code}/pages/{sheet:id}")
 async def show_one_page(page: ThisPage, file: str, sheet: int) -> Response:
     found = await _shown(page, file)
     if found["media_type"] in _PICTURES:
         if sheet != 1:
             raise NotFound("page", str(sheet))
-        return await download.show(page.state.files.store, found, page.request, _NO_STORE)
+        try:
+            return await download.show_photo(page.state.files.store, found, _NO_STORE)
+        except FileRefused as error:
+            raise refusal(error) from error
     return await _rendered(page, found, sheet, WIDTH)
 
 

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import asyncio
+import io
 from collections import Counter
 from typing import Any
 
 import pytest
+from PIL import ExifTags, Image
 
 from chassis.formats import sandbox_runner
 from gateway.files.preview_cache import TTL_SECONDS, PreviewCache
 from gateway.files.upload_streaming import part_name
 from onehall.contracts.errors import NotFound
 from tests.support.factories import sample_files
+from tests.support.gateway.channels import session_of
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.pdf_samples import GREEN, ID, RED, pdf
+from tests.support.gateway.pictures import taken
 
 PAGES = f"/documents/{ID}/pages"
 
@@ -66,6 +70,20 @@ def test_each_preview_is_rendered_only_once(monkeypatch: pytest.MonkeyPatch) -> 
     first, again = ([gateway.get(path).content for path in paths] for _ in range(2))
     assert first == again
     assert len(set(first)) == len(drawn) == 3
+
+
+@pytest.mark.attack("a photo on a page shows staff where it was taken")
+@pytest.mark.parametrize("kind", ["JPEG", "PNG"])
+def test_a_photo_is_shown_without_its_metadata_and_its_original_is_unchanged(kind: str) -> None:
+    original = taken(kind).getvalue()
+    rpc, gateway = holding(original, f"image/{kind.lower()}")
+    shown = gateway.get(f"{PAGES}/1").raise_for_status().content
+    assert dict(Image.open(io.BytesIO(shown)).getexif()) == {ExifTags.Base.Orientation: 6}
+    assert not Image.open(io.BytesIO(gateway.get(f"/documents/{ID}/small").content)).getexif()
+    assert gateway.get(f"/documents/{ID}").content == original
+    rpc.answers["identity.get_web_session"] = session_of("kiosk")
+    gateway.cookies.set("onehall_kiosk", "k-1")
+    assert gateway.get(f"/kiosk{PAGES}/1").content == shown
 
 
 def test_preview_cache_evicts_by_lru_and_ttl() -> None:
