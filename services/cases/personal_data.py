@@ -129,7 +129,7 @@ TABLES: Final[Tables] = {
     "case_holders": _of_case(_DERIVED),
     "case_history": _of_case("cases.items.history", mentions="actor_subject"),
     "case_notes": _of_case(_INTERNAL, mentions="author"),
-    "case_notices": _of_case(Withheld("they repeat the history, and the page of the case has them as PDFs")),
+    "case_notices": _of_case("cases.items.downloads.notices"),
     "case_references": _of_case(Withheld("the numbers under which other organisations know the case")),
     "case_reservations": _of_case(_INTERNAL, mentions="officer"),
     # Internal texts are withheld like the rows to which they belong.

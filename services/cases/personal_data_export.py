@@ -5,9 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from sqlalchemy import JSON, literal_column, select
+from sqlalchemy import ARRAY, JSON, Integer, literal_column, select
 
 from chassis.domain.case_record import Grounds
+from chassis.domain.responses.own_downloads import OwnDownloads
 from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.actors import Actor
@@ -29,14 +30,18 @@ from services.cases.core.offers import store as offers
 from services.cases.core.offers.domain import can_see
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view
+from services.cases.documents import own_downloads
 from services.cases.documents.absences import store as absences
 from services.cases.documents.applicant_identity.store import list_filers
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.attachments.views import attachment_view
 from services.cases.documents.confirmations import store as confirmations
 from services.cases.documents.declarations import store as declarations
+from services.cases.documents.notices import store as notices
+from services.cases.documents.notices.queries import summarize_notices
 from services.cases.documents.records import retention as records
 from services.cases.documents.results import store as results
+from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.grounds_view import describe_grounds
 from services.cases.filing.drafts import store as draft_store
 from services.cases.filing.drafts.domain import MAX_DRAFTS
@@ -129,10 +134,9 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     numbers = [case.number for case in rows[:size]]
     cases, history = store.cases.c, store.case_history.c
     form = literal_column(form_loader.of_case(), JSON).label("form")
-    stored = {
-        row.number: row
-        for row in tx.session.execute(select(cases.number, form, cases.for_whom).where(cases.number.in_(numbers)))
-    }
+    with_notice = literal_column(notices.SEQUENCES_OF_CASE, ARRAY(Integer)).label("notices")
+    columns = select(cases.number, form, cases.for_whom, with_notice)
+    stored = {row.number: row for row in tx.session.execute(columns.where(cases.number.in_(numbers)))}
     entries: dict[str, list[Any]] = {number: [] for number in numbers}
     lines = select(store.case_history).where(history.number.in_(numbers)).order_by(history.number, history.sequence)
     for entry in tx.session.execute(lines):
@@ -144,7 +148,9 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     confirmed = confirmations.list_for_cases(tx, rows[:size])
     contacts = contact_details.load(tx, rows[:size])
     grounds: dict[str, dict[str, Grounds | None]] = {number: {} for number in numbers}
+    issued: dict[str, list[tuple[Result, Content]]] = {number: [] for number in numbers}
     for result, content in results.list_of_cases(tx.session, tx.ciphers.results, numbers):
+        issued[result.number].append((result, content))
         item = tx.item(result.item, result.item_version)
         grounds[result.number][result.document_number] = describe_grounds(result, content, item, {})
     filers = list_filers(tx, [case.joint or case.number for case in rows[:size]])
@@ -153,14 +159,21 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
         procedure = tx.item(case.item, case.item_version).procedure
         attached = files[case.number]
         for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, stored[case.number].for_whom)
+        answers = form_loader.read(tx.ciphers.forms, stored[case.number].form)
         filer = filers.get(case.joint or case.number)
         return {
             **case_view(case, tx.catalogue),
-            "form": form_loader.read(tx.ciphers.forms, stored[case.number].form),
+            "form": answers,
             "for_whom": describe_record(for_whom),
             "answer_changes": changes[case.number],
             "history": [entry_view(entry) for entry in entries[case.number]],
             "files": [attachment_view(file) for file in attached if not (file.is_of_step or file.is_result)],
+            "downloads": OwnDownloads(
+                result=own_downloads.describe_result(tx, case, issued[case.number]),
+                notices=summarize_notices(entries[case.number], stored[case.number].notices),
+                forms=own_downloads.list_forms(tx, case, answers),
+                uploads=own_downloads.list_uploads(tx, case, attached),
+            ),
             "steps": records_for(tx, case, procedure, attached, entries[case.number]),
             "declarations": [
                 {"document": declaration.document, "declared_at": time_view(declaration.declared_at)}

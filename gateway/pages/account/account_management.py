@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 from types import MappingProxyType
-from typing import Annotated, Any
+from typing import Annotated, Any, get_args
 from urllib.parse import quote
 
 from fastapi import Query
@@ -16,7 +16,7 @@ from starlette.responses import RedirectResponse, Response
 from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import SESSION
 from gateway.http.lazy_routes import Router
-from gateway.pages.account import personal_data_export
+from gateway.pages.account import file_links, personal_data_export
 from gateway.pages.auth.sign_out_cleanup import delete_session_cookies
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.cases import company_todos, todo_links
@@ -136,7 +136,24 @@ async def _assurance(
 @router.get("/data")
 async def show_data(page: ThisPage) -> Response:
     _ = page.signed_in
-    return page.render("account/personal_data_export.html")
+    return page.render("account/personal_data_export.html", parts=get_args(file_links.Part))
+
+
+@router.get("/data/files")
+async def show_own_files(
+    page: ThisPage, part: file_links.Part = "cases", cursor: Annotated[str | None, Query(max_length=200)] = None
+) -> Response:
+    found = await personal_data_export.load_part(page.rpc.by(page.signed_in.actor), part, cursor)
+    listed: dict[str, Any] = found or {"items": [], "next": None}
+    return page.render(
+        "account/own_files.html",
+        headers={"Cache-Control": "no-store"},
+        part=part,
+        groups=file_links.group_files(part, listed["items"], page.translate),
+        next_cursor=listed["next"],
+        is_withheld=found is None,
+        is_acting=page.acting is not None,
+    )
 
 
 @router.get("/data.json", dependencies=[MayBeSaved])
@@ -148,7 +165,8 @@ async def download_data(page: ThisPage) -> Response:
         "messages": f"{base_url}/api/v1/inbox",
         "access_log": f"{base_url}/account/access-log",
     }
-    body = json.dumps(data | {"elsewhere": links}, ensure_ascii=False, indent=2)
+    files = file_links.list_urls(data, page.translate, base_url)
+    body = json.dumps(data | {"files": files, "elsewhere": links}, ensure_ascii=False, indent=2)
     name = "my-data" if page.translate.own_site_name else "onehall"
     headers = {"Content-Disposition": f'attachment; filename="{name}.json"', "Cache-Control": "no-store"}
     return Response(body, media_type="application/json", headers=headers)

@@ -7,6 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any, Final
 
+from gateway.pages.account.file_links import Part
 from gateway.rpc.calls import Calls
 from gateway.rpc.methods import cases, identity, notify, rating
 
@@ -45,6 +46,21 @@ async def gather(calls: Calls) -> dict[str, Any]:
         "offers": calls.call(cases.get_own_offers),
     }
     return known | dict(zip(parts, await asyncio.gather(*parts.values()), strict=True))
+
+
+async def load_part(calls: Calls, part: Part, cursor: str | None) -> dict[str, Any] | None:
+    """Return one page of a part that has files, or None for the proofs of somebody who may not read records."""
+    found: dict[str, Any] | None
+    match part:
+        case "cases":
+            found = await _cases(calls, cursor)
+        case "drafts":
+            found = {"items": await calls.call(cases.list_own_drafts), "next": None}
+        case "proofs":
+            found = await calls.call(cases.list_own_proofs, cursor)
+        case "written_messages":
+            found = await calls.call(rating.list_written, cursor, PAGE_SIZE)
+    return found
 
 
 async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:

@@ -52,6 +52,7 @@ def test_a_proof_shows_the_record_to_others_until_it_is_revoked(owner, issuer, p
     assert owner.post(record.url).url == proof.url
     assert proof.url.path in owner.get(f"{prefix}/proofs").text
     assert proof.url.path.rpartition("/")[2] in owner.get("/account/data.json").text
+    assert f"{proof.url.path.removeprefix(prefix)}/document" in owner.get("/account/data/files?part=proofs").text
     [link] = re.findall(r'href="(/verify/[^"]+)"', proof.text)
     with browsing(issuer) as anybody:
         verified = anybody.get(link)

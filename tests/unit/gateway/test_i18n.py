@@ -92,7 +92,7 @@ KEY_PREFIXES = (
     *("offer-column.", "offer-list-status.", "offer-obstacle.", "offer-state."),
     "queue.fault-",
     "queue.state-",
-    "lines.field-",
+    "lines.field-", "own-files.part.",
     "company-role.", "company-rights.", "company-done.", "company-fault.", "company-stage.", "company-stage-query.",
     "guardian-done.", "guardian-obstacle.", "guardian-proof.",
     "counter-next.", "counter-button.", "counter-done.",

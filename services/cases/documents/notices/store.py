@@ -16,6 +16,8 @@ _INSERT: Final = text(
     "INSERT INTO case_notices (id, number, sequence, content) VALUES (CAST(:id AS uuid), :number, :sequence, :content)"
 )
 _LOAD: Final = text("SELECT CAST(id AS text) AS id, sequence, content FROM case_notices WHERE number = :number")
+SEQUENCES_OF_CASE: Final = "ARRAY(SELECT sequence FROM case_notices WHERE case_notices.number = cases.number)"
+"""A column for a query of `cases`: the entries of the history that have a notice."""
 
 
 def insert(session: Session, cipher: DataCipher, number: str, sequence: int, content: NoticeContent) -> None:

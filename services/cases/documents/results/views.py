@@ -133,7 +133,7 @@ def title_view(result: Result, content: Content, item: ServiceItem) -> dict[str,
     """Return the data for the title of a result: its form, its name, the name of its item, and whom it is about."""
     return {
         "form": result.form,
-        "name": _name(result, content, item),
+        "name": name_result(result, content, item),
         "item_name": _name_service(content, item),
         "fields": fields_with_holder(result, content, item)[:1],
     }
@@ -353,7 +353,7 @@ def _public(result: Result, content: Content, item: ServiceItem, day: date, issu
         "number": result.document_number,
         "form": result.form,
         "decision": result.decision,
-        "name": _name(result, content, item),
+        "name": name_result(result, content, item),
         "item_name": _name_service(content, item),
         "department": result.department,
         # if only the code is known, the gateway finds the name
@@ -380,7 +380,7 @@ def _has_validity(result: Result, item: ServiceItem) -> bool:
     return result.form == domain.CERTIFICATE and item.description["result"]["form"] not in ("payment", "record")
 
 
-def _name(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
+def name_result(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
     if content.collection == ANSWER:
         return ANSWER_TITLE
     if content.collection == RECEIPT:

@@ -73,6 +73,7 @@ def test_the_data_export_has_the_applicants_steps_and_not_those_of_staff(office)
     for actor in (office.citizen, replace(office.dan, subject=office.citizen.subject)):
         [case] = office.do(personal_data_export.list_own_cases, None, None, actor=actor)["items"]
         assert [(step["step"], step["files"][0]["id"]) for step in case["steps"]] == [("pay", receipt)]
+        assert receipt in [file["id"] for file in case["downloads"]["uploads"]]
         assert office.photo not in str(case)
         assert FAILED["defects"] not in str(case)
 

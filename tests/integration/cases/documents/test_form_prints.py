@@ -123,6 +123,8 @@ def test_a_print_has_the_readers_and_the_access_log_of_an_upload(city):
                 city.call(entrypoint, owner, FORM, actor=stranger)
     with pytest.raises(NotFound):
         city.call("get_case_print", number, "photo")
+    [exported] = city.call("list_own_cases", None, None)["items"]
+    assert [form["document"] for form in exported["downloads"]["forms"]] == [FORM]
     city.call("get_case_print", number, FORM)
     city.call("get_case_print", number, FORM, "complaint", actor=city.officer)
     city.call("get_draft_print", draft, FORM, actor=agent)

@@ -122,6 +122,9 @@ def test_every_door_is_closed_to_other_readers_of_the_case(office):
         assert SECRET not in str(office.call("get_case_file", number, actor=reader))
     lower = replace(own, acr=2)
     assert SECRET not in str(office.call("list_own_cases", None, None, actor=lower))
+    for reader, is_linked in ((own, True), (lower, False)):
+        [exported] = office.call("list_own_cases", None, None, actor=reader)["items"]
+        assert bool(exported["downloads"]["result"]) == is_linked
     assert translate("problem.answer-withheld.detail") in browse(office, lower, f"/cases/{number}/result").text
 
 

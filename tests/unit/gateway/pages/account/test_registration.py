@@ -197,13 +197,21 @@ def test_page_links_to_next_once_the_level_is_reached() -> None:
 
 def test_personal_data_export_is_an_uncached_download() -> None:
     gateway, rpc = own(get_personal_data={"account": {"name": "张三"}})
+    named = {"item_name": {"en": "Permit"}}
+    files = [{"id": status, "name": "lease.pdf", "status": status} for status in ("clean", "refused")]
+    draft = {"id": "d", "files": files, **named}
+    message = {"id": "m", "kind": "question", "history": [{"pictures": ["p-1"]}]}
+    rating = {"score": 5, "id": "r", "pictures": ["p-2"], "encounters": [{"id": "e", "pictures": ["p-3"]}]}
+    proof = {"name": {"en": "Pension"}, "number": "1", "code": "c", "issued_on": "2026-01-05"}
+    proofs = [proof | {"id": status, "status": status} for status in ("valid", "revoked")]
     rpc.answers |= {
         "cases.list_own_waiting": [{"item": "newborn-social-card"}],
-        "cases.list_own_drafts": [{"id": "d"}],
-        "cases.list_own_cases": {"items": [{"number": "a"}, {"number": "b"}], "next": None},
-        "rating.list_own_ratings": {"b": {"score": 5}},
+        "cases.list_own_drafts": [draft],
+        "cases.list_own_proofs": {"items": proofs, "next": None},
+        "cases.list_own_cases": {"items": [{"number": "a", **named}, {"number": "b", **named}], "next": None},
+        "rating.list_own_ratings": {"b": rating},
         "notify.list_inbox": {"items": [{"id": "1"}], "next": "more"},
-        "rating.list_written": {"items": [{"id": "m"}], "next": None},
+        "rating.list_written": {"items": [message], "next": None},
         "notify.get_preferences": {"locale": "en"},
     }
     response = gateway.get("/account/data.json")
@@ -211,12 +219,28 @@ def test_personal_data_export_is_an_uncached_download() -> None:
     assert "no-store" in response.headers["cache-control"]
     data = json.loads(response.text)
     assert data["account"] == {"name": "张三"}
-    assert [case["rating"] for case in data["cases"]["items"]] == [None, {"score": 5}]
+    assert [case["rating"] for case in data["cases"]["items"]] == [None, rating]
     assert len(data["messages"]["items"]) == MAX_PAGES
     assert data["messages"]["next"] == "more", "the file says that there are more messages"
-    assert data["drafts"] == [{"id": "d"}]
-    assert data["written_messages"]["items"] == [{"id": "m"}]
+    assert data["drafts"] == [draft]
+    assert data["written_messages"]["items"] == [message]
     assert data["preferences"] == {"locale": "en"}
+    linked = {
+        "cases": ["/cases/a", "/cases/b", "/pictures/r/p-2", "/pictures/e/p-3"],
+        "drafts": ["/documents/clean"],
+        "proofs": ["/proofs/valid/document"],
+        "written_messages": ["/pictures/m/p-1"],
+    }
+    urls = [gateway.state.settings.base_url + path for paths in linked.values() for path in paths]
+    assert [file["url"] for file in data["files"]] == urls
+    for part, paths in linked.items():
+        address = f"/account/data/files?part={part}"
+        assert f'href="{address}"' in gateway.get("/account/data").text
+        page = gateway.get(address).text
+        assert all(f'href="{path}"' in page for path in paths)
+    assert gateway.get("/account/data/files?part=secrets").is_client_error
+    rpc.answers["cases.list_own_proofs"] = None
+    assert 'href="/account/assurance"' in gateway.get("/account/data/files?part=proofs").text
 
 
 def test_data_export_returns_503_if_a_service_is_down() -> None:
@@ -268,7 +292,9 @@ def test_a_wrong_password_closes_nothing() -> None:
     assert PASSWORD not in response.text
 
 
-@pytest.mark.parametrize("page", ["/account/assurance", "/account/data", "/account/data.json", "/account/close"])
+@pytest.mark.parametrize(
+    "page", ["/account/assurance", "/account/data", "/account/data/files", "/account/data.json", "/account/close"]
+)
 def test_account_pages_require_sign_in(page: str) -> None:
     response = make_gateway_client(FakeRpc()).get(page, headers=FORM)
     assert response.status_code == 303
