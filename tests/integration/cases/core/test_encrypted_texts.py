@@ -15,7 +15,7 @@ from chassis.domain.for_whom import ACCOUNT_REQUEST
 from chassis.domain.text_placeholders import UNREADABLE
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.store import load_history
-from services.cases.core.texts import conversion, entries, note_index, store
+from services.cases.core.texts import conversion, entries, note_index
 from services.cases.encrypted_columns import OF_CASES_KEY
 from services.cases.lists.queries import list_cases
 from tests.support.cases.driver import OFFICER, CaseDriver
@@ -135,8 +135,8 @@ def test_a_conversion_that_is_interrupted_in_every_batch_changes_no_text(office,
 @pytest.mark.parametrize("entrypoint", ["add_note", "ask_applicant"])
 def test_a_text_that_reads_back_differently_stays_plain(office, before, monkeypatch, entrypoint):
     before.work(entrypoint, office.word())
-    plain = store.Plain
-    monkeypatch.setattr(store, "Plain", lambda key, number, content: plain(key, number, content.upper()))
+    encrypt = CIPHERS.texts.encrypt
+    monkeypatch.setattr(CIPHERS.texts, "encrypt", lambda plain, key: encrypt(plain.upper(), key))
     with pytest.raises(conversion.TextChanged):
         office.convert()
     assert office.list_in_dump() == office.typed
