@@ -233,7 +233,7 @@ def test_two_devices_that_edit_the_same_field_lose_no_unseen_answer(phone, peopl
     wait_until("it is saved", lambda: save_on_other_device(people, draft)["current_address"] == LATER)
 
 
-@pytest.mark.attack("the next person to sign in on a phone finds or files what was typed there without a network")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_another_account_neither_sees_nor_sends_an_offline_draft(phone, people):
     open_item(phone, "citizen2")
     type_without_network(phone, NEVER_SENT)

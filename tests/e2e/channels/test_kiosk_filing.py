@@ -182,7 +182,7 @@ def test_without_scripts_the_kiosk_polls_for_pictures(browser, base, draft, pape
         phone.close()
 
 
-@pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
+@pytest.mark.attack("a stranger copies a kiosk's QR code for uploads")
 def test_a_phone_hands_in_pictures_and_nothing_else(browser, base, draft, tmp_path):  # noqa: F811
     scan_of_it = tmp_path / "scan.pdf"
     scan_of_it.write_bytes(PDF)

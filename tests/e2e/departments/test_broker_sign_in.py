@@ -140,7 +140,7 @@ def test_a_source_of_evidence_answers_in_its_own_name_alone(
     assert not is_accepted(connect(ask_token(resource=form["resource"])), answer_as("city-hospital"))
 
 
-@pytest.mark.attack("a message names another sender inside, or is one that only our services may send")
+@pytest.mark.attack("a source forges its sender, or sends an internal type of message")
 def test_a_message_whose_content_contradicts_its_routing_key_is_dropped(
     platform: Platform, base: str, connect: Callable[[httpx2.Response], Any]
 ) -> None:

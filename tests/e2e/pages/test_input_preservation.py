@@ -56,7 +56,7 @@ def test_another_language_keeps_what_was_typed(browser, base, scripts):  # noqa:
         expect(page.locator("#text")).to_have_value(WORDS)
 
 
-@pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_input_survives_a_reload_until_it_is_sent_or_the_person_signs_out(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         open_signed_in(page, MESSAGE)
@@ -106,7 +106,7 @@ def test_who_does_not_wait_until_a_form_is_sent_finds_it_again(browser, base):  
         expect(page.locator("main form")).to_contain_text(translate("unsent.perhaps-sent"))
 
 
-@pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_another_account_does_not_see_the_saved_input(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         open_signed_in(page, MESSAGE)
@@ -151,7 +151,7 @@ def test_no_input_of_the_sign_in_form_is_stored(browser, base):  # noqa: F811
         assert page.evaluate("sessionStorage.length") == 0
 
 
-@pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_the_next_person_finds_nothing_that_was_typed_without_an_account(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         page.goto("/register")

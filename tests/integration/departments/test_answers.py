@@ -71,7 +71,7 @@ def test_an_answer_is_queued_encrypted_for_cases_alone(amqp_uri: str, channel: A
     assert ANSWER_KEYS.open("r", envelope.data.sealed) == PAYLOAD | {"number": "n", "asked_at": REQUEST["asked_at"]}
 
 
-@pytest.mark.attack("such a message becomes a dead letter, which an operator redrives")
+@pytest.mark.attack("a source forges its sender, or sends an internal type of message")
 def test_an_expired_message_is_not_dead_lettered(channel: Any) -> None:
     """The broker would move an expired message to the dead letters before anybody has checked its sender."""
     channel.queue_purge(QUEUE.dead)

@@ -126,7 +126,7 @@ def city(rating_database):
     return City(rating_database)
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 @pytest.mark.parametrize("score", [5, 1])
 @pytest.mark.parametrize("sequence", [SUBMITTED, CLOSED])
 def test_no_row_names_a_person_and_the_rating(city, sequence, score):
@@ -154,7 +154,7 @@ def test_the_rows_of_who_has_rated_are_those_of_who_has_not(city):
     assert {row for row in city.rows("(xmin, each)") if any(person in row[1] for person in city.people)} == before
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 def test_neither_transaction_id_nor_row_order_reveals_the_author(city):
     given = [city.rate(case, score=1 + index % 5)[0] for index, case in enumerate(city.cases)]
     city.sleep()
@@ -168,7 +168,7 @@ def test_neither_transaction_id_nor_row_order_reveals_the_author(city):
     assert not [row for row in same_transaction if any(person in row for person in city.people)]
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 def test_rare_item_and_hall_are_suppressed(city):
     """One item was used by only one person, and one hall has served only one person."""
     alone, at_hall = Case(city.database, department=city.department, item="rare-item"), city.cases[0]
@@ -219,7 +219,7 @@ def test_the_channel_is_known_where_enough_people_use_it(city):
         assert list(session.execute(text(found), {"department": city.department}).scalars()) == ["", "web"]
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 def test_what_is_held_back_names_nobody_and_no_department(rating_database):
     """The department has served so few people that its name alone would reveal who has rated."""
     city = City(rating_database, 1)
@@ -282,7 +282,7 @@ ONE_CLOSED = (4, {"entries": (SUBMITTED,)}), (1, {})
 ONE_AT_A_COUNTER = (4, {"entries": (CORRECTED, CLOSED)}), (1, {"entries": (SUBMITTED,)})
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 @pytest.mark.parametrize(
     ("served", "sequence", "ticked"),
     [
@@ -320,7 +320,7 @@ def test_rating_subject_is_shown_only_with_a_large_enough_anonymity_set(rating_d
     assert sorted(rating.about for rating in city.ratings()) == ["service", "service", "window"]
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 def test_planner_statistics_contain_no_names(city):
     for case in city.cases:
         city.rate(case)

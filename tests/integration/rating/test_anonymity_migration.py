@@ -140,7 +140,7 @@ def rows(old_database):
         ]
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
+@pytest.mark.attack("an anonymous rating is traced to its author in the database")
 def test_nothing_leads_to_who_has_rated_before_the_upgrade(old_database, people):
     migrate("rating")
     found = rows(old_database)

@@ -235,7 +235,7 @@ def totals(response):
     return [response["items"], response["figures"]["total"], *rows]
 
 
-@pytest.mark.attack("what a few people have said is computed from public statistics")
+@pytest.mark.attack("individual ratings are computed from public statistics")
 def test_one_rating_changes_nothing_that_is_public(give, ask, publish_snapshot):
     """Even somebody who reads the statistics just before and just after a rating learns nothing from the difference."""
     give(10, 5)
@@ -252,7 +252,7 @@ def test_one_rating_changes_nothing_that_is_public(give, ask, publish_snapshot):
     assert ask()["items"][0]["scores"] == {"1": 5, "2": None, "3": None, "4": None, "5": 10}
 
 
-@pytest.mark.attack("what a few people have said is computed from public statistics")
+@pytest.mark.attack("individual ratings are computed from public statistics")
 def test_public_rows_change_by_at_least_the_anonymity_threshold(rating_database, department, publish_snapshot):
     """If a public row changes, it changes by at least as many ratings as hide each other, in whatever order opinions
     are counted. In the end, no rating is missing."""

@@ -76,7 +76,7 @@ def test_satisfied_people_praise_and_withdrawn_messages_do_not_count(office):
     assert office.topics() == {}
 
 
-@pytest.mark.attack("what many people say tells who has said it")
+@pytest.mark.attack("the summary of common topics reveals who wrote a comment")
 def test_anonymous_ratings_count_when_the_department_can_read_them(office):
     cases = serve(office.database, 12, department=office.code)
     for case in cases[:6]:

@@ -50,7 +50,7 @@ def nights(rating_database):
     return Nights(rating_database)
 
 
-@pytest.mark.attack("what many people say tells who has said it")
+@pytest.mark.attack("the summary of common topics reveals who wrote a comment")
 def test_names_are_masked(nights):
     for number in range(5):
         nights.write(f"我叫王建国，电话1380013800{number}。大厅门口停车太难了！")

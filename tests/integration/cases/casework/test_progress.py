@@ -156,7 +156,7 @@ def follow(progress, link):
         return queries.follow_link(transaction(session, now=progress.now), KEYS, link)
 
 
-@pytest.mark.attack("the link of an email that was passed on is used for more than to see the status of the case")
+@pytest.mark.attack("somebody uses the progress link in a forwarded email")
 def test_the_link_of_a_mail_shows_what_the_code_shows_and_opens_nothing_else(progress):
     link = link_of(progress)
     assert follow(progress, link) == progress.look_up(progress.code())
@@ -169,7 +169,7 @@ def test_the_link_of_a_mail_shows_what_the_code_shows_and_opens_nothing_else(pro
     assert isinstance(follow(progress, link[:-2]), NotFound)
 
 
-@pytest.mark.attack("the link of an email that was passed on is used for more than to see the status of the case")
+@pytest.mark.attack("somebody uses the progress link in a forwarded email")
 def test_a_link_expires_and_is_revoked_with_the_code(progress):
     link = link_of(progress)
     progress.renew()
@@ -235,7 +235,7 @@ def test_a_code_under_the_previous_key_is_valid_while_that_key_is_set(progress):
         progress.look_up(code, keys=ProgressKeys("B" * 43))
 
 
-@pytest.mark.attack("the applicant is locked out by guessing")
+@pytest.mark.attack("the code that shows a case's progress is guessed")
 def test_guesses_are_rate_limited_per_case_without_locking_out_the_applicant(progress):
     for guess in range(PROGRESS_CASE.burst):
         with calling_from(f"198.51.100.{guess}"):
@@ -247,14 +247,14 @@ def test_guesses_are_rate_limited_per_case_without_locking_out_the_applicant(pro
     assert isinstance(progress.refused(WRONG), NotFound)
 
 
-@pytest.mark.attack("codes are guessed without the number of a case")
+@pytest.mark.attack("the code that shows a case's progress is guessed")
 def test_guesses_without_a_case_number_are_rate_limited_per_ip(progress):
     for _ in range(PROGRESS_IP.burst):
         assert isinstance(progress.refused("22222-22222", ""), NotFound)
     assert progress.refused(progress.code(), "").args == (PROGRESS_IP.seconds,)
 
 
-@pytest.mark.attack("the progress code of a case is guessed from one IP address")
+@pytest.mark.attack("the code that shows a case's progress is guessed")
 def test_the_rate_limit_per_ip_spans_cases_and_counts_only_wrong_codes(progress):
     code = progress.code()
     for _ in range(PROGRESS_IP.burst - 1):

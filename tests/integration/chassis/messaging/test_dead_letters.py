@@ -160,7 +160,7 @@ def test_an_event_that_is_not_the_next_one_cannot_be_discarded(connection, add_d
     assert everything_in(connection, QUEUE.dead) == [later.to_json().encode()]
 
 
-@pytest.mark.attack("such a message becomes a dead letter, which an operator discards")
+@pytest.mark.attack("a source forges its sender, or sends an internal type of message")
 def test_discarding_a_sources_answer_moves_no_cursor_whatever_its_content(connection, cases_database):
     queue = topology.service_queue("cases", topology.ANSWERS)
     channel = connection.channel()

@@ -191,7 +191,7 @@ def counted(servers, rating):
     return counted
 
 
-@pytest.mark.attack("such a message becomes a dead letter, which an operator redrives")
+@pytest.mark.attack("a source forges its sender, or sends an internal type of message")
 def test_a_forged_message_is_dropped_and_not_dead_lettered(channel, answer, counted):
     before = counted("forged")
     rating = RatingGiven(a_number(), "x", "civil-affairs", "511602", "confirmation", "somebody", 5)

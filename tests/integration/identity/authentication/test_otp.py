@@ -84,7 +84,7 @@ def test_a_code_is_good_once(codes):
     assert codes.check(challenge, code) is None
 
 
-@pytest.mark.attack("a one-time code is replayed")
+@pytest.mark.attack("a one-time code is guessed, replayed, or used for something else")
 def test_a_code_given_many_times_at_once_is_good_once(codes):
     challenge = codes.issue()
     code = codes.sent(challenge)
@@ -102,7 +102,7 @@ def test_five_wrong_guesses_end_a_code(codes):
     assert codes.check(challenge, code) is None
 
 
-@pytest.mark.attack("a one-time code is guessed")
+@pytest.mark.attack("a one-time code is guessed, replayed, or used for something else")
 def test_concurrent_guesses_count_no_more_than_five(codes):
     challenge = codes.issue()
     wrong = codes.wrong(challenge)
@@ -118,7 +118,7 @@ def test_a_code_expires(codes):
     assert codes.fetch(challenge) == {}
 
 
-@pytest.mark.attack("a one-time code is used for something else")
+@pytest.mark.attack("a one-time code is guessed, replayed, or used for something else")
 def test_a_code_is_for_one_purpose_and_one_challenge(codes):
     first, second = codes.issue(purpose="sign-in"), codes.issue(Recipient(f"{codes.phone}1", "sms"))
     code = codes.sent(first)
@@ -194,7 +194,7 @@ def test_a_code_for_another_purpose_stays(codes):
     assert codes.check(first, codes.sent(first))
 
 
-@pytest.mark.attack("somebody is flooded with codes")
+@pytest.mark.attack("text messages are requested to flood a phone, or to cost money")
 @pytest.mark.parametrize("kind", ["sms", None])
 def test_codes_are_rate_limited_alike_for_known_and_unknown_recipients(codes, kind):
     to = Recipient(codes.phone, kind)

@@ -151,7 +151,7 @@ def everything(driver, actor):
     yield lambda: do(driver, own_sessions.end_app, "rp-test", actor=actor)
 
 
-@pytest.mark.attack("a stolen access token ends sessions or apps")
+@pytest.mark.attack("somebody else ends a person's sessions, or revokes their apps")
 def test_managing_sessions_requires_the_browser_session(driver):
     """People need the browser's session to see and end their sessions and apps. An app may have a token, or lose it,
     and the token is not enough."""
@@ -161,7 +161,7 @@ def test_managing_sessions_requires_the_browser_session(driver):
             attempt()
 
 
-@pytest.mark.attack("somebody else's session ends them")
+@pytest.mark.attack("somebody else ends a person's sessions, or revokes their apps")
 def test_a_session_of_somebody_else_is_no_way_in(driver):
     stranger = driver.register()
     for attempt in everything(driver, Actor(stranger.subject, client="web", channel="web")):
@@ -169,7 +169,7 @@ def test_a_session_of_somebody_else_is_no_way_in(driver):
             attempt()
 
 
-@pytest.mark.attack("somebody who acts for the person ends them")
+@pytest.mark.attack("somebody else ends a person's sessions, or revokes their apps")
 def test_an_agent_cannot_manage_the_persons_sessions(driver):
     for attempt in everything(driver, actor_of(driver, act="somebody")):
         with pytest.raises(NotPermitted):

@@ -159,7 +159,7 @@ def test_a_person_signs_in_in_several_browsers_at_the_same_moment(driver, name):
         assert race(*[sign_in] * 4) == [{"pending": name}] * 4
 
 
-@pytest.mark.attack("guesses are sent at once, before they are counted")
+@pytest.mark.attack("passwords are guessed")
 def test_concurrent_attempts_do_not_exceed_the_burst(driver):
     bucket = store.Bucket(THREE, secrets.token_hex())
     results = race(*[lambda: take(driver, bucket)] * 8)
@@ -192,7 +192,7 @@ def test_neither_usernames_nor_ip_addresses_are_stored(driver, sign_in_client, n
     assert client_ip not in stored
 
 
-@pytest.mark.attack("passwords of one account are guessed from many IP addresses")
+@pytest.mark.attack("passwords are guessed")
 def test_brute_force_locks_the_account_for_unknown_browsers(sign_in_client, name):
     sign_in_client.exhaust(name)
     assert not sign_in_client.can_sign_in(name)
@@ -216,7 +216,7 @@ def test_a_known_browser_is_exempt_from_the_ip_rate_limit(sign_in_client, name, 
     assert sign_in_client.can_sign_in(name, device=device)
 
 
-@pytest.mark.attack("the cookie of such a browser is stolen")
+@pytest.mark.attack("a device cookie is stolen, forged, or used for another account")
 def test_a_stolen_cookie_is_good_for_few_guesses(sign_in_client, name):
     device = sign_in_client.sign_in(name)["device"]
     for _ in range(SIGN_IN_DEVICE.burst):
@@ -225,7 +225,7 @@ def test_a_stolen_cookie_is_good_for_few_guesses(sign_in_client, name):
     assert not sign_in_client.can_sign_in(name, device=device)
 
 
-@pytest.mark.attack("such a cookie is used for another account")
+@pytest.mark.attack("a device cookie is stolen, forged, or used for another account")
 def test_a_cookie_is_good_for_its_account_only(sign_in_client, name):
     device = sign_in_client.sign_in(sign_in_client.driver.register().username)["device"]
     sign_in_client.exhaust(name)
@@ -241,7 +241,7 @@ def test_a_device_cookie_covers_all_accounts_that_share_the_browser(sign_in_clie
         assert sign_in_client.can_sign_in(username, device=both)
 
 
-@pytest.mark.attack("such a cookie is forged")
+@pytest.mark.attack("a device cookie is stolen, forged, or used for another account")
 @pytest.mark.parametrize("cookie", ["", "x", "~~~~", "AAAA~BBBB", "é", "x" * 5_000])
 def test_an_invalid_device_cookie_is_ignored(sign_in_client, name, cookie):
     sign_in_client.exhaust(name)
@@ -261,8 +261,7 @@ def test_correct_passwords_never_lock_the_account(sign_in_client, name):
     assert all(sign_in_client.can_sign_in(name) for _ in range(SIGN_IN_ACCOUNT.burst + 2))
 
 
-@pytest.mark.attack("by the time that a refusal takes")
-@pytest.mark.attack("by the words of a refusal")
+@pytest.mark.attack("the text or timing of a failed sign-in reveals an account")
 @pytest.mark.parametrize("guessed", ["the right password", "a wrong password", "nobody's name"])
 def test_a_locked_account_is_indistinguishable_from_a_wrong_password(sign_in_client, name, guessed):
     username = f"nobody-{secrets.token_hex(4)}" if guessed == "nobody's name" else name
@@ -277,7 +276,7 @@ def test_a_locked_account_is_indistinguishable_from_a_wrong_password(sign_in_cli
     assert sign_in_client.tx == tx == [password_hashing.verify_password]
 
 
-@pytest.mark.attack("passwords of many accounts are guessed from one IP address")
+@pytest.mark.attack("passwords are guessed")
 def test_an_ip_address_is_rate_limited_whatever_the_username(sign_in_client, name):
     spend(sign_in_client.driver, SIGN_IN_IP)
     for username in (name, "nobody-at-all"):
@@ -368,7 +367,7 @@ def limited(driver: Any) -> Any:
     return driver
 
 
-@pytest.mark.attack("codes are requested to cost money")
+@pytest.mark.attack("text messages are requested to flood a phone, or to cost money")
 def test_code_requests_are_rate_limited_per_ip(driver):
     spend(driver, CODES_IP)
     to = Recipient(f"{secrets.token_hex(6)}@example.org", "mail")

@@ -108,7 +108,7 @@ def test_a_parent_agrees_and_the_child_acts_about_this_service_alone(family):
     assert on_first_page(family, family.child) == []
 
 
-@pytest.mark.attack("a request to act for somebody tells whether a number has an account")
+@pytest.mark.attack("mandate requests reveal an account, or flood a phone")
 def test_the_response_is_the_same_whether_the_number_has_an_account(family):
     free = new_phone()
     for phone in (family.phone, free):
@@ -123,7 +123,7 @@ def test_the_response_is_the_same_whether_the_number_has_an_account(family):
     assert on_first_page(family, late) == [("asks", "Test Person")]
 
 
-@pytest.mark.attack("such requests flood a phone")
+@pytest.mark.attack("mandate requests reveal an account, or flood a phone")
 def test_messages_to_one_number_are_rate_limited_whoever_asks(family):
     phone = new_phone()
     assert ask(family, phone) == ask(family, phone), "the same request is already waiting"
@@ -143,7 +143,7 @@ def test_requests_of_one_person_are_rate_limited(family):
         ask(family, new_phone())
 
 
-@pytest.mark.attack("such requests flood a phone")
+@pytest.mark.attack("mandate requests reveal an account, or flood a phone")
 def test_a_person_who_declined_gets_no_further_sms(family):
     do(family, commands.end, family.parent, ask(family))
     assert do(family, queries.list_made, family.child)[0]["status"] == "declined"
@@ -197,7 +197,7 @@ def test_a_requester_who_takes_over_the_number_does_not_get_their_own_request(fa
     assert [kind for kind, _ in on_first_page(family, family.child)] == ["asked"]
 
 
-@pytest.mark.attack("somebody is talked into giving away everything")
+@pytest.mark.attack("somebody is talked into a mandate for all services")
 def test_a_general_mandate_needs_a_clerks_confirmation(family):
     request = ask(family, item=None)
     counter = at_counter(family, family.child)

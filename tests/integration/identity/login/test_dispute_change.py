@@ -88,7 +88,7 @@ def add_chat(d: Driver) -> Act:
 IN_TRANSACTION = (add_app, give_mandate, allow_client, allow_device, add_chat)
 
 
-@pytest.mark.attack("an intruder changes something at the very moment of the refusal")
+@pytest.mark.attack("an intruder keeps access after the owner has objected")
 @pytest.mark.parametrize("prepare", IN_TRANSACTION)
 def test_nothing_is_added_after_the_dispute(signed_in, prepare):
     act = prepare(signed_in)
@@ -101,7 +101,7 @@ def test_nothing_is_added_after_the_dispute(signed_in, prepare):
     assert left(signed_in) == []
 
 
-@pytest.mark.attack("an intruder changes something at the very moment of the refusal")
+@pytest.mark.attack("an intruder keeps access after the owner has objected")
 @pytest.mark.parametrize("prepare", IN_TRANSACTION)
 def test_what_was_added_just_before_the_dispute_is_removed(signed_in, prepare):
     refuse_during(signed_in, prepare(signed_in))

@@ -35,7 +35,7 @@ def get(do, driver, actor, form_id):
     return do(commands.get_form, actor, form_id)
 
 
-@pytest.mark.attack("a session ends while a person types, and the next person at the browser reads the text")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_only_its_author_gets_a_saved_form_back(do, driver):
     person, other = driver.register(), driver.register()
     saved = save_form(do, driver, person)
@@ -90,7 +90,7 @@ def count(do, person):
     return do(lambda tx: tx.session.execute(mine).scalar())
 
 
-@pytest.mark.attack("one person fills the database with them")
+@pytest.mark.attack("unsent forms fill the database")
 def test_saved_forms_are_limited_in_number_and_size(do, driver):
     person, clerk = driver.register(), driver.register()
     saved = []

@@ -88,7 +88,7 @@ def test_id_suffix_guesses_are_limited_per_account(phone: AtKiosk) -> None:
     assert "session" not in phone.finish(second), "after too many guesses, the right answer is refused, too"
 
 
-@pytest.mark.attack("the attempts of somebody's account at kiosks are used up")
+@pytest.mark.attack("somebody is locked out of kiosks by wrong ID numbers")
 def test_without_the_phone_nobody_uses_up_the_owners_attempts(phone: AtKiosk) -> None:
     challenge = phone.begin()
     for _ in range(KNOWLEDGE.burst + 1):

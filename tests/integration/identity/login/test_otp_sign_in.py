@@ -87,7 +87,7 @@ def test_a_right_answer_at_the_last_attempt_leaves_attempts_for_the_next_step(ph
     assert phone.answer(pending, "recovery", "ABCD-EFGH-JKLM")["session"]
 
 
-@pytest.mark.attack("the next owner guesses that")
+@pytest.mark.attack("the next owner of a phone number signs in with a code")
 def test_the_next_owner_of_the_phone_guesses_five_times_however_often_they_begin(phone):
     first, second = phone.proved(), phone.proved()
     for pending in (*[first] * (KNOWLEDGE.burst - 1), second):
@@ -150,7 +150,7 @@ def test_staff_disabled_and_passwordless_accounts_get_no_code(phone, assignment)
     assert phone.read(phone.begin()) == {}
 
 
-@pytest.mark.attack("by asking for a code in place of the password")
+@pytest.mark.attack("a request for a one-time code reveals an account")
 def test_a_code_request_takes_as_many_statements_for_known_and_unknown_names(phone):
     recorded = []
     for name in (*phone.citizen.names, "nobody-at-all", new_phone(), "nobody@example.org"):
@@ -162,7 +162,7 @@ def test_a_code_request_takes_as_many_statements_for_known_and_unknown_names(pho
     assert len(set(lengths)) == 1, lengths
 
 
-@pytest.mark.attack("by asking for a code in place of the password")
+@pytest.mark.attack("a request for a one-time code reveals an account")
 def test_unknown_browsers_get_few_codes_and_the_account_limit_is_not_revealed(phone):
     sent = []
     for _ in range(MAX_CODES_PER_DAY + 2):
@@ -183,7 +183,7 @@ def test_codes_are_rate_limited_per_name_whether_or_not_it_exists(phone, is_some
         phone.begin(name)
 
 
-@pytest.mark.attack("somebody who found a phone keeps the account with it")
+@pytest.mark.attack("somebody who finds a phone takes over its owner's account")
 def test_a_code_sign_in_changes_no_factors_and_stops_no_recovery(phone):
     driver, subject = phone.driver, phone.citizen.account.subject
     with driver.database.transaction() as session:

@@ -201,7 +201,7 @@ def test_a_malformed_credential_is_refused(owner, credential):
         owner.finish_adding(owner.begin_adding()["ceremony"], credential)
 
 
-@pytest.mark.attack("the response of a passkey is replayed, or sent twice at once")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_an_assertion_cannot_be_replayed(owner):
     begun = owner.begin()
     given = owner.key.get(begun["options"])
@@ -210,14 +210,14 @@ def test_an_assertion_cannot_be_replayed(owner):
     refused(owner.finish, owner.begin()["ceremony"], given)
 
 
-@pytest.mark.attack("passkey responses are guessed")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_an_invalid_assertion_consumes_the_challenge(owner):
     begun = owner.begin()
     refused(owner.finish, begun["ceremony"], owner.key.get(begun["options"], flags=PRESENT))
     refused(owner.finish, begun["ceremony"], owner.key.get(begun["options"]))
 
 
-@pytest.mark.attack("the response of a passkey is replayed, or sent twice at once")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_of_two_at_once_with_one_challenge_one_is_let_in(owner):
     begun = owner.begin()
     given = owner.key.get(begun["options"])
@@ -231,7 +231,7 @@ def test_of_two_at_once_with_one_challenge_one_is_let_in(owner):
     assert sum(session is not None for session in race(attempt, attempt)) == 1
 
 
-@pytest.mark.attack("a passkey response comes late")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_a_challenge_is_good_for_five_minutes(owner):
     begun = owner.begin()
     owner.driver.after(minutes=5)
@@ -281,7 +281,7 @@ def test_a_key_without_a_signature_counter_is_accepted(driver):
     owner.sign_in(count=0)
 
 
-@pytest.mark.attack("a challenge or a passkey of another account is used")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_a_key_of_somebody_else_is_no_second_step(owner, other):
     pending = owner.give_password()
     begun = owner.begin(pending)
@@ -293,7 +293,7 @@ def test_a_key_of_somebody_else_is_no_second_step(owner, other):
     refused(owner.finish, alone["ceremony"], other.key.get(alone["options"]), pending)
 
 
-@pytest.mark.attack("a challenge or a passkey of another account is used")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_a_challenge_of_one_account_is_none_of_another(owner, other):
     mine, theirs = owner.give_password(), other.give_password()
     begun = other.begin(theirs)
@@ -356,7 +356,7 @@ def test_a_challenge_for_signing_in_adds_no_key(owner):
         owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(json.dumps(options)))
 
 
-@pytest.mark.attack("a challenge or a passkey of another account is used")
+@pytest.mark.attack("a passkey's response is replayed, guessed, late, or for another account")
 def test_a_key_stays_its_owners(owner, other):
     other.key.id = owner.key.id
     with pytest.raises(InvalidInput):
@@ -372,7 +372,7 @@ def test_passkeys_are_limited_per_account(owner):
         owner.begin_adding()
 
 
-@pytest.mark.attack("a browser that was left open changes the factors")
+@pytest.mark.attack("an open browser or a stolen token is used to change the factors")
 def test_adding_and_removing_a_passkey_needs_a_recent_two_factor_sign_in(driver):
     owner = Owner(driver)
     owner.add()

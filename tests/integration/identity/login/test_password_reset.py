@@ -86,7 +86,7 @@ def test_proving_email_and_phone_resets_the_password_at_once(owner):
     assert owner.changes() == ["password-recovered"]
 
 
-@pytest.mark.attack("an account is taken over with one stolen mailbox or phone")
+@pytest.mark.attack("an account is recovered with one stolen mailbox or phone")
 def test_proving_one_address_waits_a_day_and_notifies_all_addresses(owner):
     waits = owner.wait(owner.begun())
     assert waits == {"ready_at": (owner.driver.now + timedelta(hours=24)).isoformat(), "way": "mail"}
@@ -133,7 +133,7 @@ def test_a_second_factor_that_is_shown_stays_and_nobody_waits(owner):
     assert factors(owner).has_totp
 
 
-@pytest.mark.attack("a recovery is used to avoid the second factor")
+@pytest.mark.attack("an account is recovered with one stolen mailbox or phone")
 def test_lost_factors_go_after_the_wait_and_not_before(owner):
     owner.add_totp()
     secret = owner.begun()
@@ -149,7 +149,7 @@ def test_lost_factors_go_after_the_wait_and_not_before(owner):
     assert owner.signs_in(NEW)
 
 
-@pytest.mark.attack("a recovery is used to avoid the second factor")
+@pytest.mark.attack("an account is recovered with one stolen mailbox or phone")
 def test_one_address_against_a_second_factor_waits_longest(owner):
     owner.add_totp()
     owner.driver.after(minutes=1)
@@ -157,7 +157,7 @@ def test_one_address_against_a_second_factor_waits_longest(owner):
     assert owner.prove(secret, owner.code("mail"))["wait_seconds"] == 72 * 3600
 
 
-@pytest.mark.attack("an intruder stays in the account")
+@pytest.mark.attack("an intruder stays signed in, or signs in during the recovery")
 def test_the_level_stays_and_every_session_and_token_ends(owner):
     driver = owner.driver
     with driver.database.transaction() as session:
@@ -186,7 +186,7 @@ def test_a_password_that_is_refused_uses_nothing_up(owner):
 # Keeping others out
 
 
-@pytest.mark.attack("an account is taken over with one stolen mailbox or phone")
+@pytest.mark.attack("an account is recovered with one stolen mailbox or phone")
 def test_an_attempt_that_has_to_wait_sets_no_password(owner):
     secret = owner.begun()
     with pytest.raises(NotFound):
@@ -195,7 +195,7 @@ def test_an_attempt_that_has_to_wait_sets_no_password(owner):
         owner.finish_at_once(owner.begin("nobody-at-all"))
 
 
-@pytest.mark.attack("a link is used twice, or at once, or while its owner stops the recovery")
+@pytest.mark.attack("a recovery link is used twice, or while the owner cancels the recovery")
 def test_a_link_is_good_once_also_for_two_at_once(owner):
     owner.wait(owner.begun())
     owner.driver.after(hours=24)
@@ -217,7 +217,7 @@ def test_a_link_is_good_once_also_for_two_at_once(owner):
         owner.finish(code)
 
 
-@pytest.mark.attack("a link is used twice, or at once, or while its owner stops the recovery")
+@pytest.mark.attack("a recovery link is used twice, or while the owner cancels the recovery")
 def test_of_a_finish_and_a_stop_at_once_one_wins(owner):
     owner.wait(owner.begun())
     owner.driver.after(hours=24)
@@ -276,7 +276,7 @@ def test_signing_in_cancels_a_recovery(owner):
         owner.finish(code)
 
 
-@pytest.mark.attack("the wait is shortened by beginning again")
+@pytest.mark.attack("an account is recovered with one stolen mailbox or phone")
 def test_beginning_again_neither_shortens_nor_lengthens_the_wait(owner):
     first = owner.wait(owner.begun())
     owner.driver.after(hours=5)
@@ -284,7 +284,7 @@ def test_beginning_again_neither_shortens_nor_lengthens_the_wait(owner):
     assert owner.changes() == ["recovery-begun"]
 
 
-@pytest.mark.attack("by recovering the account")
+@pytest.mark.attack("recovery reveals an account")
 def test_recovery_does_not_reveal_whether_an_account_exists(owner):
     clerk = owner.driver.register(roles=("clerk",))
     gone = Owner(owner.driver)
@@ -313,7 +313,7 @@ def test_recovery_does_not_reveal_whether_an_account_exists(owner):
     assert disabled.code("mail") is None
 
 
-@pytest.mark.attack("by recovering the account")
+@pytest.mark.attack("recovery reveals an account")
 def test_the_rate_limit_of_an_address_does_not_reveal_the_account(owner):
     """All names in this test, except the last one, lead to the same person's address. This address gets no second code
     within half a minute."""
@@ -321,7 +321,7 @@ def test_the_rate_limit_of_an_address_does_not_reveal_the_account(owner):
         assert owner.begin(identifier)
 
 
-@pytest.mark.attack("recoveries of one name are tried again and again")
+@pytest.mark.attack("recoveries are started again and again")
 def test_recoveries_are_rate_limited_per_name_except_for_a_known_browser(owner):
     for _ in range(5):
         owner.begin()
@@ -332,7 +332,7 @@ def test_recoveries_are_rate_limited_per_name_except_for_a_known_browser(owner):
     assert owner.prove(owner.begin(device=known), owner.code("mail"))
 
 
-@pytest.mark.attack("recoveries use up somebody's codes")
+@pytest.mark.attack("recoveries are started again and again")
 def test_recoveries_leave_some_codes_for_signing_in(owner):
     for _ in range(5):
         owner.driver.after(minutes=1)
@@ -342,7 +342,7 @@ def test_recoveries_leave_some_codes_for_signing_in(owner):
         assert len(session.execute(sent).all()) == 4
 
 
-@pytest.mark.attack("by recovering the account")
+@pytest.mark.attack("recovery reveals an account")
 def test_beginning_runs_the_same_statements_for_citizens_staff_and_unknown_names(owner):
     clerk, tx = owner.driver.register(roles=("clerk",)), []
 
@@ -360,7 +360,7 @@ def test_beginning_runs_the_same_statements_for_citizens_staff_and_unknown_names
     assert ask(owner.account.username) == ask("nobody-at-all") == ask(clerk.username)
 
 
-@pytest.mark.attack("codes of a recovery are guessed")
+@pytest.mark.attack("a one-time code is guessed, replayed, or used for something else")
 def test_a_code_allows_five_guesses(owner):
     secret = owner.begin()
     right = owner.code("mail")
@@ -371,7 +371,7 @@ def test_a_code_allows_five_guesses(owner):
         owner.prove(secret, right)
 
 
-@pytest.mark.attack("codes of notices are guessed")
+@pytest.mark.attack("the code of a security notice is guessed, replayed, or read in the database")
 def test_notice_code_guesses_are_rate_limited_per_ip(owner):
     token = request_context.client_ip.set("203.0.113.77")
     try:
@@ -412,14 +412,14 @@ def test_recovery_at_the_counter_needs_no_wait(owner):
         owner.finish(handed["code"])
 
 
-@pytest.mark.attack("somebody who is no clerk at the hall recovers an account without a wait")
+@pytest.mark.attack("recovery at a counter is abused")
 @pytest.mark.parametrize("actor", [replace(CLERK, roles=()), replace(CLERK, channel="web"), replace(CLERK, act="x")])
 def test_only_a_clerk_at_the_hall_recovers_without_a_wait(owner, actor):
     with pytest.raises(NotPermitted):
         at_counter(owner, owner.number, actor)
 
 
-@pytest.mark.attack("a clerk recovers their own account, or one without a confirmed card")
+@pytest.mark.attack("recovery at a counter is abused")
 def test_a_clerk_does_not_recover_their_own_account_nor_one_that_is_not_confirmed(owner):
     with pytest.raises(NotFound):
         at_counter(owner, owner.number, replace(CLERK, subject=owner.subject))
@@ -437,7 +437,7 @@ def test_id_number_guesses_of_a_clerk_are_rate_limited(owner):
         at_counter(owner, owner.number, clerk)
 
 
-@pytest.mark.attack("a clerk takes over many accounts")
+@pytest.mark.attack("recovery at a counter is abused")
 def test_recoveries_by_one_clerk_are_rate_limited(owner):
     clerk = replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
     for _ in range(10):
@@ -492,7 +492,7 @@ def test_a_sign_in_notifies_only_from_a_new_browser(owner):
 # "This was not me": refusing a change
 
 
-@pytest.mark.attack("an intruder stays in the account")
+@pytest.mark.attack("an intruder stays signed in, or signs in during the recovery")
 def test_a_refusal_ends_all_undoes_and_locks_the_password_until_a_recovery(owner):
     driver = owner.driver
     driver.account = owner.account
@@ -522,7 +522,7 @@ def test_a_refusal_stops_a_recovery_that_waits_and_a_sign_in_that_is_under_way(o
         assert not session.execute(select(recoveries).where(recoveries.c.subject == owner.subject)).first()
 
 
-@pytest.mark.attack("somebody signs in while the password is being removed")
+@pytest.mark.attack("an intruder stays signed in, or signs in during the recovery")
 def test_a_sign_in_that_was_under_way_opens_no_session_after_a_refusal(owner):
     owner.notify_change("password-changed")
     code = owner.code_of("password-changed")
@@ -586,7 +586,7 @@ def test_an_address_of_another_account_is_notified_and_not_added(owner):
     assert owner.code("sms"), "the phone number belongs to the same account"
 
 
-@pytest.mark.attack("an intruder makes several changes, and the owner refuses one")
+@pytest.mark.attack("an intruder keeps access after the owner has objected")
 def test_what_came_after_a_refused_change_is_undone_with_it(owner):
     mine = Addresses(owner)
     mine.change("email", f"{secrets.token_hex(6)}@example.org")
@@ -602,7 +602,7 @@ def test_what_came_after_a_refused_change_is_undone_with_it(owner):
     assert owner.security_notices()[-1]["addresses"]["mail"], "the owner is told of the refusal"
 
 
-@pytest.mark.attack("an intruder comes back with a passkey that they added")
+@pytest.mark.attack("an intruder keeps access after the owner has objected")
 def test_a_factor_that_was_added_before_a_refused_change_lets_nobody_back_in(owner):
     owner.add_totp()
     owner.driver.after(days=1)
@@ -618,7 +618,7 @@ def test_a_factor_that_was_added_before_a_refused_change_lets_nobody_back_in(own
     assert factors(owner).is_empty
 
 
-@pytest.mark.attack("an intruder has let their own account act for the owner")
+@pytest.mark.attack("an intruder keeps access after the owner has objected")
 def test_a_refusal_ends_recently_granted_mandates(owner):
     driver = owner.driver
 
@@ -645,7 +645,7 @@ def test_a_refusal_ends_recently_granted_mandates(owner):
     }
 
 
-@pytest.mark.attack("a thief agrees to that in the account, and goes to the counter after the owner has objected")
+@pytest.mark.attack("an intruder keeps access after the owner has objected")
 def test_a_mandate_request_agreed_by_a_thief_cannot_be_confirmed_after_a_refusal(owner):
     driver, thief = owner.driver, owner.driver.register()
 
@@ -661,7 +661,7 @@ def test_a_mandate_request_agreed_by_a_thief_cannot_be_confirmed_after_a_refusal
         do(mandate_requests.confirm, thief.subject, request, channel="hall", act="clerk-1")
 
 
-@pytest.mark.attack("with a stolen mailbox the second factor is refused, to wait less")
+@pytest.mark.attack("a thief objects to a new second factor, to shorten the wait of a recovery")
 @pytest.mark.parametrize("days", [0, 6])
 def test_a_stolen_mailbox_waits_no_shorter_for_having_refused_the_second_factor(owner, days):
     owner.add_totp()
@@ -707,7 +707,7 @@ def test_a_notice_keeps_its_recipients_when_addresses_change_later(owner):
     assert owner.security_notices()[-1]["addresses"] == {"mail": owner.mail, "sms": owner.phone}
 
 
-@pytest.mark.attack("codes of notices are replayed, or read in the database")
+@pytest.mark.attack("the code of a security notice is guessed, replayed, or read in the database")
 def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plaintext(owner):
     owner.notify_change("password-changed")
     code = owner.code_of("password-changed")
@@ -723,7 +723,7 @@ def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plai
     assert not owner.refuse_code(late)
 
 
-@pytest.mark.attack("an email scanner opens the link")
+@pytest.mark.attack("an email scanner opens a link to object or to rate")
 def test_viewing_a_notice_changes_nothing(owner):
     owner.notify_change("password-changed")
     code = owner.code_of("password-changed")
@@ -782,7 +782,7 @@ def disputed(owner: Owner) -> Disputed:
     return Disputed(owner)
 
 
-@pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
+@pytest.mark.attack("somebody finds an old phone, and objects to the change of number")
 def test_recovery_by_the_old_phone_waits_longest_and_notifies_the_new_phone(owner, disputed):
     assert disputed.addresses.known("phone") == disputed.old
     assert disputed.is_notified("refused")
@@ -810,7 +810,7 @@ def test_the_new_phone_is_notified_for_as_long_as_the_account_is_locked(owner, d
     assert disputed.is_notified("recovery-begun")
 
 
-@pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
+@pytest.mark.attack("somebody finds an old phone, and objects to the change of number")
 def test_after_both_have_objected_only_the_identity_card_helps(owner, disputed):
     assert owner.refuse("refused")["needs_card"]
     secret = owner.begun()
@@ -849,7 +849,7 @@ def test_an_address_added_by_a_thief_is_removed_by_a_dispute(owner):
     assert mine.known("phone") is None
 
 
-@pytest.mark.attack("the owner answers only when the thief has set a new password")
+@pytest.mark.attack("a thief sets a new password before the owner objects")
 def test_disputing_an_old_notice_undoes_a_finished_recovery(owner):
     """The owner answers the first message, which says that a recovery has begun. By then a thief has finished it."""
     owner.wait(owner.begun())
@@ -868,7 +868,7 @@ def recovers_by(owner: Owner, way: str) -> None:
     owner.finish(owner.code_of("recovery-link"))
 
 
-@pytest.mark.attack("the owner answers only when the thief has set a new password")
+@pytest.mark.attack("a thief sets a new password before the owner objects")
 def test_an_objection_is_not_too_late_for_a_thief_who_is_already_in(owner, disputed):
     """The owner first reads the oldest message, which says that somebody has locked the account."""
     recovers_by(owner, "sms")
@@ -889,7 +889,7 @@ def test_who_can_prove_everything_is_also_sent_to_the_counter(owner):
     assert shown["wait_seconds"], "the page would otherwise ask for a new password, and refuse it"
 
 
-@pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
+@pytest.mark.attack("somebody finds an old phone, and objects to the change of number")
 def test_a_lost_phone_that_the_owner_has_removed_comes_back_only_slowly(owner):
     owner.wait(owner.begun())
     owner.driver.after(hours=24)

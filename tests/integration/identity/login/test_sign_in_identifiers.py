@@ -76,7 +76,7 @@ def test_an_unconfirmed_identifier_does_not_sign_in(driver):
     assert not any(can_sign_in(driver, value) for _, value in unconfirmed.items())
 
 
-@pytest.mark.attack("they are guessed by each of the account's names in turn")
+@pytest.mark.attack("passwords are guessed")
 def test_guesses_count_for_the_account_whatever_its_name(driver, citizen):
     device = sign_in(driver, citizen.account.username)["device"]
     for number in range(SIGN_IN_ACCOUNT.burst):
@@ -97,7 +97,7 @@ def test_guesses_at_an_unknown_identifier_are_rate_limited_too(driver):
         assert spent(session, [bucket], driver.now) == {SIGN_IN_ACCOUNT}
 
 
-@pytest.mark.attack("by the time that a refusal takes")
+@pytest.mark.attack("the text or timing of a failed sign-in reveals an account")
 def test_a_wrong_password_runs_the_same_statements_for_known_and_unknown_names(driver, citizen):
     nobody = ["nobody-at-all", new_id_number(), new_phone(), "nobody@example.org"]
     for name, strange in zip(citizen.names, nobody, strict=True):
@@ -108,7 +108,7 @@ def test_a_wrong_password_runs_the_same_statements_for_known_and_unknown_names(d
         assert known == unknown
 
 
-@pytest.mark.attack("another person's phone, email or ID number is taken as a user name, to catch what they type")
+@pytest.mark.attack("somebody registers another person's phone, email or ID number as a user name")
 @pytest.mark.parametrize("kind", ["phone", "email", "id_number"])
 def test_a_username_equal_to_anothers_identifier_locks_neither_out(driver, citizen, kind):
     name = dict(citizen.own.items())[kind]
@@ -118,7 +118,7 @@ def test_a_username_equal_to_anothers_identifier_locks_neither_out(driver, citiz
     assert not can_sign_in(driver, name, "wrong")
 
 
-@pytest.mark.attack("another person's phone, email or ID number is taken as a user name, to catch what they type")
+@pytest.mark.attack("somebody registers another person's phone, email or ID number as a user name")
 @pytest.mark.parametrize("name", ["13600001111", "+86 136 0000 1111", "somebody@example.org", "11010519491231002X"])
 def test_a_new_username_cannot_be_a_phone_email_or_id_number(driver, name):
     account = Account("", name, "Somebody")

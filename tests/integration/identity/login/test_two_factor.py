@@ -60,7 +60,7 @@ def test_without_the_code_there_is_no_session_and_the_old_one_stays(owner):
             assert (secret == before) == bool(owner.driver.use_session(transaction, secret))
 
 
-@pytest.mark.attack("a code of an authenticator app is used again, in its time step or the next, or twice at once")
+@pytest.mark.attack("a code of an authenticator app is replayed, or is old")
 def test_a_code_signs_in_once_also_in_the_next_step_of_time(owner):
     code = owner.code
     assert owner.answer(owner.begin(), "totp", code)["session"]
@@ -69,7 +69,7 @@ def test_a_code_signs_in_once_also_in_the_next_step_of_time(owner):
     refused(owner.answer, owner.begin(), "totp", code)
 
 
-@pytest.mark.attack("a code of an authenticator app is used again, in its time step or the next, or twice at once")
+@pytest.mark.attack("a code of an authenticator app is replayed, or is old")
 def test_two_sign_ins_that_race_with_one_code_give_one_session(owner):
     code, waiting = owner.code, [owner.begin(), owner.begin()]
 
@@ -90,14 +90,14 @@ def test_a_clock_skew_of_one_step_is_accepted(owner, steps):
     assert owner.answer(owner.begin(), "totp", code)["session"]
 
 
-@pytest.mark.attack("an old code of an authenticator app is used")
+@pytest.mark.attack("a code of an authenticator app is replayed, or is old")
 @pytest.mark.parametrize("steps", [-2, 2])
 def test_a_clock_skew_of_two_steps_is_refused(owner, steps):
     owner.driver.after(minutes=5)
     refused(owner.answer, owner.begin(), "totp", owner.generator.at(owner.driver.now + timedelta(seconds=30 * steps)))
 
 
-@pytest.mark.attack("codes of six digits are guessed in one sign-in")
+@pytest.mark.attack("a second factor's code is guessed")
 def test_the_password_is_required_again_after_five_wrong_codes(owner):
     pending = owner.begin()
     for _ in range(STEP_ATTEMPTS):
@@ -106,7 +106,7 @@ def test_the_password_is_required_again_after_five_wrong_codes(owner):
         owner.answer(pending, "totp", owner.code)
 
 
-@pytest.mark.attack("they are guessed in many sign-ins")
+@pytest.mark.attack("a second factor's code is guessed")
 def test_code_guesses_are_rate_limited_across_sign_ins(owner):
     for _ in range(SECOND_FACTOR.burst // STEP_ATTEMPTS):
         pending = owner.begin()
@@ -141,7 +141,7 @@ def test_a_waiting_sign_in_is_used_once(owner):
         owner.answer(pending, "totp", owner.code)
 
 
-@pytest.mark.attack("a recovery code is used again")
+@pytest.mark.attack("a recovery code is reused, or used for another account")
 def test_a_recovery_code_is_good_once_however_it_is_typed(owner):
     assert len(set(owner.recovery_codes)) == 10
     typed = owner.recovery_codes[3].upper().replace("-", " ")
@@ -149,7 +149,7 @@ def test_a_recovery_code_is_good_once_however_it_is_typed(owner):
     refused(owner.answer, owner.begin(), "recovery", owner.recovery_codes[3])
 
 
-@pytest.mark.attack("a recovery code is used twice at once")
+@pytest.mark.attack("a recovery code is reused, or used for another account")
 def test_two_sign_ins_that_race_with_one_recovery_code_give_one_session(owner):
     code, waiting = owner.recovery_codes[0], [owner.begin(), owner.begin()]
 
@@ -163,7 +163,7 @@ def test_two_sign_ins_that_race_with_one_recovery_code_give_one_session(owner):
     assert sum(session is not None for session in sessions) == 1
 
 
-@pytest.mark.attack("a recovery code is used for another account")
+@pytest.mark.attack("a recovery code is reused, or used for another account")
 def test_a_recovery_code_of_somebody_else_is_worth_nothing(owner, driver):
     stranger = Driver(driver.database)
     stranger.account = stranger.register()
@@ -183,7 +183,7 @@ def test_a_factor_that_the_account_has_not_chosen_lets_nobody_in(owner, kind):
     refused(owner.answer, owner.begin(), kind, owner.code)
 
 
-@pytest.mark.attack("a code by text message or email is used for another sign-in or another recipient")
+@pytest.mark.attack("a one-time code is guessed, replayed, or used for something else")
 @pytest.mark.parametrize(("kind", "amr"), [("mail", ["pwd", "otp", "mfa"]), ("sms", ["pwd", "otp", "sms", "mfa"])])
 def test_codes_to_an_address_are_a_factor_once_it_has_been_proved(addressed, kind, amr):
     d = addressed
@@ -198,7 +198,7 @@ def test_codes_to_an_address_are_a_factor_once_it_has_been_proved(addressed, kin
     assert claims_of(d.tokens()["id_token"])["amr"] == amr
 
 
-@pytest.mark.attack("a code by text message or email is used for another sign-in or another recipient")
+@pytest.mark.attack("a one-time code is guessed, replayed, or used for something else")
 def test_a_code_to_the_phone_is_no_code_to_the_mail_address(addressed):
     d = addressed
     enrol_address(d, "sms")
@@ -309,7 +309,7 @@ def test_a_stale_sign_in_cannot_change_factors(owner):
         owner.call(enrolment.remove_factor, "totp", None)
 
 
-@pytest.mark.attack("a stolen token changes the factors")
+@pytest.mark.attack("an open browser or a stolen token is used to change the factors")
 def test_nobody_changes_anothers_account_nor_with_a_token_alone(owner):
     owner.sign_in()
     d = owner.driver

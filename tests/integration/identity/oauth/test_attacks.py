@@ -26,7 +26,7 @@ def error_of(reply: Any) -> str:
 # PKCE downgrade (RFC 7636, RFC 9700 section 2.1.1): the challenge is in the URL, where others may read it
 
 
-@pytest.mark.attack("PKCE is downgraded to `plain`")
+@pytest.mark.attack("a code is injected into another sign-in, or PKCE is downgraded or left out")
 @pytest.mark.parametrize(
     "form",
     [
@@ -40,7 +40,7 @@ def test_the_challenge_is_no_verifier(signed_in, client, form):
     assert error_of(signed_in.exchange(client, signed_in.code(client), **form)) == "invalid_grant"
 
 
-@pytest.mark.attack("PKCE is left out")
+@pytest.mark.attack("a code is injected into another sign-in, or PKCE is downgraded or left out")
 @pytest.mark.parametrize("client", ["web", "app", "rp-test"])
 def test_no_code_is_redeemed_without_a_verifier(signed_in, client):
     form = {"code": signed_in.code(client), "redirect_uri": REDIRECTS[client]}
@@ -48,7 +48,7 @@ def test_no_code_is_redeemed_without_a_verifier(signed_in, client):
     assert error_of(reply) == "invalid_request"
 
 
-@pytest.mark.attack("a code is put into another person's sign-in")
+@pytest.mark.attack("a code is injected into another sign-in, or PKCE is downgraded or left out")
 def test_a_code_that_was_put_into_anothers_sign_in_gives_nothing(signed_in):
     """Code injection: the attacker's code reaches the victim's client, which sends the verifier of its own request."""
     stolen = signed_in.code("app")
@@ -60,7 +60,7 @@ def test_a_code_that_was_put_into_anothers_sign_in_gives_nothing(signed_in):
 # What was pushed cannot be changed on its way through the browser (RFC 9126, section 7)
 
 
-@pytest.mark.attack("a pushed request is changed in the browser")
+@pytest.mark.attack("a pushed authorization request is changed, guessed or reused")
 @pytest.mark.parametrize(
     "beside",
     [
@@ -114,7 +114,7 @@ def test_every_response_names_its_issuer(signed_in, mode, changes):
     assert fields["iss"] in (BASE, [BASE])
 
 
-@pytest.mark.attack("open redirect after the sign-in")
+@pytest.mark.attack("open redirect")
 @pytest.mark.parametrize("changes", [{}, {"scope": "openid"}, {"response_mode": "form_post"}])
 def test_a_signed_out_visitor_is_never_redirected_to_a_client(driver, changes):
     """Open redirect: somebody who is not signed in always sees our own page first."""
@@ -158,7 +158,7 @@ def test_guessing_at_the_token_endpoint_is_rate_limited_per_ip(driver, form):
 # Enumeration: responses and work are the same whether an account exists or not
 
 
-@pytest.mark.attack("by asking for a one-time code")
+@pytest.mark.attack("a request for a one-time code reveals an account")
 def test_a_code_request_is_the_same_work_for_known_and_unknown_recipients(driver):
     def ask(kind):
         with counting(driver.database) as statements, driver.database.transaction() as session:

@@ -44,7 +44,7 @@ def test_a_client_gets_its_own_query_back_as_it_is(signed_in, query):
     assert page["location"] == f"{own}{separator}state=s"
 
 
-@pytest.mark.attack("open redirect after the sign-in")
+@pytest.mark.attack("open redirect")
 @pytest.mark.parametrize(
     ("client", "changes"),
     [
@@ -75,8 +75,7 @@ def test_an_unregistered_redirect_uri_is_named_in_the_error(signed_in):
     assert "https://evil.example/cb?x=%22%3Cb%3E is not registered" in page["description"]
 
 
-@pytest.mark.attack("PKCE is left out")
-@pytest.mark.attack("PKCE is downgraded to `plain`")
+@pytest.mark.attack("a code is injected into another sign-in, or PKCE is downgraded or left out")
 @pytest.mark.parametrize("client", ["web", "app", "rp-test"])
 @pytest.mark.parametrize(
     "changes",

@@ -285,7 +285,7 @@ def test_a_client_with_many_notices_leaves_slots_for_others(driver):
 # To which URLs notices may go
 
 
-@pytest.mark.attack("a sign-out notice is sent into our own network")
+@pytest.mark.attack("SSRF by a back-channel logout or a push notification")
 @pytest.mark.parametrize(
     "uri", ["https://127.0.0.1:9443/out", "http://127.0.0.1:9443/out", "https://localhost:9443/out"]
 )

@@ -85,7 +85,7 @@ def test_languages_are_handed_on(driver, client):
 # Nobody can sign somebody else out
 
 
-@pytest.mark.attack("logout CSRF by a link")
+@pytest.mark.attack("logout CSRF")
 def test_without_a_token_the_person_is_asked(driver, client):
     params = {"client_id": client, "post_logout_redirect_uri": BACK, "state": "s", "logout_hint": "x"}
     page = driver.end_session(**params)
@@ -110,7 +110,7 @@ def test_only_the_one_word_is_a_decision(driver, client, decision):
     assert is_signed_in(driver)
 
 
-@pytest.mark.attack("logout CSRF by a link")
+@pytest.mark.attack("logout CSRF")
 def test_a_token_of_somebody_else_signs_nobody_out(driver, client):
     """The attacker uses a token of their own, which is genuine."""
     mine, account = driver.session, driver.account
@@ -122,7 +122,7 @@ def test_a_token_of_somebody_else_signs_nobody_out(driver, client):
     assert is_signed_in(driver)
 
 
-@pytest.mark.attack("logout CSRF by a link")
+@pytest.mark.attack("logout CSRF")
 def test_a_token_of_another_session_of_the_same_person_asks(driver, client):
     hint = hint_of(driver, client)
     driver.session = None
@@ -131,7 +131,7 @@ def test_a_token_of_another_session_of_the_same_person_asks(driver, client):
     assert is_signed_in(driver)
 
 
-@pytest.mark.attack("an ID token that is used as a hint is forged, or of another issuer")
+@pytest.mark.attack("an `id_token_hint` is forged, or belongs to another issuer or client")
 @pytest.mark.parametrize("name", ["foreign key", "unsigned", "altered", "access token", "no token", "other issuer"])
 def test_a_forged_or_foreign_hint_is_ignored(driver, client, name):
     tokens = driver.tokens(client)
@@ -181,7 +181,7 @@ def test_a_revoked_key_names_nobody_even_if_it_was_no_longer_published(driver, c
     assert (page["page"], page["location"]) == ("signed-out", None)
 
 
-@pytest.mark.attack("an ID token of another client is used as a hint")
+@pytest.mark.attack("an `id_token_hint` is forged, or belongs to another issuer or client")
 def test_a_token_of_another_client_is_an_error(driver, client):
     hint = hint_of(driver, "rp-test")
     page = driver.end_session(id_token_hint=hint, client_id=client, post_logout_redirect_uri=BACK)
@@ -205,7 +205,7 @@ def raw(driver, encoded):
 # No open redirect
 
 
-@pytest.mark.attack("open redirect after the sign-out")
+@pytest.mark.attack("open redirect")
 @pytest.mark.parametrize(
     "uri",
     [
@@ -236,7 +236,7 @@ def test_the_post_logout_uri_must_match_exactly(driver, client, uri, decision):
     assert is_signed_in(driver)
 
 
-@pytest.mark.attack("open redirect after the sign-out")
+@pytest.mark.attack("open redirect")
 def test_a_post_logout_uri_without_a_client_is_an_error(driver):
     assert driver.end_session(post_logout_redirect_uri=BACK)["page"] == "error"
 

@@ -72,7 +72,7 @@ def test_a_double_submit_gets_the_first_response(signed_in, decision, mode):
     assert used_up(signed_in.open(url, decision))
 
 
-@pytest.mark.attack("the reference is used twice")
+@pytest.mark.attack("a pushed authorization request is changed, guessed or reused")
 def test_only_one_of_concurrent_uses_succeeds(signed_in):
     for _ in range(5):
         url = signed_in.pushed_url("web")
@@ -80,7 +80,7 @@ def test_only_one_of_concurrent_uses_succeeds(signed_in):
         assert sorted(page["page"] for page in pages) == ["error", "error", "redirect"]
 
 
-@pytest.mark.attack("another client uses the reference")
+@pytest.mark.attack("a pushed authorization request is changed, guessed or reused")
 def test_a_reference_is_of_no_use_to_another_client(signed_in):
     url = signed_in.pushed_url("web")
     for other in ("app", "rp-test", "nobody", ""):
@@ -88,7 +88,7 @@ def test_a_reference_is_of_no_use_to_another_client(signed_in):
     assert "code" in returned(signed_in.open(url))
 
 
-@pytest.mark.attack("the reference of a pushed request is guessed")
+@pytest.mark.attack("a pushed authorization request is changed, guessed or reused")
 @pytest.mark.parametrize("reference", ["", "x", "x" * 43, "\0"])
 def test_nobody_guesses_a_reference(signed_in, reference):
     page = signed_in.authorize("web", request_uri=PREFIX + reference)

@@ -54,7 +54,7 @@ def test_a_retry_within_the_grace_period_gets_the_same_successor(driver):
     assert driver.refresh("app", again["refresh_token"]).status == 200
 
 
-@pytest.mark.attack("a refresh token is used again")
+@pytest.mark.attack("a refresh token is reused")
 def test_after_the_grace_a_spent_token_ends_the_family(driver):
     first = driver.tokens("app")
     second = driver.refresh("app", first["refresh_token"]).json
@@ -97,7 +97,7 @@ def test_what_follows_a_spent_token_cannot_be_read_from_the_database(driver):
     assert not any(second in row or second.encode().hex() in row for row in rows)
 
 
-@pytest.mark.attack("a refresh token is used many times at once")
+@pytest.mark.attack("a refresh token is reused")
 def test_of_many_at_once_with_one_token_all_get_the_one_successor(driver):
     for _ in range(5):
         token = driver.tokens("app")["refresh_token"]
@@ -167,7 +167,7 @@ def test_an_unknown_refresh_token_is_refused(driver):
     assert ended(driver.refresh("app", secrets.token_urlsafe(32)))
 
 
-@pytest.mark.attack("a refresh asks for more scope")
+@pytest.mark.attack("a refresh or a token exchange asks for more rights")
 def test_a_refresh_asks_for_no_more_scope_and_for_no_other_resource(driver):
     token = driver.tokens("app", scope="openid offline_access")["refresh_token"]
     assert driver.refresh("app", token, scope="openid cases").json["error"] == "invalid_scope"

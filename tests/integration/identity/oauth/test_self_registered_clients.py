@@ -36,7 +36,7 @@ def work_in(tokens):
     return claims["roles"], claims["department"], claims.get("hall")
 
 
-@pytest.mark.attack("a self-registered client decides cases with an officer's consent")
+@pytest.mark.attack("a self-registered client decides cases, or creates mandates")
 @pytest.mark.parametrize("role", WORK)
 def test_a_self_registered_client_gets_no_staff_roles(driver, stranger, role):
     hall = {"hall": "civic-centre"} if role in ("clerk", "officer") else {}
@@ -63,7 +63,7 @@ def test_the_consent_page_shows_the_roles_that_a_client_gets(driver, stranger):
     assert opened == [{"roles": ["officer"], "may_let_act": True}, {"roles": [], "may_let_act": False}]
 
 
-@pytest.mark.attack("a client that sees a citizen's cases gets an officer's rights when the citizen becomes one")
+@pytest.mark.attack("a citizen's app gains staff rights when the citizen becomes an officer")
 def test_a_client_gets_a_new_role_only_after_new_consent(driver, stranger):
     known, person = driver.add_client().id, driver.register()
     driver.sign_in(person)
@@ -83,7 +83,7 @@ def test_an_operator_cannot_register_a_client_with_a_dynamic_id(driver, stranger
         commands.add_client(session, Client("dyn-" + "0" * 24, "Clinic", redirect_uris=(f"{BASE}/x",)))
 
 
-@pytest.mark.attack("such a client lets its operator act for its users")
+@pytest.mark.attack("a self-registered client decides cases, or creates mandates")
 def test_a_self_registered_client_neither_grants_nor_accepts_mandates(driver, stranger):
     principal, agent = driver.register(), driver.register()
     until = f"{driver.now + timedelta(days=30):%Y-%m-%d}"

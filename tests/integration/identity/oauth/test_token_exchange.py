@@ -120,7 +120,7 @@ def test_expired_proofs_of_presence_are_removed(driver, presence):
 # Attacks
 
 
-@pytest.mark.attack("an exchange without an actor")
+@pytest.mark.attack("a refresh or a token exchange asks for more rights")
 def test_without_an_actor_there_is_no_token(driver, presence):
     for changes in ({"actor_token": None}, {"actor_token": ""}, {"actor_token_type": None}):
         refused(driver.exchange_token(**{"actor_token": driver.token, "subject_token": presence} | changes))
@@ -129,7 +129,7 @@ def test_without_an_actor_there_is_no_token(driver, presence):
     assert driver.exchange_token(driver.token, presence).status == 200
 
 
-@pytest.mark.attack("an exchange without an actor")
+@pytest.mark.attack("a refresh or a token exchange asks for more rights")
 def test_an_invalid_actor_token_is_refused(driver, presence):
     header, payload, signature = driver.token.split(".")
     forged = f"{header}.{payload}.{signature[:-8]}{'A' * 8}"
@@ -194,7 +194,7 @@ def test_a_proof_works_once(driver, presence):
     refused(driver.exchange_token(driver.token, presence))
 
 
-@pytest.mark.attack("a proof of presence is used twice")
+@pytest.mark.attack("the proof that a citizen is at a counter is reused")
 def test_of_two_exchanges_at_once_one_wins(driver, presence):
     replies = race(*[lambda: driver.exchange_token(driver.token, presence)] * 4)
     assert sorted(reply.status for reply in replies) == [200, 400, 400, 400]
@@ -205,21 +205,21 @@ def test_a_proof_expires(driver, presence):
     refused(driver.exchange_token(driver.token, presence))
 
 
-@pytest.mark.attack("another clerk uses a proof of presence")
+@pytest.mark.attack("the proof that a citizen is at a counter is reused")
 def test_another_clerk_cannot_use_it(driver, presence):
     driver.sign_in(driver.register(roles=("clerk",)), "hall")
     refused(driver.exchange_token(driver.tokens("hall")["access_token"], presence))
     assert driver.exchange_token(driver.token, presence).status == 200
 
 
-@pytest.mark.attack("an exchange asks for more scope")
+@pytest.mark.attack("a refresh or a token exchange asks for more rights")
 @pytest.mark.parametrize("scope", ["openid", "cases profile", "cases events", "root", "cases offline_access"])
 def test_the_scope_never_widens(driver, presence, scope):
     refused(driver.exchange_token(driver.token, presence, scope=scope), "invalid_scope")
     assert driver.exchange_token(driver.token, presence).json["scope"] == "cases"
 
 
-@pytest.mark.attack("an exchange asks for more scope")
+@pytest.mark.attack("a refresh or a token exchange asks for more rights")
 def test_the_scope_is_within_the_actors(driver, presence):
     refused(driver.exchange_token(driver.tokens("hall", scope="openid")["access_token"], presence), "invalid_scope")
 
@@ -295,7 +295,7 @@ def test_nobody_serves_themselves(driver, citizen):
         driver.read_card(citizen, driver.id_number, roles=("clerk",))
 
 
-@pytest.mark.attack("by ID number, at a counter")
+@pytest.mark.attack("a clerk tries out ID numbers")
 def test_id_number_guesses_are_rate_limited(driver, clerk):
     def read():
         try:

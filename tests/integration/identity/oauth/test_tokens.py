@@ -137,7 +137,7 @@ def test_signatures_verify_against_the_published_keys(driver):
 # Codes
 
 
-@pytest.mark.attack("an authorization code is replayed")
+@pytest.mark.attack("an authorization code is replayed, or sent twice at once")
 def test_a_replayed_code_gives_nothing_and_ends_what_it_gave(driver):
     code = driver.code("web")
     tokens = driver.exchange("web", code).json
@@ -147,7 +147,7 @@ def test_a_replayed_code_gives_nothing_and_ends_what_it_gave(driver):
     assert driver.userinfo(tokens["access_token"]).status == 401
 
 
-@pytest.mark.attack("an authorization code is sent twice at once")
+@pytest.mark.attack("an authorization code is replayed, or sent twice at once")
 def test_of_two_requests_with_one_code_one_gets_tokens(driver):
     for _ in range(5):
         code = driver.code("app")

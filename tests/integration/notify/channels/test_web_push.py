@@ -200,7 +200,7 @@ def test_wrong_vapid_key_backs_off_the_channel_but_one_403_does_not(post):
     assert failures == 1
 
 
-@pytest.mark.attack("a notice for a browser is sent into our own network")
+@pytest.mark.attack("SSRF by a back-channel logout or a push notification")
 def test_ssrf_to_private_networks_is_blocked(post):
     post.give("wang", "inside")
     post.phones.browsers["li"] = [new_browser("http://127.0.0.1/plain")]

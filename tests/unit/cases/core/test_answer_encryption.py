@@ -17,7 +17,7 @@ PAYLOAD = {"result": "provided", "fields": {"full_name": "刘建国"}}
 KEYS = AnswerKeys(OLD)
 
 
-@pytest.mark.attack("an answer is read in the broker, or sent again for another request")
+@pytest.mark.attack("a source's response is read in the broker, or replayed for another request")
 def test_answer_decrypts_only_for_its_own_request():
     ciphertext = sealed(PAYLOAD, KEYS.public_key("one"))
     assert KEYS.open("one", ciphertext) == PAYLOAD

@@ -26,7 +26,7 @@ def test_small_counts_are_hidden_and_others_are_rounded():
     assert [EXACT.shown(count) for count in (0, 1, 7)] == [0, 1, 7]
 
 
-@pytest.mark.attack("what a few people have said is computed from public statistics")
+@pytest.mark.attack("individual ratings are computed from public statistics")
 @pytest.mark.parametrize("others", [1, 2, 3, 8])
 def test_suppressed_count_cannot_be_derived_from_the_total(others):
     """The test tries everything that somebody may know: the rounded total, and the rounded counts of all others."""

@@ -56,8 +56,7 @@ def has_landlock() -> bool:
     return subprocess.run(probe, capture_output=True, check=False).returncode == 0
 
 
-@pytest.mark.attack("a picture is crafted to exploit or exhaust its decoder")
-@pytest.mark.attack("a PDF is crafted to exploit or exhaust its renderer")
+@pytest.mark.attack("a picture or PDF is crafted to exploit or exhaust its decoder")
 def test_sandbox_reaches_no_network_no_file_and_no_other_process(tmp_path: Path) -> None:
     if not has_landlock():
         pytest.skip("this kernel has no Landlock; the next test shows what holds without it")
@@ -73,7 +72,7 @@ def test_without_landlock_it_can_only_read_more_and_operators_are_warned_once(tm
     assert ["without Landlock" in message for message in caplog.messages] == [True]
 
 
-@pytest.mark.attack("a picture is crafted to exploit or exhaust its decoder")
+@pytest.mark.attack("a picture or PDF is crafted to exploit or exhaust its decoder")
 def test_sandbox_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("ONEHALL_COOKIE_KEY", SECRET)
     with (tmp_path / "open").open("w") as file:
@@ -85,7 +84,7 @@ def test_sandbox_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatc
     assert [kind for kind in inherited["descriptors"].values() if kind != "?"] == ["p", "p", "c"]
 
 
-@pytest.mark.attack("a picture is crafted to exploit or exhaust its decoder")
+@pytest.mark.attack("a picture or PDF is crafted to exploit or exhaust its decoder")
 @pytest.mark.parametrize(
     ("task", "limits"),
     [

@@ -34,7 +34,7 @@ def test_valid_token_yields_its_actor() -> None:
     assert actor == Actor("sub-1", "app", "hall", ("officer",), "civil-affairs", ("openid", "cases"))
 
 
-@pytest.mark.attack("a self-registered client decides cases with an officer's consent")
+@pytest.mark.attack("a self-registered client decides cases, or creates mandates")
 def test_token_of_a_dynamically_registered_client_grants_no_role() -> None:
     work = {"roles": ["officer"], "department": "civil-affairs", "hall": "civic-centre"}
     token = make_token(client_id="dyn-" + "0a" * 12, **work)

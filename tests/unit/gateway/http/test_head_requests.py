@@ -145,7 +145,7 @@ def test_double_slashes_in_api_paths_are_collapsed():
         assert posted.status_code == 200
 
 
-@pytest.mark.attack("open redirect by a typed URL, such as `//evil.example`")
+@pytest.mark.attack("open redirect")
 @pytest.mark.parametrize(
     "typed", ["//evil.example/", "//EVIL.example/progress", "//evil.example/%2e%2e/", "/\\evil.example/"]
 )
@@ -159,7 +159,7 @@ def test_post_is_not_redirected():
     assert make_gateway_client(FakeRpc()).post("/PROGRESS", data={"number": "1"}).status_code == 404
 
 
-@pytest.mark.attack("the code of a result is in a log")
+@pytest.mark.attack("a code or a secret in a URL is read in a log")
 def test_code_in_an_uppercase_path_is_in_no_log_or_metric(caplog):
     caplog.set_level("INFO")
     client = make_gateway_client(FakeRpc())

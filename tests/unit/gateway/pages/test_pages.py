@@ -376,7 +376,7 @@ def test_a_file_that_was_refused_is_not_handed_in(status: str, word: str) -> Non
     assert CATALOGUES["en"](f"document.{word}") in box.partition("</div>")[0]
 
 
-@pytest.mark.attack("an anonymous rating is traced to its author, by somebody who reads the log of a quiet minute")
+@pytest.mark.attack("an anonymous rating is traced to its author in the logs")
 def test_neither_log_nor_status_reveals_who_has_rated_anonymously(caplog: pytest.LogCaptureFixture) -> None:
     """At a quiet time, everything in the log just before and after a rating would belong to the person who rates."""
     caplog.set_level("INFO")

@@ -57,7 +57,7 @@ def test_page_number_out_of_range_is_not_found(store: FileStore, number: int) ->
         drawn(store, pdf(RED), number)
 
 
-@pytest.mark.attack("a PDF is crafted to exploit or exhaust its renderer")
+@pytest.mark.attack("a picture or PDF is crafted to exploit or exhaust its decoder")
 def test_rendered_page_size_is_bounded(store: FileStore) -> None:
     assert drawn(store, pdf(RED), 1, 1_000_000).width == MAX_WIDTH
     endless = drawn(store, pdf(RED, size=(10, 9_000)), 1, 1_000)

@@ -56,7 +56,7 @@ def test_no_redirect_uri_weakens_frame_ancestors(address: str | None) -> None:
     assert NEVER_FRAMED in policy
 
 
-@pytest.mark.attack("open redirect after the sign-out")
+@pytest.mark.attack("open redirect")
 @pytest.mark.parametrize("query", ["", "?next=https://evil.example", "?post_logout_redirect_uri=//evil.example"])
 def test_a_sign_out_leads_to_our_own_page(query: str) -> None:
     response = make_gateway_client(FakeRpc()).post(f"/logout{query}", data={"next": "https://evil.example"})

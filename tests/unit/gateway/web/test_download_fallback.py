@@ -63,7 +63,7 @@ def saved(gateway: GatewayClient, link: str) -> Any:
     return response
 
 
-@pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
+@pytest.mark.attack("a download link for WeChat users is passed on")
 def test_the_document_is_saved_in_the_other_browser_and_nobody_is_signed_in_there() -> None:
     rpc, gateway = in_wechat()
     link = link_of(gateway, PDF)
@@ -85,7 +85,7 @@ def test_a_file_that_was_handed_in_can_be_saved_like_this_too() -> None:
     assert (response.status_code, response.content) == (200, b"%PDF")
 
 
-@pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
+@pytest.mark.attack("a download link for WeChat users is passed on")
 def test_link_expires_after_some_minutes_and_with_the_session(monkeypatch: pytest.MonkeyPatch) -> None:
     rpc, gateway = in_wechat()
     link = link_of(gateway, PDF)
@@ -98,7 +98,7 @@ def test_link_expires_after_some_minutes_and_with_the_session(monkeypatch: pytes
     assert rpc.of("cases.download_result") == []
 
 
-@pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
+@pytest.mark.attack("a download link for WeChat users is passed on")
 def test_the_other_browser_sees_no_page_of_the_visitor() -> None:
     rpc, gateway = in_wechat()
     link = link_of(gateway, PDF)

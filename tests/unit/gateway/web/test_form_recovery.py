@@ -55,7 +55,7 @@ def test_a_form_comes_back_as_it_was_typed_and_nothing_is_sent(browser: Browser)
     assert browser.rpc.kept == {}
 
 
-@pytest.mark.attack("a session ends while a person types, and the next person at the browser reads the text")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_somebody_else_gets_neither_the_text_nor_a_hint(browser: Browser) -> None:
     login = send_late(browser, "/cases/OH-1", "/cases/OH-1/actions", "officer", note=WORDS, action="refuse")
     back = browser.sign_in(login, "berta")
@@ -66,7 +66,7 @@ def test_somebody_else_gets_neither_the_text_nor_a_hint(browser: Browser) -> Non
     assert "We have kept what you typed" not in page.text
 
 
-@pytest.mark.attack("an open form is filed for the person who is signed in now, or for the next one at the counter")
+@pytest.mark.attack("a form that one person opened is submitted in another person's session")
 def test_unsent_form_belongs_to_its_author_and_not_to_the_current_user(browser: Browser) -> None:
     browser.use("onehall_web", "web anna")
     form = filled_form(browser.gateway.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS)
@@ -89,7 +89,7 @@ def test_secrets_and_forms_without_input_are_not_stored(browser: Browser) -> Non
     assert not set(secrets.values()) & {value for _, value in form["typed"]}
 
 
-@pytest.mark.attack("strangers fill the database with such texts")
+@pytest.mark.attack("unsent forms fill the database")
 def test_form_with_a_missing_or_forged_opener_is_not_stored(browser: Browser) -> None:
     for opener in ("", "forged", "eyJvZiI6WyJhbm5hIl19"):
         browser.gateway.post(QUESTIONS, data={"full_name": WORDS, "_opener": opener}, headers=HTML)
@@ -146,7 +146,7 @@ def test_what_a_clerk_typed_waits_until_the_citizen_is_back(browser: Browser) ->
     assert "二十分钟" in again.text
 
 
-@pytest.mark.attack("an open form is filed for the person who is signed in now, or for the next one at the counter")
+@pytest.mark.attack("a form that one person opened is submitted in another person's session")
 def test_a_page_of_the_citizen_before_files_nothing_for_the_next(browser: Browser) -> None:
     path = f"/hall/visit{QUESTIONS}"
     browser.use("onehall_visit", "karl clerk")

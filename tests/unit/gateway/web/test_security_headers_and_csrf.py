@@ -186,7 +186,7 @@ def test_a_body_over_the_limit_is_refused_while_it_streams(address: str) -> None
     assert read * 100_000 <= MAX_BODY + 200_000
 
 
-@pytest.mark.attack("login CSRF by a form")
+@pytest.mark.attack('CSRF on the pages for sign-in, consent or "This was not me"')
 @pytest.mark.parametrize(
     ("headers", "status"),
     [

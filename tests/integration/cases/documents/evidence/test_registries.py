@@ -113,7 +113,7 @@ def test_somebody_elses_child_is_not_found_by_its_number_alone(hall):
     assert hall.status(known) == "not-found"
 
 
-@pytest.mark.attack("somebody knows the numbers of another child's certificate of birth, and has it fetched")
+@pytest.mark.attack("somebody fetches the birth certificate of a stranger's child")
 @pytest.mark.parametrize("fields_allowed", [None, ("child_name",)])
 @pytest.mark.parametrize("status", ["provided", "not-found"])
 def test_nobody_can_fetch_the_documents_of_a_child_that_is_not_theirs(hall, status, fields_allowed):

@@ -158,7 +158,7 @@ def test_whoever_is_not_asked_changes_nothing_and_learns_nothing(hall, source_cl
         assert session.execute(query).scalar_one() == 0
 
 
-@pytest.mark.attack("a source causes refusals without end")
+@pytest.mark.attack("a source floods OneHall with invalid responses")
 def test_refusal_events_per_request_are_limited_and_a_valid_answer_is_still_accepted(source_client):
     for _ in range(bus_answers.MAX_REFUSALS + 2):
         source_client.answer(valid_until="2020-01-01")
@@ -167,7 +167,7 @@ def test_refusal_events_per_request_are_limited_and_a_valid_answer_is_still_acce
     assert source_client.status() == "provided"
 
 
-@pytest.mark.attack("a source fills the database with wrong answers")
+@pytest.mark.attack("a source floods OneHall with invalid responses")
 def test_an_answer_of_another_department_leaves_no_deduplication_key(hall, source_client):
     def remembered():
         with hall.database.transaction() as session:

@@ -86,7 +86,7 @@ def test_who_registered_earlier_is_asked_for_that_account(upstream, match):
     assert (d.account.subject, d.account.assurance) == (account.subject, 2)
 
 
-@pytest.mark.attack("somebody whose external login has another person's phone number or name gets into their account")
+@pytest.mark.attack("an external login claims somebody else's phone number or name")
 def test_a_shared_phone_opens_no_account_and_keeps_nobody_out(upstream):
     d, person = upstream.driver, upstream.person(phone=new_phone())
     mother = registered(d, "李秀英", person.phone)
@@ -216,7 +216,7 @@ def test_joining_confirms_no_number_and_opens_an_account_from_a_counter(upstream
         assert identity_store.get_hash(session, d.account.subject) == password_hashing.DUMMY_HASH, "it can be recovered"
 
 
-@pytest.mark.attack("somebody whose external login has another person's phone number or name gets into their account")
+@pytest.mark.attack("an external login claims somebody else's phone number or name")
 def test_the_join_command_reports_why_two_accounts_are_not_joined(upstream, split, run):
     d, (person, own, made) = upstream.driver, split
     disabled = registered(d, person.name)

@@ -47,7 +47,7 @@ def test_the_level_rises_when_the_login_checks_the_number_later(upstream, name_b
         assert persons.find(session, d.vault, *person.document) == d.account.subject
 
 
-@pytest.mark.attack("an external login gives level 3, or gives one person's identity to another's account")
+@pytest.mark.attack("an external login wrongly raises an account's assurance level")
 def test_id_number_of_another_account_does_not_raise_the_level(upstream):
     person = upstream.person(document=("id_number", with_number(upstream.driver)[1]), has_shown_face=True)
     trust_faces(upstream)
@@ -55,7 +55,7 @@ def test_id_number_of_another_account_does_not_raise_the_level(upstream):
     assert level_after(upstream, person) == 1
 
 
-@pytest.mark.attack("an external login gives level 3, or gives one person's identity to another's account")
+@pytest.mark.attack("an external login wrongly raises an account's assurance level")
 def test_the_account_of_a_relative_does_not_get_the_identity(upstream):
     d, person = upstream.driver, upstream.person()
     connect_new_account(upstream, replace(person, document=None))
@@ -66,7 +66,7 @@ def test_the_account_of_a_relative_does_not_get_the_identity(upstream):
     assert level_after(upstream, person) == 1
 
 
-@pytest.mark.attack("an external login gives level 3, or gives one person's identity to another's account")
+@pytest.mark.attack("an external login wrongly raises an account's assurance level")
 def test_level_3_needs_the_setting_the_face_and_the_document(upstream):
     seen = upstream.person(has_shown_face=True)
     assert level_after(upstream, seen) == 2

@@ -259,7 +259,7 @@ def ask_for_code(d, person):
     return challenge, call(d, get_codes, [challenge], actor=NOTIFY).get(challenge, {}).get("code")
 
 
-@pytest.mark.attack("somebody with the phone alone takes over an account that has no password")
+@pytest.mark.attack("somebody who finds a phone takes over its owner's account")
 def test_a_text_message_signs_them_in_during_an_outage_and_changes_nothing(upstream, person):
     d = upstream.driver
     call(d, commands.set_open, upstream.name, is_open=False)
@@ -270,13 +270,13 @@ def test_a_text_message_signs_them_in_during_an_outage_and_changes_nothing(upstr
         password_change.change_password(d.as_call(), d.session, "", NEW_PASSWORD)
 
 
-@pytest.mark.attack("somebody with the phone alone takes over an account that has no password")
+@pytest.mark.attack("somebody who finds a phone takes over its owner's account")
 def test_staff_get_no_code(upstream, person):
     make_officer(upstream.driver)
     assert ask_for_code(upstream.driver, person)[1] is None
 
 
-@pytest.mark.attack("somebody with the phone alone takes over an account that has no password")
+@pytest.mark.attack("somebody who finds a phone takes over its owner's account")
 def test_this_was_not_me_ends_all_codes(upstream, person):
     d = upstream.driver
     confirm(upstream, person)

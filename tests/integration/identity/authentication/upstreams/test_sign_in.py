@@ -103,7 +103,7 @@ def test_concurrent_submits_create_one_account(upstream):
     assert sorted(made, key=str) == sorted([None, None, *[upstream.account_of(person)] * 2], key=str)
 
 
-@pytest.mark.attack("that login names another ID number for a person, to get into an account")
+@pytest.mark.attack("an external login claims somebody else's ID number")
 def test_an_account_with_this_number_is_opened_by_its_owner_first(upstream):
     d = upstream.driver
     account, number = with_number(d)
@@ -193,7 +193,7 @@ def test_a_child_does_not_open_the_account_that_a_guardian_has(upstream, clerk):
     assert upstream.why(arrival) == "counter"
 
 
-@pytest.mark.attack("that login names another ID number for a person, to get into an account")
+@pytest.mark.attack("an external login claims somebody else's ID number")
 def test_id_number_mismatch_refuses_the_sign_in_and_notifies_the_owner(upstream, caplog):
     person = upstream.person()
     upstream.sign_in(person)

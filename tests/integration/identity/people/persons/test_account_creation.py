@@ -184,7 +184,7 @@ def test_both_addresses_are_sent_a_code_in_the_language(registrant):
     assert {sent["locale"] for sent in received.values()} == {"zh-Hant"}
 
 
-@pytest.mark.attack("by registering")
+@pytest.mark.attack("registration reveals an account")
 def test_a_taken_address_gets_a_notice_instead_of_a_code(driver, registrant):
     registrant.register()
     other = Registrant(driver)
@@ -205,7 +205,7 @@ def test_a_free_address_gets_no_notice_and_only_the_sender_reads_notices(driver,
         contact_in_use_notices.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
 
 
-@pytest.mark.attack("by registering")
+@pytest.mark.attack("registration reveals an account")
 def test_asking_for_codes_is_the_same_work_whoever_has_the_address(driver, registrant):
     registrant.register()
     driver.after(minutes=1)
@@ -238,7 +238,7 @@ def test_query_count_of_reading_codes_is_constant(driver):
     assert four == (4, 4, *one[2:])
 
 
-@pytest.mark.attack("by registering")
+@pytest.mark.attack("registration reveals an account")
 def test_rate_limits_are_the_same_whoever_has_the_address(driver, registrant):
     stranger = Registrant(driver).begin()
     registrant.register()
@@ -255,7 +255,7 @@ def test_rate_limits_are_the_same_whoever_has_the_address(driver, registrant):
     assert None not in refusals[registrant.phone][-2:]
 
 
-@pytest.mark.attack("a taken number is flooded with the message that it is taken")
+@pytest.mark.attack("text messages are requested to flood a phone, or to cost money")
 def test_a_taken_phone_is_notified_a_few_times_a_day_and_the_owner_once(driver, registrant):
     holder, notified = registrant.register(), []
     driver.after(days=1)
@@ -679,7 +679,7 @@ def test_invalid_level_raises_at_the_counter_are_refused(driver):
         at_counter(driver, driver.register(), number)
 
 
-@pytest.mark.attack("a clerk tries to raise accounts, to find out whose an ID number is")
+@pytest.mark.attack("a clerk tries out ID numbers")
 def test_a_clerk_does_not_find_out_whose_a_number_is(driver):
     account, other = driver.register(), driver.register()
     clerk = replace(CLERK, subject=f"clerk-{account.subject}")

@@ -91,7 +91,7 @@ def test_an_invalid_account_is_refused(driver):
         register(driver, Account("", "ab", "n"), PASSWORD, email="nowhere")
 
 
-@pytest.mark.attack("by the time that a refusal takes")
+@pytest.mark.attack("the text or timing of a failed sign-in reveals an account")
 @pytest.mark.parametrize("username", ["nobody-at-all", "", "a\0b", "x" * 1000, "\ud800"])
 @pytest.mark.parametrize("password", [PASSWORD, "", "p\0", "x" * 5000, "\ud800"])
 def test_an_unknown_username_is_refused_after_the_same_password_hashing(driver, username, password):

@@ -82,7 +82,7 @@ def test_a_confirmed_document_belongs_to_one_account(driver, kind):
         assert store.find(session, driver.vault, kind, number) == holder.subject
 
 
-@pytest.mark.attack("somebody shows their own passport as the renewed one of another person")
+@pytest.mark.attack("somebody presents their passport as another person's renewed passport")
 def test_a_renewed_passport_replaces_the_confirmed_one(driver):
     account = driver.register()
     (old, _), (new, _), (strange, _) = (new_document("passport") for _ in range(3))

@@ -128,7 +128,7 @@ def test_invalid_target_redirects_without_confirmation(posted: dict[str, str]) -
     assert (response.status_code, response.headers["location"]) == (303, PAGE)
 
 
-@pytest.mark.attack("another site ends sessions or apps")
+@pytest.mark.attack("somebody else ends a person's sessions, or revokes their apps")
 def test_cross_site_post_is_rejected_as_csrf() -> None:
     rpc, gateway = client_with()
     posted = {"what": "others", "sure": "yes"}

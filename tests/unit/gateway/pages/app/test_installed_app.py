@@ -125,7 +125,7 @@ def test_offline_form_returns_404_for_an_item_that_is_not_online() -> None:
     assert gateway.get("/app/offline/items/residence-permit").status_code == 404
 
 
-@pytest.mark.attack("the next person to sign in on a phone finds or files what was typed there without a network")
+@pytest.mark.attack("the next user of a device reads what the previous user typed")
 def test_offline_draft_is_accepted_only_from_its_own_account() -> None:
     saved = {"revision": 1, "conflicts": [], "changed": {}, "updated_at": "2026-11-01T02:03:04+00:00"}
     saved["form"] = {"people": 2}

@@ -60,7 +60,7 @@ def test_staying_signed_in_keeps_the_cookies() -> None:
     assert "set-cookie" not in response.headers
 
 
-@pytest.mark.attack("logout CSRF by a form")
+@pytest.mark.attack("logout CSRF")
 @pytest.mark.parametrize("headers", [CROSS_SITE, {"Origin": "https://evil.example"}, {"Origin": "null"}])
 @pytest.mark.parametrize("page", [CONFIRM, REDIRECT])
 def test_cross_site_post_is_resubmitted_from_our_page_without_its_decision(

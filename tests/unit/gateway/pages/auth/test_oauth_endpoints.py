@@ -166,7 +166,7 @@ def test_the_sign_in_form_leads_only_where_identity_has_checked(
     assert requested == ([(f"{BASE}{target}", None, None)] * 2 if target.startswith("/oauth") else [])
 
 
-@pytest.mark.attack("by the words of a refusal")
+@pytest.mark.attack("the text or timing of a failed sign-in reveals an account")
 def test_all_failed_sign_ins_get_the_same_page() -> None:
     rpc = FakeRpc({"identity.sign_in": SignInRefused()})
     gateway = make_gateway_client(rpc)
@@ -287,7 +287,7 @@ def test_consent_is_asked_and_answered() -> None:
         assert rpc.of("identity.answer_authorization")[-1][2] == passed
 
 
-@pytest.mark.attack("another site decides on the consent page")
+@pytest.mark.attack('CSRF on the pages for sign-in, consent or "This was not me"')
 @pytest.mark.parametrize("headers", [{"Sec-Fetch-Site": "cross-site"}, {"Origin": "https://evil.example"}])
 def test_cross_site_consent_is_rejected_as_csrf(headers: dict[str, str]) -> None:
     rpc = FakeRpc()
@@ -321,7 +321,7 @@ def test_a_wrong_request_is_never_redirected() -> None:
     assert "location" not in page.headers
 
 
-@pytest.mark.attack("open redirect after the sign-in")
+@pytest.mark.attack("open redirect")
 @pytest.mark.parametrize(
     "address",
     [
@@ -413,7 +413,7 @@ def test_signing_in_again_ends_the_previous_session() -> None:
 
 
 @pytest.mark.attack("login CSRF by a planted code")
-@pytest.mark.attack("issuers are mixed up against our own client")
+@pytest.mark.attack("issuers are mixed up")
 @pytest.mark.parametrize(
     "query",
     [

@@ -106,7 +106,7 @@ def test_validation_error_is_shown_at_its_field() -> None:
     assert gateway.post("/recover", data={"name": "anna"}, headers=FORM).status_code == 429
 
 
-@pytest.mark.attack("an email scanner opens the link")
+@pytest.mark.attack("an email scanner opens a link to object or to rate")
 def test_a_link_shows_a_form_and_sets_nothing_by_being_opened() -> None:
     gateway, rpc = recovering(get_recovery_link=None, finish_recovery_by_link="cookie")
     page = gateway.get(f"/recover/link/{CODE}").text
@@ -147,7 +147,7 @@ def test_invalid_or_rate_limited_link_is_rejected(error: Exception) -> None:
     assert gateway.post("/recover/link/password", data=typed, headers=FORM).status_code in (404, 429)
 
 
-@pytest.mark.attack("an email scanner opens the link")
+@pytest.mark.attack("an email scanner opens a link to object or to rate")
 def test_not_me_needs_a_confirmation_and_not_just_opening_the_link() -> None:
     gateway, rpc = recovering(get_security_notice=NOTICE, refuse_change=NOTICE)
     page = gateway.get(f"/not-me/{CODE}").text
@@ -158,7 +158,7 @@ def test_not_me_needs_a_confirmation_and_not_just_opening_the_link() -> None:
     assert rpc.of("identity.refuse_change") == [(CODE,)]
 
 
-@pytest.mark.attack('another site says "not me" for somebody')
+@pytest.mark.attack('CSRF on the pages for sign-in, consent or "This was not me"')
 def test_cross_site_not_me_is_rejected_as_csrf() -> None:
     gateway, rpc = recovering(refuse_change=NOTICE)
     foreign = {"origin": "https://elsewhere.example"}

@@ -32,7 +32,7 @@ PROGRESS = {
 }
 
 
-@pytest.mark.attack("a progress code is read in a log")
+@pytest.mark.attack("a code or a secret in a URL is read in a log")
 def test_code_in_the_query_leaks_into_no_log_metric_header_or_error(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
     for result, status in ((PROGRESS, 200), (NotFound("progress"), 404), (TooManyAttempts(10), 429)):
@@ -89,7 +89,7 @@ def test_the_code_alone_is_enough_and_an_older_one_asks_for_its_number() -> None
     assert len(rpc.of("cases.get_progress")) == 1
 
 
-@pytest.mark.attack("the secret of such a link is read in a log, or by another site")
+@pytest.mark.attack("a code or a secret in a URL is read in a log")
 def test_link_secret_leaks_into_no_url_log_or_referrer(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
     rpc = FakeRpc({"cases.get_progress_by_link": PROGRESS})

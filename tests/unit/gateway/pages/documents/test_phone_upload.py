@@ -40,7 +40,7 @@ def phone(**answers: Any) -> tuple[FakeRpc, GatewayClient, str]:
     )
 
 
-@pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
+@pytest.mark.attack("a stranger copies a kiosk's QR code for uploads")
 def test_ticket_reveals_only_the_number_of_pictures() -> None:
     rpc, gateway, ticket = phone()
     page = gateway.post("/bring/papers", data={"ticket": ticket}).text
@@ -50,7 +50,7 @@ def test_ticket_reveals_only_the_number_of_pictures() -> None:
     assert [(name, args) for name, args, _ in rpc.calls if name == "cases.get_draft"] == [("cases.get_draft", ("d-1",))]
 
 
-@pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
+@pytest.mark.attack("a stranger copies a kiosk's QR code for uploads")
 @pytest.mark.parametrize("address", ["/bring/papers", "/bring/news"])
 def test_ticket_expires_with_the_kiosk_session(address: str) -> None:
     rpc, gateway, ticket = phone()

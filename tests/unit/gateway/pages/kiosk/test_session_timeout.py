@@ -56,7 +56,7 @@ def assert_times_out(page: Any) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.attack("the next person at a kiosk finds the last one's session")
+@pytest.mark.attack("the next person at a kiosk finds an open session")
 @pytest.mark.parametrize("error", [ServiceUnavailable("cases"), InternalError("cases"), NotFound("case")])
 def test_every_kiosk_route_times_out_whatever_fails(error: Exception) -> None:
     gateway, pages = failing(error), 0
@@ -100,7 +100,7 @@ def test_error_pages_of_the_gateway_itself_time_out_too(
     assert_times_out(page)
 
 
-@pytest.mark.attack("the next person at a kiosk finds the last one's session")
+@pytest.mark.attack("the next person at a kiosk finds an open session")
 @pytest.mark.parametrize("error", [ServiceUnavailable("identity"), InternalError("identity")])
 def test_kiosk_session_ends_while_identity_is_down(error: Exception) -> None:
     _, gateway = at("onehall_kiosk", {"identity.get_web_session": error, "identity.end_web_session": error})

@@ -28,7 +28,7 @@ def rpc():
     )
 
 
-@pytest.mark.attack("an email scanner rates by opening links")
+@pytest.mark.attack("an email scanner opens a link to object or to rate")
 def test_a_link_rates_nothing_and_its_code_reaches_no_server(rpc):
     link = url_of(BASE, "OH-1", CODE)
     url, _, fragment = link.partition("#")

@@ -229,7 +229,7 @@ def test_a_character_of_private_use_is_written_as_its_number():
     assert made(rare).startswith(b"%PDF")
 
 
-@pytest.mark.attack("the code of a result is in a log")
+@pytest.mark.attack("a code or a secret in a URL is read in a log")
 def test_verification_is_public_and_the_code_leaks_into_no_log_or_response(caplog: pytest.LogCaptureFixture):
     caplog.set_level(logging.DEBUG)
     answers = [(VERIFIED, 200), (NotFound("result"), 404), (TooManyAttempts(10), 429)]

@@ -66,7 +66,7 @@ def test_more_in_a_header_is_ignored(header):
     assert with_token(**header).person().subject == "p-1"
 
 
-@pytest.mark.attack("a token of that login for another client or sign-in, or signed by a stranger, is used")
+@pytest.mark.attack("an external login's token is forged, or was issued for another client or sign-in")
 @pytest.mark.parametrize(
     ("key", "header"),
     [(STRANGER, {"jwk": STRANGER.as_dict(private=False)}), (ES, {"crit": ["zone"], "zone": 1}), (ES, {"alg": []})],

@@ -66,7 +66,7 @@ def test_rotated_key_with_the_same_kid_is_fetched_again(key):
     assert provider.count("/keys") == 2
 
 
-@pytest.mark.attack("a token of that login for another client or sign-in, or signed by a stranger, is used")
+@pytest.mark.attack("an external login's token is forged, or was issued for another client or sign-in")
 @pytest.mark.parametrize(
     "claims",
     [
@@ -98,7 +98,7 @@ def test_token_with_several_audiences_is_accepted_if_azp_is_ours(provider):
     assert provider.person().subject == "p-1"
 
 
-@pytest.mark.attack("a token of that login for another client or sign-in, or signed by a stranger, is used")
+@pytest.mark.attack("an external login's token is forged, or was issued for another client or sign-in")
 def test_a_token_that_others_have_signed_signs_nobody_in(provider):
     header, claims, _ = provider.token().split(".")
     of_nobody = base64.urlsafe_b64encode(b'{"alg":"none"}').decode().rstrip("=")

@@ -39,7 +39,7 @@ def test_groups_give_a_post(groups, post):
     assert Rules.unpack(RULES.pack()) == RULES
 
 
-@pytest.mark.attack("somebody makes themselves an operator by a group of that office")
+@pytest.mark.attack("somebody becomes an operator through a group of an external login")
 @pytest.mark.parametrize(
     ("file", "message"),
     [
