@@ -41,7 +41,9 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         description="the URL at which the gateway calls `identity` while the broker is down"
     )
     cases_url: ServiceUrl = Field(
-        description="the URL at which the gateway calls `cases` while the broker is down, and `seals-cases` always"
+        description=(
+            "the URL at which the gateway calls `cases` while the broker is down. `seals-cases` always uses this URL"
+        )
     )
     notify_url: ServiceUrl = Field(description="the URL at which the gateway calls `notify` while the broker is down")
     rating_url: ServiceUrl = Field(description="the URL at which the gateway calls `rating` while the broker is down")
@@ -101,8 +103,8 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         default="",
         description=(
             "networks of your own proxies, such as `10.20.0.0/16,fd00::/8`, whose `X-Forwarded-For` gives the "
-            "visitor's IP address for the [rate limits](docs/develop/reasons/identity.md#limits-on-guessing). Without "
-            "it the peer is the visitor"
+            "visitor's IP address for the [rate limits](docs/develop/reasons/identity.md#limits-on-guessing). Without"
+            " it, OneHall uses the IP address of the connection"
         ),
     )
     clamd: str = Field(
@@ -120,8 +122,8 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         default=SecretStr(""),
         description=(
             "the last path segment of the callback URL for delivery receipts ([text "
-            "messages](docs/operate/connect/text-messages.md#receipts)), 20 characters or more; without it there is "
-            "none"
+            "messages](docs/operate/connect/text-messages.md#receipts)), 20 characters or more. Without it, the "
+            "callback is switched off"
         ),
     )
     push_public_key: str = Field(default="", pattern=r"^[A-Za-z0-9_-]*=?$")
@@ -135,8 +137,8 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
     place_name: str = Field(
         default="",
         description=(
-            "the name of your city or county, beside the platform's on every page: one text, or one for each language "
-            "(`zh-Hans=广安区,zh-Hant=廣安區,en=Guang'an District`)"
+            "the name of your city or county, shown beside the platform's name on every page: one text, or one for "
+            "each language (`zh-Hans=广安区,zh-Hant=廣安區,en=Guang'an District`)"
         ),
     )
     place_picture: str = Field(

@@ -12,8 +12,8 @@ class FrontOfficeSettings(Settings):
         default="",
         max_length=64,
         description=(
-            "the department that gets a message if no service resembles its text, and passes it on. It also sees what "
-            "people [search for in vain](docs/staff/what-to-improve.md). Without this setting, it is the "
-            "department with the most online services, or else the first of the directory"
+            "the department that receives and forwards citizens' messages that match no service. It also sees "
+            "[searches without results](docs/staff/what-to-improve.md). The default is the department with the most "
+            "online services, or else the first in the directory"
         ),
     )

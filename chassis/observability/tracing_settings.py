@@ -39,7 +39,7 @@ class TracingSettings(BaseSettings):
     otel_traces_exporter: str = Field(default="otlp", description="`none` switches traces off")
     otel_traces_sampler: str = Field(
         default="always_on",
-        description="`always_on`, `always_off` or `traceidratio`, also after `parentbased_`",
+        description="`always_on`, `always_off` or `traceidratio`, optionally with the prefix `parentbased_`",
     )
     otel_traces_sampler_arg: str = Field(
         default="1", description="for `traceidratio`: the share of traces that are recorded, from 0 to 1"

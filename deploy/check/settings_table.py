@@ -32,7 +32,7 @@ COMMAND_LINE = (OperatorSettings, RegistrySettings)
 OF_NO_CLASS = (
     (
         tuple(f"ONEHALL_{service.upper()}_DATABASE_URL" for service in SERVICES),
-        "that service and what has its name, `chassis.migrate`, `onehall`",
+        "that service and its workers, `chassis.migrate`, `onehall`",
         "`postgresql://user:password@host:port/database`",
     ),
     (
@@ -44,7 +44,7 @@ OF_NO_CLASS = (
     (
         ("ONEHALL_STATE", "ONEHALL_REPLICAS", "ONEHALL_FAILPOINT"),
         "local runs and tests",
-        "folder of a local platform; replicas of each service there; where a test stops a process",
+        "a local platform's data folder, its replicas per service, and the point at which a test stops a process",
     ),
     (
         ("ONEHALL_DEMO",),

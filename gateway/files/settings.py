@@ -21,7 +21,7 @@ class FileSettings(ProcessSettings):
         default=SecretStr("{}"),
         description=(
             "options of the file system of `ONEHALL_FILES_URL` as JSON (`fsspec`; for S3 `key`, `secret`, "
-            "`endpoint_url`, ...; `{}` for the role of the machine)"
+            "`endpoint_url`, ...; `{}` uses the machine's IAM role)"
         ),
     )
     files_bucket_in_host: bool = Field(

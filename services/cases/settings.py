@@ -39,8 +39,8 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
     fairness_figures: bool = Field(
         default=True,
         description=(
-            "whether the statistics show [who fares worse](docs/integrate/api/finding-cases.md#who-fares-worse): "
-            "people of which age, and with which identity document. `false` deletes these sums"
+            "whether the statistics show [who fares worse](docs/integrate/api/finding-cases.md#who-fares-worse), by "
+            "age and by kind of identity document. `false` deletes these statistics"
         ),
     )
     confirmation_assurance: int = Field(

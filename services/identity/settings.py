@@ -55,12 +55,17 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
         ge=1,
         le=720,
         description=(
-            "how long a [recovery](docs/develop/reasons/identity.md#recovery) waits if one proof is missing. Until "
-            "then the account's owner can stop it"
+            "how long a [recovery](docs/develop/reasons/identity.md#recovery) of an account is delayed if the person "
+            "lacks one of the required proofs of ownership. Until then the account's owner can stop it"
         ),
     )
     recovery_long_wait_hours: int = Field(
-        default=72, ge=1, le=720, description="how long a recovery waits if two proofs are missing"
+        default=72,
+        ge=1,
+        le=720,
+        description=(
+            "how long an account recovery is delayed if the person lacks two of the required proofs of ownership"
+        ),
     )
     access_log_years: int = Field(default=10, ge=3, le=100, description="how long entries of the access log are kept")
     look_report_days: int = Field(
@@ -76,10 +81,7 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
         default=30,
         ge=1,
         le=600,
-        description=(
-            "how much longer than its token a consumer's connection may live, because renewing takes time and clocks "
-            "differ"
-        ),
+        description="how long a client may stay connected to the broker after its token has expired",
     )
 
     @field_validator(

@@ -20,7 +20,9 @@ class NotifySettings(ApiSettings, RpcSettings, PostSettings):
         description="for how many days operators and staff can see which messages were sent, when and how",
     )
     letter_days: int = Field(
-        default=3, ge=1, description="after how many working days operators see letters that nobody has posted"
+        default=3,
+        ge=1,
+        description="operators are warned of a letter that is still not posted after this many working days",
     )
     rating_reply_days: int = Field(
         default=7,

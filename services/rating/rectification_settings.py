@@ -24,7 +24,9 @@ class RectificationSettings(DeadlineSettings):
     rectification_verify_days: int = _days(
         1, "working days in which a department checks whether a bad rating is justified"
     )
-    rectification_answer_days: int = _days(5, "working days in which the department replies to the citizen after that")
+    rectification_answer_days: int = _days(
+        5, "working days in which the department replies to the citizen after it has checked a bad rating"
+    )
     rectification_settle_days: int = _days(
         15, "working days in which the department corrects the fault after it has replied to the citizen"
     )
@@ -35,12 +37,15 @@ class RectificationSettings(DeadlineSettings):
     reviewing_department: str | None = Field(
         default=None,
         pattern=r"^[a-z0-9-]{1,64}$",
-        description="reviews the rectifications of other departments. Without it, nobody can appeal against a rating",
+        description=(
+            "the department that reviews how other departments have handled bad ratings. Without it, nobody can "
+            "appeal against a rating"
+        ),
     )
     second_reviewing_department: str | None = Field(
         default=None,
         pattern=r"^[a-z0-9-]{1,64}$",
-        description="reviews the rectifications of the reviewing department itself",
+        description="the department that reviews how the reviewing department has handled its own bad ratings",
     )
     rectification_words: str = Field(
         default=_WORDS,

@@ -60,7 +60,7 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
     rating_default_days: DaysOfRegions = Field(
         default="",
         description=(
-            "regions that count a closed case as fairly satisfied if nobody has rated it within this many days: "
+            "for each region, the days after which a closed case without a rating counts as rated fairly satisfied: "
             "`511602=7,510100=10`. Such cases are [counted separately](docs/integrate/api/statistics.md)"
         ),
     )

@@ -81,8 +81,8 @@ class AliyunSettings(ProcessSettings):
         default=None,
         ge=10,
         description=(
-            "how many text messages Alibaba Cloud accepts in a day. Notifications "
-            "[leave a part for codes](docs/operate/connect/text-messages.md#daily-limits)"
+            "how many text messages Alibaba Cloud accepts in a day. OneHall [reserves a part for one-time "
+            "codes](docs/operate/connect/text-messages.md#daily-limits)"
         ),
     )
 

@@ -64,7 +64,10 @@ Templates = Annotated[
     str,
     AfterValidator(_require_languages),
     Field(
-        description="templates of other texts ([which is which](docs/operate/connect/text-messages.md#tencent-cloud))"
+        description=(
+            "the approved templates of the other text messages "
+            "([list](docs/operate/connect/text-messages.md#tencent-cloud))"
+        )
     ),
 ]
 """The type of a setting that names a template in each language."""

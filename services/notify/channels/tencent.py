@@ -88,8 +88,8 @@ class TencentSettings(ProcessSettings):
         default=None,
         ge=10,
         description=(
-            "how many text messages Tencent Cloud accepts in a day. Notifications "
-            "[leave a part for codes](docs/operate/connect/text-messages.md#daily-limits)"
+            "how many text messages Tencent Cloud accepts in a day. OneHall [reserves a part for one-time "
+            "codes](docs/operate/connect/text-messages.md#daily-limits)"
         ),
     )
     sms_a_day_per_number: int | None = Field(

@@ -41,16 +41,18 @@ class SenderSettings(
     WeiboSettings,
 ):
     mail_lease_seconds: int = Field(
-        default=60, ge=1, description="how many seconds after a replica has died another one takes over its messages"
+        default=60,
+        ge=1,
+        description="if a replica dies, another replica takes over its messages after this many seconds",
     )
     time_zone: TimeZone = DEFAULT_ZONE
     night_hours: NightHours = Field(
         default="22:00-08:00",
         description=(
-            "the night, in which messages wait if they can be sent in the morning. It follows the clock of "
+            "the hours in which non-urgent messages are held until morning. They follow the clock of "
             "`ONEHALL_TIME_ZONE`, or of the time zone that a person has chosen. Codes, security notices and "
-            "confirmations of what a person has just done are sent at any hour. `never`: all messages are sent at any "
-            "hour"
+            "confirmations of what a person has just done are sent at any hour. `never`: all messages are sent at any"
+            " hour"
         ),
     )
     sms_providers: str = Field(
