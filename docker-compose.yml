@@ -61,6 +61,10 @@ x-cases-keys: &cases-keys
   ONEHALL_CASES_KEY: ${ONEHALL_CASES_KEY:?set it in .env}
   ONEHALL_OTHER_CASES_KEY: ${ONEHALL_OTHER_CASES_KEY:-}
 
+x-rating-keys: &rating-keys
+  ONEHALL_RATING_KEY: ${ONEHALL_RATING_KEY:-}
+  ONEHALL_OTHER_RATING_KEY: ${ONEHALL_OTHER_RATING_KEY:-}
+
 x-webhook-keys: &webhook-keys
   ONEHALL_WEBHOOK_KEY: ${ONEHALL_WEBHOOK_KEY:?set it in .env}
   ONEHALL_OTHER_WEBHOOK_KEY: ${ONEHALL_OTHER_WEBHOOK_KEY:-}
@@ -477,7 +481,8 @@ services:
     <<: *backend
     command: [services.rating]
     environment:
-      <<: [*environment, *rpc, *rating-database]
+      <<: [*environment, *rpc, *rating-keys, *cases-keys, *rating-database]
+      ONEHALL_LOST_KEYS: ${ONEHALL_LOST_KEYS:-}
       AMQP_URI: amqp://rating:${ONEHALL_RATING_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
       ONEHALL_PLACES_FILE: ${ONEHALL_PLACES_FILE:-}
       ONEHALL_CALENDAR_FILE: ${ONEHALL_CALENDAR_FILE:-}
@@ -591,6 +596,7 @@ services:
         - *files
         - *cookie-keys
         - *cases-keys
+        - *rating-keys
         - *webhook-keys
         - *identity-database
         - *cases-database

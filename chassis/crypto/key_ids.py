@@ -68,10 +68,11 @@ def describe(keys: Iterable[KeyRef]) -> str:
 
 
 def describe_missing(kind: KeyKind, ids: Sequence[str]) -> str:
+    hint = " It may be the value of ONEHALL_CASES_KEY, which is the default." if kind == "rating" else ""
     return (
         f"{variable_of(kind)}: stored data needs the key {' and '.join(ids)}, which is neither this setting nor"
-        f" {variable_of(kind, is_other=True)}. Set it from your copy of the keys. Only if it is lost for good, start"
-        f" `{service_of(kind)}` with ONEHALL_LOST_KEYS={','.join(ids)} (docs/operate/run/keys.md)"
+        f" {variable_of(kind, is_other=True)}.{hint} Set it from your copy of the keys. Only if it is lost for good,"
+        f" start `{service_of(kind)}` with ONEHALL_LOST_KEYS={','.join(ids)} (docs/operate/run/keys.md)"
     )
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Final
 
-from sqlalchemy import ColumnElement, select, tuple_, update
+from sqlalchemy import ColumnClause, select, tuple_, update
 from sqlalchemy.sql.expression import TableClause
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
@@ -40,7 +40,7 @@ class EncryptedColumn:
         return f"{self.table.name}.{self.column}"
 
     @property
-    def key_columns(self) -> list[ColumnElement[Any]]:
+    def key_columns(self) -> list[ColumnClause[Any]]:
         names = (self.key,) if isinstance(self.key, str) else self.key
         return [self.table.c[name] for name in names]
 

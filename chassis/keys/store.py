@@ -67,6 +67,13 @@ class KnownKey:
     def is_needed(self) -> bool:
         return self.used_for is not None and not self.is_lost
 
+    @property
+    def waits_for_copy(self) -> bool:
+        """Whether something stays plain until `onehall key verify` has run."""
+        if self.ref.kind in SERVICES:
+            return not (self.encrypts_texts or self.is_verified_for_texts)
+        return self.used_for is None and not self.is_verified
+
 
 @dataclass(frozen=True, slots=True)
 class Claim:
@@ -92,6 +99,11 @@ def claim(session: Session, kind: KeyKind, key_id: str) -> Claim:
     encrypts = encrypts_texts or (kind != "rating" and is_open(FORMS_RELEASE, gate.allows_forms))
     session.execute(_CLAIM, key | {"encrypts": encrypts, "encrypts_texts": encrypts_texts})
     return Claim(encrypts, encrypts_texts)
+
+
+def may_encrypt_texts(session: Session, key: KnownKey) -> bool:
+    """Also true in the seconds between the operator's last command and the service's next claim."""
+    return not key.waits_for_copy and feature_gates.is_finished(session, TEXTS_RELEASE)
 
 
 def list_keys(session: Session) -> list[KnownKey]:

@@ -10,12 +10,13 @@ from typing import Final
 
 import click
 
-from chassis.crypto.key_ids import KeyKind, describe, find_configured, key_id
+from chassis.crypto.key_ids import SERVICES, KeyKind, describe, find_configured, key_id, service_of
 from chassis.db import feature_gates
+from chassis.db.database import Session
 from chassis.keys import store
 from chassis.util.state_folder import state_folder
 from cli.common.identity_context import note_change
-from cli.common.settings_and_databases import cases_database
+from cli.common.settings_and_databases import database_of
 
 MAX_BYTES: Final = 1024 * 1024
 _DATA: Final[dict[KeyKind, str]] = {"cases": "forms", "files": "files"}
@@ -28,27 +29,37 @@ def verify(copy: Path) -> None:
     """Check that your separate copy of the encryption keys is complete.
 
     COPY is a text file that has the keys, in any layout, or - for standard input. Fetch it from where you keep it for
-    the day when this machine is gone: forms and files cannot be read without these keys.
+    the day when this machine is gone: forms, free text and files cannot be read without these keys.
 
-    An upgraded platform begins to encrypt forms and files after this and `onehall upgrade finish`.
+    An upgraded platform begins to encrypt them after this and `onehall upgrade finish`.
     """
-    database = cases_database()
+    databases = {service: database_of(service) for service in SERVICES}
     copied = _read_ids(copy)
-    with database.transaction() as session:
-        known = store.list_keys(session)
-        wanted = store.select_to_keep(known) | find_configured(os.environ)
-        if not wanted:
-            raise click.ClickException("no key is known: run this with the platform's settings")
-        if missing := [key for key in wanted if key.id not in copied]:
-            raise click.ClickException(f"nothing changed: this copy lacks {describe(missing)}")
-        store.save_verified(session, wanted)
+    known = []
+    for database in databases.values():
+        with database.transaction() as session:
+            known += store.list_keys(session)
+    wanted = store.select_to_keep(known) | find_configured(os.environ)
+    if not wanted:
+        raise click.ClickException("no key is known: run this with the platform's settings")
+    if missing := [key for key in wanted if key.id not in copied]:
+        raise click.ClickException(f"nothing changed: this copy lacks {describe(missing)}")
+    for service, database in databases.items():
+        with database.transaction() as session:
+            store.save_verified(session, [key for key in wanted if service_of(key.kind) == service])
+    with databases["cases"].transaction() as session:
         note_change(session, "key", "copy", "verified")
-        is_finished = feature_gates.is_finished(session, "0.8.0")
-    click.echo(f"This copy has all keys: {describe(wanted)}.")
-    if waiting := _list_waiting(known):
-        when = "from now on" if is_finished else "after `onehall upgrade finish`"
-        click.echo(f"New {' and '.join(waiting)} are encrypted {when}.")
+        click.echo(f"This copy has all keys: {describe(wanted)}.")
+        if waiting := _list_waiting(known):
+            click.echo(f"New {' and '.join(waiting)} are encrypted {_describe_start(session, store.FORMS_RELEASE)}.")
+        own_keys = [store.find_current(known, service) for service in SERVICES]
+        if any(key and not key.encrypts_texts for key in own_keys):
+            click.echo(f"Free text is encrypted {_describe_start(session, store.TEXTS_RELEASE)}.")
     click.echo("`onehall doctor` says whether anything is left to do.")
+
+
+def _describe_start(session: Session, release: str) -> str:
+    return "from now on" if feature_gates.is_finished(session, release) else "after `onehall upgrade finish`"
 
 
 def _list_waiting(known: Sequence[store.KnownKey]) -> list[str]:

@@ -7,15 +7,16 @@ import json
 import os
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
 import click
+from services.cases.core.texts import note_index
 
 from chassis.crypto.encryption import DataCipher, InvalidEncryptionKey
-from chassis.crypto.key_ids import KeyKind, KeyRef, key_id
+from chassis.crypto.key_ids import KeyKind, KeyRef, KeyService, key_id
 from chassis.db import key_rotation
 from chassis.db.database import Database
 from chassis.db.key_rotation import EncryptedColumn
@@ -32,7 +33,7 @@ from cli.common.identity_context import (
     notice_keys,
     vault,
 )
-from cli.common.settings_and_databases import cases_database, identity_database
+from cli.common.settings_and_databases import cases_database, database_of, identity_database
 from cli.common.tables import (
     Column,
     print_table,
@@ -52,6 +53,7 @@ from services.identity.oauth import signing_keys
 from services.identity.oauth.signing_keys import StoredKey
 from services.identity.people.persons import key_rotation as persons
 from services.notify.channels.web_push_request import new_key, public_key_of
+from services.rating.encrypted_columns import OF_RATING_KEY
 
 _COLUMNS = (
     Column("KID", "kid"),
@@ -145,8 +147,9 @@ def reseal() -> None:
 
     ONEHALL_COOKIE_KEY is for signing keys, sessions, ID numbers, phone numbers, email addresses, and the secrets of
     authenticator apps. If the database of `cases` is set in the environment, this also uses ONEHALL_CASES_KEY for
-    forms, drafts, names of files, evidence and results, ONEHALL_WEBHOOK_KEY for the secrets that sign webhooks, and
-    ONEHALL_FILES_KEY for stored files, including those that are still plain. Stop it while you copy a bucket.
+    forms, drafts, the free text of cases, names of files, evidence and results, ONEHALL_WEBHOOK_KEY for the secrets
+    that sign webhooks, ONEHALL_RATING_KEY for ratings and messages, and ONEHALL_FILES_KEY for stored files, including
+    those that are still plain. Stop it while you copy a bucket.
 
     You can remove ONEHALL_OTHER_..._KEY when this command ends with "Done" and makes no exception for that key's data.
     The platform keeps running. You can stop the command and run it again: it does not lose what is done.
@@ -155,10 +158,13 @@ def reseal() -> None:
     # think that it is complete
     keys_of_cases = _keys_of_cases()
     outcome = _Outcome()
-    if not keys_of_cases:
-        outcome.skipped = "the data of cases, because ONEHALL_CASES_DATABASE_URL is not set"
-    elif reason := _check_claims():
-        outcome.skipped = f"stored files, because {reason}"
+    keys_of_rating = None
+    has_files = False
+    if keys_of_cases:
+        keys_of_rating = _claim_rating_key(outcome)
+        has_files = _claim_keys_of_cases(outcome)
+    else:
+        outcome.skipped.append("the data of cases and ratings, because ONEHALL_CASES_DATABASE_URL is not set")
     began = time.monotonic()
     database = identity_database()
     with explaining_key_errors():
@@ -170,11 +176,14 @@ def reseal() -> None:
     outcome.changed += codes + count
     if undecryptable:
         lost.append(f"{undecryptable} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)")
+    if keys_of_rating:
+        # first, because `rating` may use the key of `cases`, which the operator is told to remove next
+        lost += _reseal_rating(keys_of_rating, began, outcome)
     if keys_of_cases:
         webhook_cipher = partial(cipher_under, keys_of_cases["webhook"])
         lost += _reencrypt_columns(cases_database(), "webhook", OF_CASES["webhook"], webhook_cipher, outcome)
         lost += _reseal_cases(keys_of_cases["cases"], began, outcome)
-    if outcome.skipped is None:
+    if has_files:
         key_reseal_files.reseal(cases_database(), began)
     if lost:
         raise click.ClickException(
@@ -189,13 +198,13 @@ class _Outcome:
     """`changed` counts the re-encrypted values in the databases. `skipped` says what the run leaves out, and why."""
 
     changed: int = 0
-    skipped: str | None = None
+    skipped: list[str] = field(default_factory=list)
 
     def describe(self) -> str:
         if self.changed:
             return "Left: run this again, to check that no process has written with a previous key meanwhile."
         if self.skipped:
-            return f"Done, except for {self.skipped}."
+            return f"Done, except for {', and for '.join(self.skipped)}."
         return "Done: everything that these keys can decrypt has the current key."
 
 
@@ -203,32 +212,59 @@ def _ids_of(kind: KeyKind) -> list[str]:
     return list(dict.fromkeys(key_id(each) for each in keys_of(kind) or () if each))
 
 
-def _check_claims() -> str | None:
-    """Require that the processes encrypt with the keys of this command. Return why files are skipped, if they are."""
+def _claim_keys_of_cases(outcome: _Outcome) -> bool:
+    """Require that the processes encrypt with the keys of this command. Return whether files can be converted."""
     database = cases_database()
-    kinds: tuple[KeyKind, ...] = ("cases", "files")
-    for kind in kinds:
-        for previous in _ids_of(kind)[1:]:
-            key_claims.require_idle(database, KeyRef(kind, previous))
-    reason = key_reseal_files.begin(database, _ids_of("files"))
-    if any(known.is_needed for known in key_claims.list_known(database, "cases").values()):
-        key_claims.claim(database, "cases", _ids_of("cases"))
-    return reason
+    _require_previous_idle(database, "cases")
+    _require_previous_idle(database, "files")
+    if reason := key_reseal_files.begin(database, _ids_of("files")):
+        outcome.skipped.append(f"stored files, because {reason}")
+    _claim_if_in_use(database, "cases")
+    return reason is None
+
+
+def _claim_rating_key(outcome: _Outcome) -> tuple[str, str | None] | None:
+    if not os.environ.get("ONEHALL_RATING_DATABASE_URL"):
+        outcome.skipped.append("ratings and messages, because ONEHALL_RATING_DATABASE_URL is not set")
+        return None
+    database = database_of("rating")
+    _require_previous_idle(database, "rating")
+    _claim_if_in_use(database, "rating")
+    return keys_of("rating")
+
+
+def _require_previous_idle(database: Database, kind: KeyKind) -> None:
+    for previous in _ids_of(kind)[1:]:
+        key_claims.require_idle(database, KeyRef(kind, previous))
+
+
+def _claim_if_in_use(database: Database, service: KeyService) -> None:
+    if any(known.is_needed for known in key_claims.list_known(database, service).values()):
+        key_claims.claim(database, service, _ids_of(service))
 
 
 def _reseal_cases(keys: tuple[str, str | None], began: float, outcome: _Outcome) -> list[str]:
-    """Re-encrypt the data of ONEHALL_CASES_KEY, and retire the previous key. Return what stands in the way of that."""
-    database = cases_database()
-    lost = _reencrypt_columns(database, "cases", OF_CASES["cases"], partial(cipher_under, keys), outcome)
+    lost = _reencrypt_columns(cases_database(), "cases", OF_CASES["cases"], partial(cipher_under, keys), outcome)
     _rehash_answers(ciphers_of(*keys))
+    return _retire_previous("cases", lost, began)
+
+
+def _reseal_rating(keys: tuple[str, str | None], began: float, outcome: _Outcome) -> list[str]:
+    lost = _reencrypt_columns(database_of("rating"), "rating", OF_RATING_KEY, partial(cipher_under, keys), outcome)
+    return _retire_previous("rating", lost, began)
+
+
+def _retire_previous(service: KeyService, lost: list[str], began: float) -> list[str]:
+    """Retire a service's previous key. Return the undecryptable values that stand in the way of that."""
+    database = database_of(service)
     if lost:
-        if not any(known.is_lost for known in key_claims.list_known(database, "cases").values()):
+        if not any(known.is_lost for known in key_claims.list_known(database, service).values()):
             return lost
         click.echo(f"these stay as they are, because a key is declared lost: {', '.join(lost)}")
-    for previous in _ids_of("cases")[1:]:
+    for previous in _ids_of(service)[1:]:
         # a running backup may still have rows of the previous key, and must name it
-        with open_lock(database.url) as lock, lock.held():
-            key_claims.retire(database, KeyRef("cases", previous), began)
+        with open_lock(cases_database().url) as lock, lock.held():
+            key_claims.retire(database, KeyRef(service, previous), began)
     return []
 
 
@@ -245,13 +281,17 @@ def _rehash_answers(ciphers: Ciphers) -> None:
     count = rehash(database, catalogue, ciphers)
     click.echo(f"the numbers of {count} results can be found with the current key")
     click.echo(f"{offers.rehash(database, ciphers)} offers can be found with the current key")
+    click.echo(f"{note_index.rehash(database, ciphers)} notes can be found with the current key")
 
 
-OF_CASES = {"webhook": cases_columns.OF_WEBHOOK_KEY, "cases": cases_columns.OF_CASES_KEY}
+OF_CASES: dict[KeyKind, tuple[EncryptedColumn, ...]] = {
+    "webhook": cases_columns.OF_WEBHOOK_KEY,
+    "cases": cases_columns.OF_CASES_KEY,
+}
 """The encrypted columns in the database of `cases`, by the name of the key that encrypts them."""
 
 
-def _keys_of_cases() -> dict[str, tuple[str, str | None]]:
+def _keys_of_cases() -> dict[KeyKind, tuple[str, str | None]]:
     """Return the keys that encrypt data of `cases`, by their names. If neither these keys nor that database are set in
     the environment, the result is empty. Raise `ClickException` if only some of this is set and a key is missing."""
     known = {name: keys_of(name) for name in OF_CASES}

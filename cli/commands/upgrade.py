@@ -45,6 +45,7 @@ def finish(yes: bool) -> None:
             job_scheduler.at(session, clock.now(), feature_gates.FINISHED, VERSION, {})
             note_change(session, "upgrade", service, f"to {VERSION} finished")
     click.echo(f"The upgrade to {VERSION} is finished. No restart is needed.")
+    click.echo("`onehall doctor` says whether anything is left to do.")
     if "cases" in services:
         # shipped items with keys of this release have waited
         with database_of("cases").transaction() as session:

@@ -13,8 +13,10 @@ from typing import Any
 import click
 
 import chassis.crypto.encryption
+from chassis.crypto.key_ids import KeyKind
 from chassis.db import change_log
 from chassis.db.database import Session
+from chassis.keys.settings import keys_in
 from cli.common.settings_and_databases import identity_database, operator_settings
 from onehall.contracts.access import COMMAND_LINE
 from onehall.contracts.actors import Actor
@@ -106,12 +108,10 @@ def key_name(name: str) -> str:
     return f"ONEHALL_{name.upper()}_KEY"
 
 
-def keys_of(name: str) -> tuple[str, str | None] | None:
+def keys_of(name: KeyKind) -> tuple[str, str | None] | None:
     """Return an encryption key and the second key that can still decrypt, from ONEHALL_<NAME>_KEY and
     ONEHALL_OTHER_<NAME>_KEY. Return None if the first one is not set."""
-    settings = operator_settings()
-    key, other = getattr(settings, f"{name}_key"), getattr(settings, f"other_{name}_key")
-    return (key.get_secret_value(), other.get_secret_value() if other else None) if key else None
+    return keys_in(operator_settings(), name)
 
 
 def cipher_under(keys: tuple[str, str | None], purpose: str) -> chassis.crypto.encryption.DataCipher:

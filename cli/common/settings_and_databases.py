@@ -33,6 +33,8 @@ class OperatorSettings(BaseSettings):
     other_webhook_key: SecretStr | None = None
     cases_key: SecretStr | None = None
     other_cases_key: SecretStr | None = None
+    rating_key: settings.EncryptionKey | None = None
+    other_rating_key: settings.EncryptionKey | None = None
     files_key: settings.EncryptionKey | None = None
     other_files_key: settings.EncryptionKey | None = None
 

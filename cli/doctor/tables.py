@@ -21,6 +21,7 @@ from services.cases.catalogue.in_memory import Catalogue
 from services.cases.city import current_directory
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.core.encryption import Ciphers, ciphers_of
+from services.cases.diagnostics import backup_age
 from services.cases.diagnostics import checks as cases_checks
 from services.identity.authentication.upstreams import verifying_logins
 from services.identity.core.identifiers import store as identifiers
@@ -28,6 +29,7 @@ from services.identity.diagnostics import checks as identity_checks
 from services.identity.diagnostics import external_logins
 from services.identity.people.staff import store as staff
 from services.identity.settings import IdentitySettings
+from services.rating import diagnostics as rating_checks
 
 T = TypeVar("T")
 
@@ -63,10 +65,14 @@ def _list_checks() -> dict[str, list[Check]]:
         "identity": identity_checks.list_checks(int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default_days)),
         "cases": cases_checks.list_checks(sources),
     }
-    for service in ("notify", "rating"):
+    optional = {
+        "notify": table_checks.list_common("notify"),
+        "rating": rating_checks.list_checks(partial(_read, "cases", backup_age.load_time)),
+    }
+    for service, listed in optional.items():
         # a missing setting has a finding of its own
         if os.environ.get(f"ONEHALL_{service.upper()}_DATABASE_URL"):
-            checks[service] = table_checks.list_common(service)
+            checks[service] = listed
     return checks
 
 

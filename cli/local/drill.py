@@ -29,7 +29,7 @@ def run_drill(platform: Platform, folder: Path, keys: Path | None) -> None:
         facts.touch(mode=0o600)
         with facts.open("w") as output:
             with backup.open_databases(scratch) as connect:
-                decryption.decrypt_forms(queries.read_lines(connect, queries.DRILL), variables, output)
+                decryption.decrypt_forms(queries.read_lines(connect, decryption.QUERY), variables, output)
             decryption.decrypt_files(backup.files, variables, output)
         verification = backup.verify(facts)
     verification.finish_drill(time.monotonic() - begun)

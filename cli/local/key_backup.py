@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import closing
 from pathlib import Path
 
-from chassis.crypto.key_ids import KeyRef, describe, find_configured
+from chassis.crypto.key_ids import SERVICES, KeyRef, describe, find_configured
 from cli.local import database
 from cli.local.console import Failure
 from cli.local.environment import key_variables
@@ -20,15 +20,16 @@ _STATEMENTS = Path(__file__).with_name("needed_keys.sql")
 
 
 def list_needed(platform: Platform) -> set[KeyRef]:
-    """Return the keys that the data needs. The database knows only those of forms and files."""
+    """Return the keys that the data needs. The optional ones count only once a database has recorded their use."""
     running = (platform.state.read_settings() or {}) | platform.environment
-    needed = {key for key in find_configured(running) if key.kind != "files"}
-    connection = database.connect(platform.ports["database"], platform.secret["database"], "cases")
-    with closing(connection), connection.cursor() as cursor:
-        cursor.execute(_STATEMENTS.read_text(encoding="utf-8"))
-        for (statement,) in cursor.fetchall():
-            cursor.execute(statement)
-            needed.update(KeyRef(*row) for row in cursor.fetchall())
+    needed = {key for key in find_configured(running) if key.kind not in ("files", "rating")}
+    for service in SERVICES:
+        connection = database.connect(platform.ports["database"], platform.secret["database"], service)
+        with closing(connection), connection.cursor() as cursor:
+            cursor.execute(_STATEMENTS.read_text(encoding="utf-8"))
+            for (statement,) in cursor.fetchall():
+                cursor.execute(statement)
+                needed.update(KeyRef(*row) for row in cursor.fetchall())
     return needed
 
 

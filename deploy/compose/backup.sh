@@ -77,14 +77,17 @@ rm -f "$folder/named" "$folder/copied" "$folder/all" "$folder/now"
 cp -Rp deploy/compose/own "$folder/own" ||
 	fail "deploy/compose/own was not copied. Run the backup as a user who can read all of it, such as root"
 
-# the same session names the keys of forms and files, which also proves that it has held the lock until now
 interrupted="the connection to the databases was lost; make the backup again"
-(cat cli/local/needed_keys.sql && printf '%s\n' '\gexec' '\q') >&3 || fail "$interrupted"
+needed_keys() { cat cli/local/needed_keys.sql && printf '%s\n' '\gexec' '\q'; }
+of_rating=$(needed_keys | docker compose exec -T postgres psql -U postgres -d rating -v ON_ERROR_STOP=1 -qtAX) ||
+	fail "$interrupted"
+# the first session names the keys of forms and files, which also proves that it has held the lock until now
+(needed_keys) >&3 || fail "$interrupted"
 exec 3>&-
-used=$(cat <&4)
+used=$(cat <&4 && echo "$of_rating")
 wait "$session" || fail "$interrupted"
 held=$(sh deploy/compose/key-ids.sh) || fail "the ids of the keys cannot be read"
-{ echo "$used" && echo "$held" | sed '/^files/d'; } | sed '/^$/d' | sort -u >"$folder/key-ids"
+{ echo "$used" && echo "$held" | sed '/^files/d; /^rating/d'; } | sed '/^$/d' | sort -u >"$folder/key-ids"
 if [ -z "$keys" ]; then
 	mkdir -m 700 "$folder/secrets"
 	[ ! -e .env ] || cp -p .env "$folder/secrets/env"

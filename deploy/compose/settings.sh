@@ -2,8 +2,8 @@
 # Prints a .env for a trial on this machine, with a new value for each secret: sh deploy/compose/settings.sh >.env
 set -eu
 cd "$(dirname "$0")/../.."
-# the names without which Compose refuses to start, and the key that is optional only for older installations
-needed=$(sed -n 's/.*\${\([A-Z_]*\):?.*/\1/p' docker-compose.yml && echo ONEHALL_FILES_KEY)
+# the names without which Compose refuses to start, and the keys that are optional only for older installations
+needed=$(sed -n 's/.*\${\([A-Z_]*\):?.*/\1/p' docker-compose.yml && echo ONEHALL_FILES_KEY && echo ONEHALL_RATING_KEY)
 
 is_needed() { printf '%s\n' "$needed" | grep -qx "$1"; }
 

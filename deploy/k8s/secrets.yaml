@@ -55,7 +55,10 @@ onehall-files: # with a bucket of Alibaba, Huawei or Tencent set ONEHALL_FILES_B
   key: 32 random bytes in base64url, encrypts stored files; without it they stay plain
   other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-cases:
-  key: 32 random bytes in base64url, encrypts forms, drafts and the names of files
+  key: 32 random bytes in base64url, encrypts forms, drafts, the free text of cases and the names of files
+  other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
+onehall-rating: # without it, `rating` uses the key of onehall-cases
+  key: 32 random bytes in base64url, encrypts ratings and messages
   other: only while `key` changes, the other one of the two (docs/operate/run/keys.md)
 onehall-webhook:
   key: 32 random bytes in base64url, seals the secrets that sign webhooks

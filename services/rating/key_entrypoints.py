@@ -1,4 +1,4 @@
-"""The entrypoints with which `rating` claims its key, at its start and periodically."""
+"""The entrypoints with which `rating` claims its key, and encrypts what was stored in plaintext."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ from chassis.crypto.key_ids import CLAIM_SECONDS, key_id
 from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
+from chassis.keys import conversions
 from chassis.keys.settings import keys_in
 from chassis.runtime.timer import on_due, timer
 from chassis.util.poll_intervals import scaled
 from services.rating.base import KEY, RatingBase
 from services.rating.settings import RatingSettings
+from services.rating.texts import conversion
 
 
 class KeyCheck(DependencyProvider):
@@ -35,3 +37,10 @@ class KeyEntrypoints(RatingBase):
     @on_due(feature_gates.FINISHED)
     def on_upgrade_finished(self, session: Session, _due: Due) -> None:
         KEY.renew(session)
+
+    @timer(interval=conversions.INTERVAL_SECONDS)
+    def encrypt_plain_texts(self) -> bool:
+        def encrypt_batch(session: Session) -> int:
+            return conversion.encrypt_batch(session, self.within(session).ciphers)
+
+        return KEY.claim.encrypts_texts and conversions.run(self.database, conversion.TABLES, encrypt_batch)

@@ -17,7 +17,7 @@ from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
 from onehall.contracts.envelope import Envelope
-from services.rating import default_ratings, nightly_jobs, queries
+from services.rating import default_ratings, diagnostics, nightly_jobs, queries
 from services.rating.base import rpc_in_transaction
 from services.rating.encounters import case_rating_commands
 from services.rating.encounters import commands as encounter_commands
@@ -64,7 +64,7 @@ class RatingService(
     def list_findings(self) -> RatingFindings:
         inspection = table_checks.Inspection(self.database, self.actor)
         return RatingFindings(
-            findings=inspection.run(table_checks.list_common(self.name)),
+            findings=inspection.run(diagnostics.list_checks()),
             has_places_file=inspection.read(partial(table_checks.has_places_file, self.name)),
         )
 

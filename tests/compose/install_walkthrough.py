@@ -41,7 +41,7 @@ def filled_in() -> dict[str, str]:
     """Return `.env.example` as filled in by somebody who tries the platform on their own machine."""
     variables = project.read_variables(CHECKOUT / ".env.example")
     needed = set(re.findall(r"\$\{(\w+):\?", (CHECKOUT / "docker-compose.yml").read_text()))
-    for name in needed | {"ONEHALL_HALL_CLIENT_SECRET", "ONEHALL_FILES_KEY"}:
+    for name in needed | {"ONEHALL_HALL_CLIENT_SECRET", "ONEHALL_FILES_KEY", "ONEHALL_RATING_KEY"}:
         if not variables[name]:
             variables[name] = new_key() if name.endswith("_KEY") else secrets.token_hex(32)
     return variables | {

@@ -139,7 +139,9 @@ def delete_previous(volume: Volume) -> None:
 
 @steps.command()
 def prepare_drill() -> None:
-    click.echo(queries.make_psql_script(queries.DRILL))
+    from cli.commands.backups import decryption
+
+    click.echo(queries.make_psql_script(decryption.QUERY))
 
 
 @steps.command()

@@ -32,6 +32,10 @@ class Kind(StrEnum):
     UNDECRYPTABLE = "undecryptable"
     FORM = "form"
     UNREADABLE_FORM = "unreadable-form"
+    TEXT = "text"
+    """`name` is its column, and `value` has the row's key and the ciphertext."""
+    UNREADABLE_TEXTS = "unreadable-texts"
+    TEXTS = "texts"
     CASES = "cases"
     FORMS = "forms"
     INVALID = "invalid"
@@ -43,7 +47,7 @@ class Fact(NamedTuple):
     kind: Kind
     name: str = ""
     size: int = 0
-    """Bytes, or the number of cases or forms."""
+    """Bytes, or the number of cases, forms or texts."""
     value: str = ""
     """The SHA-256 of an object, or the ciphertext of a form."""
 

@@ -32,6 +32,7 @@ class Verification:
     is_damaged: bool = False
     cases: int = 0
     forms: int = 0
+    texts: int = 0
     files: int = 0
     named_files: int = 0
     size: int = 0
@@ -66,12 +67,16 @@ class Verification:
     def _check_general(self, facts: dict[Kind, list[Fact]]) -> None:
         self.cases += sum(fact.size for fact in facts[Kind.CASES])
         self.forms += sum(fact.size for fact in facts[Kind.FORMS])
+        self.texts += sum(fact.size for fact in facts[Kind.TEXTS])
         if facts[Kind.BROKEN]:
             self.report_damage(translate("The archive or folder of files is missing, cut off or damaged."))
         if facts[Kind.INVALID]:
             self.report_damage(translate("The list of files is missing or damaged."))
         for form in facts[Kind.UNREADABLE_FORM]:
             self.report_damage(translate("cannot be decrypted: the form of case {number}").format(number=form.name))
+        for texts in facts[Kind.UNREADABLE_TEXTS]:
+            message = translate("cannot be decrypted: {count} of the texts in {column}")
+            self.report_damage(message.format(count=texts.size, column=texts.name))
 
     def _check_file(self, file_id: str, facts: dict[Kind, list[Fact]]) -> None:
         listed = {fact.name: fact.value for fact in facts[Kind.LISTED]}
@@ -118,6 +123,7 @@ class Verification:
         require_space(store, self.bytes_to_write)
 
     def finish_drill(self, seconds: float) -> None:
+        self.print_line(translate("Texts decrypted: {count}.").format(count=self.texts))
         summary = translate(
             "Cases: {cases}. Forms decrypted: {forms}. Files read: {files} ({megabytes} MB). Time: {seconds} s."
         )

@@ -81,6 +81,18 @@ spec:
                       name: onehall-cases
                       key: other
                       optional: true
+                - name: ONEHALL_RATING_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      name: onehall-rating
+                      key: key
+                      optional: true
+                - name: ONEHALL_OTHER_RATING_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      name: onehall-rating
+                      key: other
+                      optional: true
                 - name: ONEHALL_WEBHOOK_KEY
                   valueFrom:
                     secretKeyRef:

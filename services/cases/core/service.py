@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import time
-from typing import Final
-
 from chassis.db import feature_gates, job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
@@ -16,15 +13,11 @@ from onehall.contracts.events import CompanyChanged
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.core.external_references.commands import add_reference
-from services.cases.core.forms import conversion
 from services.cases.core.handling import assignable_officers, staff_departure
 from services.cases.core.holdings.index import REINDEX
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies, stated_company
-
-_CONVERSION_SECONDS: Final = 3
-"""The conversion pauses after this time, which leaves most of the machine to people."""
 
 
 class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoints):
@@ -45,16 +38,6 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
             return False
         with self.database.transaction() as session:
             return staff_departure.release_moved(self.within(session))
-
-    @timer(interval=20)
-    def encrypt_plain_forms(self) -> bool:
-        deadline = time.monotonic() + _CONVERSION_SECONDS
-        while time.monotonic() < deadline:
-            with self.database.transaction() as session:
-                tx = self.within(session)
-                if not (tx.encrypts_forms and conversion.encrypt_batch(session, tx.ciphers.forms)):
-                    return False
-        return True
 
     @on_event("company.changed", at_once=True)
     def on_company_changed(self, session: Session, envelope: Envelope) -> None:

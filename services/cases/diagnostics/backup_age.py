@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 
 from prometheus_client import Gauge
@@ -35,6 +35,10 @@ def find(session: Session) -> list[Finding]:
     if age <= MAX_AGE:
         return [Finding(State.WELL, "backup-recent", {"age": age})]
     return [Finding(State.NOTE if is_demo() else State.WRONG, "backup-old", {"age": age})]
+
+
+def load_time(session: Session) -> datetime | None:
+    return session.execute(text("SELECT taken_at FROM last_backup")).scalar()
 
 
 def measure(session: Session) -> None:

@@ -1,39 +1,33 @@
-"""Says what is left to do until forms and files are encrypted, and their keys are safe."""
+"""Says what is left to do until forms, free text and files are encrypted, and their keys are safe."""
 
 from __future__ import annotations
 
-import os
+from functools import partial
 
-from chassis.config import demo_mode
-from chassis.crypto.key_ids import describe, find_configured
 from chassis.db.database import Session
+from chassis.diagnostics import encryption_checks
 from chassis.diagnostics.findings import Finding, State
 from chassis.keys import store
-from services.cases.core.forms import conversion
-
-# by standard input, because a container does not see the operator's files
-_VERIFY = "onehall key verify - <COPY"
+from services.cases.core.forms import conversion as form_conversion
+from services.cases.core.texts import conversion as text_conversion
+from services.cases.diagnostics import backup_age
 
 
 def find(session: Session) -> list[Finding]:
     known = store.list_keys(session)
-    forms, files = store.find_current(known, "cases"), store.find_current(known, "files")
-    if forms is None:
+    own, files = store.find_current(known, "cases"), store.find_current(known, "files")
+    if own is None:
         # `cases` of this release has not started yet
         return []
-    found = []
-    wanted = store.select_to_keep(known) | find_configured(os.environ)
-    unverified = wanted - {key.ref for key in known if key.is_verified}
-    if any(key and key.used_for is None and not key.is_verified for key in (forms, files)):
-        found.append(Finding(State.NOTE, "encryption-waits", next=_VERIFY))
-    elif unverified and not demo_mode.is_demo():
-        found.append(Finding(State.NOTE, "keys-unverified", {"keys": describe(unverified)}, next=_VERIFY))
-    if forms.is_needed and (count := conversion.count_plain(session)):
-        found.append(Finding(State.NOTE, "forms-left", {"count": count}))
+    found = encryption_checks.check_keys("cases", known)
     if files is None:
         found.append(Finding(State.NOTE, "files-key-unset"))
     elif files.files_left:
         found.append(Finding(State.NOTE, "files-left", {"count": files.files_left}, next="onehall key reseal"))
-    if lost := [key.ref for key in known if key.is_lost and key.used_for is not None]:
-        found.append(Finding(State.NOTE, "keys-lost", {"keys": describe(lost)}))
+    may_encrypt_texts = store.may_encrypt_texts(session, own)
+    if (own.is_needed or may_encrypt_texts) and (count := form_conversion.count_plain(session)):
+        found.append(Finding(State.NOTE, "forms-left", {"count": count}))
+    elif may_encrypt_texts:
+        last_backup = None if files and files.files_left else partial(backup_age.load_time, session)
+        found += encryption_checks.check_plaintext("cases", session, text_conversion.count_plain(session), last_backup)
     return found

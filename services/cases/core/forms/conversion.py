@@ -17,6 +17,7 @@ from services.cases.core.forms import loader, store
 from services.cases.core.forms.store import Plain
 
 BATCH_SIZE: Final = 200
+TABLES: Final = ("cases", "joint_cases", "joint_parts")
 
 # each has a partial index, so a platform without plain rows reads nothing
 _CASES: Final = "cases WHERE form IS NOT NULL OR request_digest <> ''"
