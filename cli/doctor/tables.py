@@ -65,14 +65,11 @@ def _list_checks() -> dict[str, list[Check]]:
         "identity": identity_checks.list_checks(int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default_days)),
         "cases": cases_checks.list_checks(sources),
     }
-    optional = {
-        "notify": table_checks.list_common("notify"),
-        "rating": rating_checks.list_checks(partial(_read, "cases", backup_age.load_time)),
-    }
-    for service, listed in optional.items():
-        # a missing setting has a finding of its own
-        if os.environ.get(f"ONEHALL_{service.upper()}_DATABASE_URL"):
-            checks[service] = listed
+    # a missing setting has a finding of its own
+    if os.environ.get("ONEHALL_NOTIFY_DATABASE_URL"):
+        checks["notify"] = table_checks.list_common("notify")
+    if os.environ.get("ONEHALL_RATING_DATABASE_URL"):
+        checks["rating"] = rating_checks.list_checks(partial(_read, "cases", backup_age.load_time))
     return checks
 
 

@@ -38,7 +38,7 @@ class KeyEntrypoints(RatingBase):
     def on_upgrade_finished(self, session: Session, _due: Due) -> None:
         KEY.renew(session)
 
-    @timer(interval=conversions.INTERVAL_SECONDS)
+    @timer(interval=scaled(conversions.INTERVAL_SECONDS))
     def encrypt_plain_texts(self) -> bool:
         def encrypt_batch(session: Session) -> int:
             return conversion.encrypt_batch(session, self.within(session).ciphers)

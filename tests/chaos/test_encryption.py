@@ -1,4 +1,4 @@
-"""The conversion and a rotation are killed while people work and backups run. No form and no file is lost, neither on
+"""The conversion and a rotation are killed while people work and backups run. No form, text or file is lost, neither on
 the platform nor in any backup."""
 
 from __future__ import annotations
@@ -32,6 +32,7 @@ from tests.chaos.support.load import under_load
 from tests.chaos.support.ports import OWN_PORT
 from tests.conftest import STATE
 from tests.support.checks.plain_answers import load_all_forms
+from tests.support.checks.stored_texts import load_all_texts
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh
@@ -56,9 +57,11 @@ _FILES = {
 class Record:
     forms: dict[str, Any]
     files: set[str]
+    texts: dict[str, object]
 
     def is_part_of(self, later: Record) -> bool:
-        return self.files <= later.files and self.forms.items() <= later.forms.items()
+        has_texts = all(later.texts.get(key) == value for key, value in self.texts.items())
+        return has_texts and self.files <= later.files and self.forms.items() <= later.forms.items()
 
 
 def connect(platform: Platform, service: str) -> Any:
@@ -77,12 +80,14 @@ def store_of(platform: Platform) -> FileStore:
 
 
 def read_record(platform: Platform) -> Record:
-    """Read every form and file, and compare the files with their checksums."""
+    """Read every form, text and file, and compare the files with their checksums."""
     store = store_of(platform)
     files = [row for service, statement in _FILES.items() for row in query(platform, service, statement)]
     for file, parts, digest in files:
         assert hashlib.sha256(b"".join(store.chunks(file, parts))).hexdigest() == digest
-    return Record(load_all_forms(platform.environment), {file for file, _, _ in files})
+    return Record(
+        load_all_forms(platform.environment), {file for file, _, _ in files}, load_all_texts(platform.environment)
+    )
 
 
 def add_older_files(platform: Platform) -> None:
@@ -144,11 +149,16 @@ def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_p
     with fresh(STATE / "test-encryption", OWN_PORT, poll_scale=0.5) as platform:
         platform.up_servers()
         platform.migrate()
-        query(platform, "cases", "DELETE FROM first_release")
+        for service in ("cases", "rating"):
+            query(platform, service, "DELETE FROM first_release")
         add_older_files(platform)
         platform.up()
         people, backups = People(platform), {}
         people.file_with_photo()
+        number = people.file().raise_for_status().json()["number"]
+        people.close(number)
+        rating = {"score": 5, "comment": "办得很快"}
+        people.sign_in("citizen").put(f"/api/v1/cases/{number}/rating", json=rating).raise_for_status()
         with under_load(people, 1):
             first = read_record(platform)
             kill_conversion_of_forms(platform, tmp_path / "copy.json")
@@ -157,7 +167,7 @@ def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_p
 
         platform.down()
         old = platform.secret
-        new = {name: secrets.token_urlsafe(32) for name in ("cases-key", "files-key")}
+        new = {name: secrets.token_urlsafe(32) for name in ("cases-key", "files-key", "rating-key")}
         platform.state.secrets.write_text(json.dumps(old | new | {f"other-{name}": old[name] for name in new}))
         platform.up()
         people.renew()

@@ -176,7 +176,9 @@ def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[
             with gated.transaction() as session:
                 found = {gate for gate in gates if feature_gates.is_finished(session, gate)}
             gated.dispose()
-            assert found == set(expected), service
+            # `rating` got its gate with 0.9
+            has_none = service == "rating" and "0.9.0" not in expected
+            assert found == (set() if has_none else set(expected)), service
 
     require_open(open_before)
     with pytest.MonkeyPatch.context() as patch:

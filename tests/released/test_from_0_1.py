@@ -13,7 +13,7 @@ import pytest
 from chassis.migrate import migrate
 from cli.local import database
 from onehall.contracts.topology import SERVICES
-from tests.released.converted_files import require_files_converted
+from tests.released.converted_files import require_texts_and_files_converted
 from tests.released.converted_forms import require_forms_converted
 from tests.released.release_data import (
     require_case_files,
@@ -150,5 +150,5 @@ def schema(url):
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
     require_forms_converted(platform)
-    require_files_converted(platform)
+    require_texts_and_files_converted(platform)
     require_case_files(platform)

@@ -6,7 +6,7 @@ from __future__ import annotations
 import httpx2
 import pytest
 
-from tests.released.converted_files import require_files_converted
+from tests.released.converted_files import require_texts_and_files_converted
 from tests.released.converted_forms import require_forms_converted
 from tests.released.release_data import (
     require_case_files,
@@ -121,5 +121,5 @@ def test_third_party_client_keeps_its_grant_without_staff_rights(platform, conse
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
     require_forms_converted(platform)
-    require_files_converted(platform)
+    require_texts_and_files_converted(platform)
     require_case_files(platform)

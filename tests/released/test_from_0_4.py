@@ -11,7 +11,7 @@ import httpx2
 import pytest
 
 from onehall.contracts import topology
-from tests.released.converted_files import require_files_converted
+from tests.released.converted_files import require_texts_and_files_converted
 from tests.released.converted_forms import require_forms_converted
 from tests.released.release_data import (
     require_case_files,
@@ -146,5 +146,5 @@ def test_work_goes_on_and_each_event_has_one_effect(people, platform):
 def test_new_features_wait_until_the_upgrade_is_finished(platform):
     require_gates_open_at_finish(platform)
     require_forms_converted(platform)
-    require_files_converted(platform)
+    require_texts_and_files_converted(platform)
     require_case_files(platform)

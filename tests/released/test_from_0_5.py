@@ -12,7 +12,7 @@ import httpx2
 import pytest
 
 from onehall.contracts import topology
-from tests.released.converted_files import require_files_converted
+from tests.released.converted_files import require_texts_and_files_converted
 from tests.released.converted_forms import require_forms_converted
 from tests.released.release_data import (
     require_case_files,
@@ -218,6 +218,6 @@ def test_new_features_wait_until_the_upgrade_is_finished(people, platform):
     assert read_company() == (COMPANY, "unknown")
     require_gates_open_at_finish(platform, open_before=["0.5"])
     require_forms_converted(platform)
-    require_files_converted(platform)
+    require_texts_and_files_converted(platform)
     require_case_files(platform)
     wait_until("the company is announced", lambda: read_company() == (COMPANY, "registered"))

@@ -22,7 +22,7 @@ from standardwebhooks import Webhook
 
 from cli.local.platform import Platform
 from onehall.contracts import topology
-from tests.released.converted_files import require_files_converted
+from tests.released.converted_files import require_texts_and_files_converted
 from tests.released.converted_forms import require_forms_converted
 from tests.released.release_data import (
     POSTPONE_EXPIRY,
@@ -246,5 +246,5 @@ def test_work_goes_on_and_each_event_has_one_effect(people: People, platform: Pl
 def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform: Platform) -> None:
     require_gates_open_at_finish(platform, open_before=["0.5", "0.6", "0.7"])
     require_forms_converted(platform)
-    require_files_converted(platform)
+    require_texts_and_files_converted(platform)
     require_case_files(platform)

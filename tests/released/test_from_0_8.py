@@ -22,6 +22,7 @@ from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
 from onehall.contracts import topology
 from onehall.contracts.release import VERSION, commit
+from tests.released.converted_texts import require_texts_converted
 from tests.released.release_data import (
     POSTPONE_EXPIRY,
     require_case_files,
@@ -225,5 +226,6 @@ def test_the_operator_sees_which_release_runs(platform: Platform) -> None:
 
 def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform: Platform) -> None:
     require_gates_open_at_finish(platform, open_before=["0.5", "0.6", "0.7", "0.8"])
+    require_texts_converted(platform)
     require_same_forms_and_files(platform)
     require_case_files(platform)

@@ -33,12 +33,12 @@ class KeyEntrypoints(CasesBase):
         with self.database.transaction() as session:
             KEY.renew(session)
 
-    @timer(interval=conversions.INTERVAL_SECONDS)
+    @timer(interval=scaled(conversions.INTERVAL_SECONDS))
     def encrypt_plain_forms(self) -> bool:
         encrypt_batch = partial(form_conversion.encrypt_batch, cipher=ciphers_of(*self._cases_keys).forms)
         return KEY.claim.encrypts and conversions.run(self.database, form_conversion.TABLES, encrypt_batch)
 
-    @timer(interval=conversions.INTERVAL_SECONDS)
+    @timer(interval=scaled(conversions.INTERVAL_SECONDS))
     def encrypt_plain_texts(self) -> bool:
         encrypt_batch = partial(text_conversion.encrypt_batch, ciphers=ciphers_of(*self._cases_keys))
         return KEY.claim.encrypts_texts and conversions.run(self.database, text_conversion.TABLES, encrypt_batch)

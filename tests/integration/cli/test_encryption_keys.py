@@ -2,33 +2,46 @@
 
 from __future__ import annotations
 
+import io
 import json
 import os
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from unittest.mock import Mock
 from uuid import uuid4
 
+import psycopg2
 import pytest
 from psycopg2.extensions import make_dsn
 from sqlalchemy import text
 
 from chassis.crypto.key_ids import key_id
 from chassis.db.database import Database
+from chassis.keys import conversions
 from chassis.keys.service_key import ServiceKey
+from chassis.keys.store import Claim
+from cli.commands.backups import decryption, queries, stored_texts
+from cli.commands.backups.inventory import Fact
 from cli.common import key_claims
 from cli.common.backup_lock import LOCK, open_lock
+from cli.local import key_backup
+from cli.local.database import binary
 from cli.local.platform import Platform
 from gateway.files.encryption import FileKeys
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
 from onehall.contracts.actors import SYSTEM
 from onehall.contracts.errors import NotPermitted
+from onehall.contracts.release import VERSION
 from services.cases.diagnostics import encryption
 from services.cases.documents import files_key
+from services.rating import diagnostics
+from services.rating.encryption import ciphers_of
+from services.rating.texts import conversion
 from tests.support.cases.attachments import Hall
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.sample_files import PDF
@@ -36,6 +49,7 @@ from tests.support.servers.command_line import call_command
 from tests.support.servers.processes import wait_until
 
 OLD, NEW = "E" * 43, "I" * 43
+OF_RATING = "M" * 43
 ROTATING = {"FILES_KEY": NEW, "OTHER_FILES_KEY": OLD}
 PART = part_name(0)
 
@@ -44,7 +58,7 @@ class Installation:
     def __init__(self, servers: Platform, folder: Path) -> None:
         self.files, self.copy = folder / "files", folder / "copy.json"
         own = {"ONEHALL_FILES_URL": self.files.as_uri(), "ONEHALL_FILES_KEY": OLD, "ONEHALL_CASES_KEY": KEY}
-        self.environment = servers.environment | own
+        self.environment = servers.environment | own | {"ONEHALL_RATING_KEY": OF_RATING}
         self.cases = Database(self.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=2)
         self.rating = Database(self.environment["ONEHALL_RATING_DATABASE_URL"], pool_size=1)
         self.files.mkdir()
@@ -60,9 +74,39 @@ class Installation:
         return code, output + errors
 
     def start_cases(self, *keys, lost=()):
-        form_key = ServiceKey("cases")
-        form_key.start(list(map(key_id, keys)), list(map(key_id, lost)))
-        return form_key.claim.encrypts
+        return self.start("cases", *keys, lost=lost).encrypts
+
+    def start(self, service, *keys, lost=()):
+        service_key = ServiceKey(service)
+        service_key.start(list(map(key_id, keys)), list(map(key_id, lost)))
+        return service_key.claim
+
+    def add_comment(self):
+        """Store a plain comment, as release 0.8 does."""
+        insert = """
+            INSERT INTO said_groups (month, department, area, about, topic, people, is_listed, sentences, said)
+            VALUES ('2027-01-01', 'police', '511602', 'ratings', :topic, 5, true, '{排队太久}', '{}')
+        """
+        self.sql(insert, self.rating, topic=str(uuid4()))
+
+    def convert_comments(self, key):
+        conversions.run(self.rating, conversion.TABLES, partial(conversion.encrypt_batch, ciphers=ciphers_of(key)))
+
+    def drill(self, **keys):
+        """Return the facts about texts that a drill would find."""
+        lines = queries.read_lines(self._connect, stored_texts.QUERY)
+        output = io.StringIO()
+        decryption.decrypt_forms(lines, {f"ONEHALL_{name}": key for name, key in keys.items()}, output)
+        return {fact.kind: fact.size for fact in map(Fact.parse, output.getvalue().splitlines()) if fact.size}
+
+    def _connect(self, service):
+        return psycopg2.connect(self.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"])
+
+    def rating_findings(self, last_backup=None):
+        with self.rating.transaction() as session:
+            found = diagnostics.check_encryption(lambda: last_backup, session)
+        assert all(each.to_line("zh-Hans").next for each in found)
+        return {each.code: each.to_line().next for each in found}
 
     def start_gateway(self, *keys, actor=SYSTEM):
         return Hall(self.cases).call("claim_files_key", list(map(key_id, keys)), True, actor=actor)
@@ -90,11 +134,15 @@ def city(servers, tmp_path, monkeypatch):
     """A new platform whose processes have not started yet."""
     city = Installation(servers, tmp_path)
     monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", city.cases.url)
+    monkeypatch.setenv("ONEHALL_RATING_DATABASE_URL", city.rating.url)
     monkeypatch.setattr(key_claims, "LEASE", timedelta(0))
     monkeypatch.setattr(os, "_exit", Mock(side_effect=SystemExit))
     yield city
-    city.sql("DELETE FROM encryption_keys; INSERT INTO first_release VALUES ('0.8.0') ON CONFLICT DO NOTHING")
-    city.sql("DELETE FROM pictures", city.rating)
+    for database in (city.cases, city.rating):
+        city.sql("TRUNCATE encryption_keys, converted_tables, first_release, finished_releases", database)
+        for table in ("first_release", "finished_releases"):
+            city.sql(f"INSERT INTO {table} VALUES (:version)", database, version=VERSION)  # noqa: S608
+    city.sql("DELETE FROM pictures; DELETE FROM said_groups", city.rating)
     city.cases.dispose()
     city.rating.dispose()
 
@@ -132,6 +180,92 @@ def test_an_upgraded_platform_waits_for_the_finish_and_for_the_copy(city, order)
     assert (city.start_cases(KEY), city.start_gateway(OLD)["encrypts_files"]) == (True, True)
     assert city.key("reseal")[0] == 0
     assert (city.store().read(file, PART), city.store(OLD).read(file, PART)) == (None, PDF)
+
+
+def test_a_new_platform_encrypts_free_text_at_once(city):
+    assert city.start("cases", KEY).encrypts_texts
+    assert city.start("rating") == Claim(), "it also starts without any key"
+    assert city.start("rating", OF_RATING).encrypts_texts
+    assert city.rating_findings() == {}
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_platform_that_began_as_0_8_waits_with_free_text(city, order):
+    city.sql("UPDATE first_release SET version = '0.8.0'; UPDATE finished_releases SET version = '0.8.0'")
+    city.sql("DELETE FROM first_release; DELETE FROM finished_releases", city.rating)
+    verified_by_0_8 = "INSERT INTO encryption_keys VALUES ('cases', :id, now(), now(), now())"
+    city.sql(verified_by_0_8, id=key_id(KEY))
+
+    def finish():
+        for database in (city.cases, city.rating):
+            city.sql("INSERT INTO finished_releases VALUES ('0.9.0')", database)
+
+    def verify():
+        assert "encryption-waits" in city.findings()
+        assert "encryption-waits" in city.rating_findings()
+        assert "Free text is encrypted" in city.key("verify", str(city.copy))[1]
+
+    incomplete = city.copy.with_name("copy-of-0.8.json")
+    incomplete.write_text(city.copy.read_text().replace(OF_RATING, ""))
+    assert "lacks ONEHALL_RATING_KEY" in city.key("verify", str(incomplete))[1]
+    for step in [finish, verify][::order]:
+        assert (city.start("cases", KEY), city.start("rating", OF_RATING)) == (Claim(encrypts=True), Claim())
+        step()
+    for service, key in (("cases", KEY), ("rating", OF_RATING)):
+        assert city.start(service, key).encrypts_texts
+        assert city.start(service, NEW, key).encrypts_texts, "a rotation brings no plaintext back"
+
+
+def test_the_doctor_names_each_step_until_no_plaintext_is_left(city):
+    city.add_comment()
+    city.start("rating", OF_RATING)
+    assert list(city.rating_findings()) == ["texts-left"]
+    city.convert_comments(OF_RATING)
+    statements = city.rating_findings()["plaintext-in-dead-rows"].partition(": ")[2]
+    subprocess.run([binary("psql"), "-qX", city.rating.url], input=statements.encode(), check=True)
+    now = datetime.now(UTC)
+    for _ in ("before the job has noticed", "afterwards"):
+        assert list(city.rating_findings(last_backup=now - timedelta(minutes=1))) == ["plaintext-in-backups"]
+        assert city.rating_findings(last_backup=now) == {}
+        city.convert_comments(OF_RATING)
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [{"RATING_KEY": NEW, "OTHER_RATING_KEY": KEY}, {"RATING_KEY": "", "CASES_KEY": NEW, "OTHER_CASES_KEY": KEY}],
+    ids=["to its own key", "with the key of cases"],
+)
+def test_rotation_backup_and_drill_cover_the_key_of_ratings(city, servers, monkeypatch, settings):
+    def list_needed():
+        return {key.id for key in key_backup.list_needed(servers) if key.kind == "rating"}
+
+    monkeypatch.setattr("chassis.db.key_rotation.BATCH_SIZE", 2)
+    for _ in range(3):
+        city.add_comment()
+    assert list_needed() == set()
+    city.start("rating", KEY)
+    city.convert_comments(KEY)
+    assert (city.drill(CASES_KEY=KEY), city.drill(RATING_KEY=NEW)) == ({"texts": 3}, {"unreadable-texts": 3})
+    city.start("rating", NEW, KEY)
+    assert list_needed() == {key_id(KEY), key_id(NEW)}
+    for held in ([], [NEW]):
+        with pytest.raises(SystemExit):
+            city.start("rating", *held)
+
+    assert f"ONEHALL_RATING_KEY {key_id(KEY)} is retired" in city.key("reseal", **settings)[1]
+    assert city.start("rating", NEW).encrypts_texts
+    assert (list_needed(), city.drill(RATING_KEY=NEW)) == ({key_id(NEW)}, {"texts": 3})
+
+
+def test_a_lost_key_of_ratings_deletes_nothing(city):
+    city.add_comment()
+    city.start("rating", OLD)
+    city.convert_comments(OLD)
+    assert "needs the key" in city.key("reseal")[1]
+    assert city.start("rating", OF_RATING, lost=[OLD]).encrypts_texts
+    assert "keys-lost" in city.rating_findings()
+    assert city.key("reseal")[0] == 0
+    assert city.drill(RATING_KEY=OLD) == {"texts": 1}
 
 
 def test_verifying_says_what_begins_to_be_encrypted(city):

@@ -193,6 +193,11 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
     given = composed | {"ONEHALL_CASES_KEY": of_forms, "ONEHALL_FILES_KEY": of_files}
     assert "inside the backup" in script("backup.sh", folder, given, "--keys", str(folder / "keys")).stderr
 
+    def change_rating(statement: str, *values: str) -> None:
+        with closing(connected(servers, "rating")) as rating, rating, rating.cursor() as cursor:
+            cursor.execute(statement, values)
+
+    change_rating("INSERT INTO encryption_keys VALUES ('rating', %s, now())", key_id(of_forms))
     url = servers.environment["ONEHALL_CASES_DATABASE_URL"]
     with closing(connected(servers, "cases")) as connection, connection.cursor() as cursor:
         connection.autocommit = True
@@ -203,11 +208,18 @@ def test_a_backup_names_its_keys_and_a_restore_checks_them_first(servers, compos
             wait_until("it waits for the re-encryption", lambda: cursor.execute(waiting) or cursor.rowcount)
             assert not list(folder.iterdir())
         cursor.execute("DELETE FROM encryption_keys")
+    change_rating("DELETE FROM encryption_keys")
     assert copying.result().returncode == 0, copying.result().stderr
     (saved,) = keys.iterdir()
     assert (saved.read_text(), saved.stat().st_mode & 0o77) == ((installation / ".env").read_text(), 0)
     assert not (folder / "secrets").exists()
-    assert (folder / "key-ids").read_text().split() == [f"cases|{key_id(of_forms)}", f"files|{key_id(of_files)}"]
+    assert (folder / "key-ids").read_text().split() == [
+        f"cases|{key_id(of_forms)}",
+        f"files|{key_id(of_files)}",
+        f"rating|{key_id(of_forms)}",
+    ]
+    refused = script("restore.sh", folder, given | {"ONEHALL_RATING_KEY": "I" * 43})
+    assert f"needs: rating|{key_id(of_forms)}." in refused.stderr
 
     refused = script("restore.sh", folder, given | {"ONEHALL_FILES_KEY": "I" * 43})
     assert f"needs: files|{key_id(of_files)}. Nothing was changed. Take them from {saved.name}" in refused.stderr
