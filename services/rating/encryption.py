@@ -1,4 +1,4 @@
-"""Encryption at rest: the cipher for free text, and the keyed hashes by which a repeated request is recognised."""
+"""Encryption at rest: the cipher for free text."""
 
 from __future__ import annotations
 
@@ -8,22 +8,19 @@ from functools import cache
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher
-from chassis.crypto.keyed_hashes import KeyedHashes
 
 TEXTS: Final = "onehall.rating.texts"
-_REQUESTS: Final = "onehall.rating.requests"
 
 
 @dataclass(frozen=True, slots=True)
 class Ciphers:
     texts: DataCipher
-    requests: KeyedHashes
 
 
 @cache
 def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
     """`other_key` is the next or the previous key during a key rotation."""
-    return Ciphers(texts=DataCipher(key, TEXTS, other_key), requests=KeyedHashes(key, _REQUESTS, other_key))
+    return Ciphers(texts=DataCipher(key, TEXTS, other_key))
 
 
 WITHOUT_KEY: Final = ciphers_of(secrets.token_urlsafe(32))

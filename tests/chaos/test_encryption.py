@@ -158,7 +158,7 @@ def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_p
         number = people.file().raise_for_status().json()["number"]
         people.close(number)
         rating = {"score": 5, "comment": "办得很快"}
-        people.sign_in("citizen").put(f"/api/v1/cases/{number}/rating", json=rating).raise_for_status()
+        people.sign_in("citizen").post(f"/api/v1/cases/{number}/rating", json=rating).raise_for_status()
         with under_load(people, 1):
             first = read_record(platform)
             kill_conversion_of_forms(platform, tmp_path / "copy.json")

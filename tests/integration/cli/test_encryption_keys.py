@@ -84,6 +84,7 @@ class Installation:
     def add_comment(self):
         """Store a plain comment, as release 0.8 does."""
         insert = """
+            INSERT INTO said_months VALUES ('2027-01-01', '2027-01-02') ON CONFLICT DO NOTHING;
             INSERT INTO said_groups (month, department, area, about, topic, people, is_listed, sentences, said)
             VALUES ('2027-01-01', 'police', '511602', 'ratings', :topic, 5, true, '{排队太久}', '{}')
         """
@@ -142,7 +143,7 @@ def city(servers, tmp_path, monkeypatch):
         city.sql("TRUNCATE encryption_keys, converted_tables, first_release, finished_releases", database)
         for table in ("first_release", "finished_releases"):
             city.sql(f"INSERT INTO {table} VALUES (:version)", database, version=VERSION)  # noqa: S608
-    city.sql("DELETE FROM pictures; DELETE FROM said_groups", city.rating)
+    city.sql("DELETE FROM pictures; DELETE FROM said_groups; DELETE FROM said_months", city.rating)
     city.cases.dispose()
     city.rating.dispose()
 
