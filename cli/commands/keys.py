@@ -13,7 +13,6 @@ from functools import partial
 from typing import Any
 
 import click
-from services.cases.core.texts import note_index
 
 from chassis.crypto.encryption import DataCipher, InvalidEncryptionKey
 from chassis.crypto.key_ids import KeyKind, KeyRef, KeyService, key_id
@@ -46,6 +45,7 @@ from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.encryption import Ciphers, ciphers_of
 from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.offers import store as offers
+from services.cases.core.texts import note_index
 from services.cases.documents.results.backfill import rehash
 from services.identity.authentication.security_notices.key_rotation import rotate_codes
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS

@@ -87,7 +87,7 @@ OPERATOR_VALUES = {
     **{
         f"ONEHALL_{other}{name}_KEY": KEY
         for other in ("", "OTHER_")
-        for name in ("COOKIE", "CASES", "WEBHOOK", "FILES")
+        for name in ("COOKIE", "CASES", "WEBHOOK", "FILES", "RATING")
     },
     "ONEHALL_CLAMD": "scanner.example:3310",
     "ONEHALL_SMS_URL": "https://sms.example",
