@@ -1,8 +1,12 @@
-"""What `cases` tells the processes that read and write files about their key."""
+"""What the services tell other processes about keys and encryption."""
 
 from __future__ import annotations
 
 from typing import TypedDict
+
+
+class RatingEncryption(TypedDict):
+    encrypts_texts: bool
 
 
 class FilesKeyClaim(TypedDict):

@@ -28,7 +28,8 @@ def list_uploads(tx: Transaction, case: Case, attached: Sequence[Attachment]) ->
             _, step = step_files.key_of(file)
             if not step_files.may_read(tx.actor, case, item.procedure.steps[step]):
                 continue
-        uploads.append(OwnUpload(id=file.id, name=file.name, document_name=names.get(file.document)))
+        document, _, _row = file.document.partition("--")
+        uploads.append(OwnUpload(id=file.id, name=file.name, document_name=names.get(document)))
     return uploads
 
 

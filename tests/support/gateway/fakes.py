@@ -339,6 +339,7 @@ DEFAULTS: dict[str, Any] = {
     "cases.get_offers": {"may_see": True, "offers": []},
     "cases.get_own_offers": [],
     "cases.list_own_proofs": None,
+    "rating.get_encryption": {"encrypts_texts": True},
     "cases.get_own_reminders": [],
     "cases.list_own_evidence": {"items": [], "next": None},
     "cases.list_certificates": {"items": [], "next": None},

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import re
 import tracemalloc
 from pathlib import Path
 from unittest.mock import Mock
@@ -190,10 +191,25 @@ def test_a_missing_key_ends_only_a_starting_process(tmp_path, monkeypatch, capsy
     assert "settings: ONEHALL_FILES_KEY: stored data needs the key 0123456789ab" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize(("forms", "files"), [(False, False), (True, False), (True, True)])
-def test_the_privacy_page_promises_only_what_this_platform_does(forms, files):
-    client = make_gateway_client(FakeRpc(answer(files=files, forms=forms)))
+def read_privacy_page(client):
+    """Return for forms, files, texts of cases and messages whether the page calls them encrypted."""
+    page = client.get("/privacy", headers={"Accept-Language": "en"}).raise_for_status().text
+    assert "That you sent a message, complaint or report" in page
+    states = {"Encrypted": True, "Not yet encrypted": False, "Cannot be checked now": None}
+    return [states[label] for label in re.findall(f">({'|'.join(states)})<", page)]
+
+
+@pytest.mark.parametrize("encrypted_kinds", range(5))
+def test_the_privacy_page_promises_only_what_this_platform_does(encrypted_kinds):
+    forms, files, texts, messages = (index < encrypted_kinds for index in range(4))
+    rpc = FakeRpc(answer(files=files, forms=forms) | {"rating.get_encryption": {"encrypts_texts": messages}})
+    rpc.answers["cases.claim_files_key"]["encrypts_texts"] = texts
+    client = make_gateway_client(rpc)
     client.state.files.store.keys = FileKeys(NEW)
     asyncio.run(client.state.key_claim.renew())
-    page = client.get("/privacy", headers={"Accept-Language": "en"}).text
-    assert ("Forms that you submit now are" in page, "Files that you upload now" in page) == (forms, files)
+    assert read_privacy_page(client) == [forms, files, texts, messages]
+
+
+def test_the_privacy_page_promises_nothing_for_a_service_that_is_down():
+    client = make_gateway_client(FakeRpc({"rating.get_encryption": ServiceUnavailable("rating")}))
+    assert read_privacy_page(client) == [None] * 4
