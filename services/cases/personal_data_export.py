@@ -132,15 +132,12 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
     size, before = require_limit(limit), decode(cursor, is_case_number)
     rows = store.list_cases(tx.session, {"applicant": tx.actor.subject}, before=before, limit=size + 1)
     numbers = [case.number for case in rows[:size]]
-    cases, history = store.cases.c, store.case_history.c
+    cases = store.cases.c
     form = literal_column(form_loader.of_case(), JSON).label("form")
     with_notice = literal_column(notices.SEQUENCES_OF_CASE, ARRAY(Integer)).label("notices")
     columns = select(cases.number, form, cases.for_whom, with_notice)
     stored = {row.number: row for row in tx.session.execute(columns.where(cases.number.in_(numbers)))}
-    entries: dict[str, list[Any]] = {number: [] for number in numbers}
-    lines = select(store.case_history).where(history.number.in_(numbers)).order_by(history.number, history.sequence)
-    for entry in tx.session.execute(lines):
-        entries[entry.number].append(entry)
+    entries = store.load_histories(tx, numbers)
     changes = form_versions.list_for_cases(tx, rows[:size], entries)
     files = attachments.list_of_many(tx.session, tx.ciphers.files, numbers=numbers)
     declared = declarations.list_of_cases(tx.session, numbers)

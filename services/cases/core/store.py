@@ -208,6 +208,7 @@ _HISTORY = Prepared(
     "case_history",
     f"SELECT {_ENTRY_COLUMNS} FROM case_history WHERE number = :number ORDER BY sequence",  # noqa: S608
 )
+_HISTORIES = text(f"SELECT {_ENTRY_COLUMNS} FROM case_history WHERE number = ANY (:numbers) ORDER BY number, sequence")  # noqa: S608
 _LOAD_WITH_HISTORY = Prepared(
     "case_with_history",
     f"SELECT *, (SELECT json_agg(entry ORDER BY sequence) FROM ({_HISTORY.statement}) AS entry)"  # noqa: S608
@@ -609,6 +610,13 @@ def list_entries_since(session: Session, number: str, read: int) -> list[Row[Any
 
 def load_history(tx: Transaction, number: str) -> list[Entry]:
     return [_read_entry(tx, row._asdict()) for row in _HISTORY.execute(tx.session, {"number": number})]
+
+
+def load_histories(tx: Transaction, numbers: list[str]) -> dict[str, list[Entry]]:
+    histories: dict[str, list[Entry]] = {number: [] for number in numbers}
+    for row in tx.session.execute(_HISTORIES, {"numbers": numbers}):
+        histories[row.number].append(_read_entry(tx, row._asdict()))
+    return histories
 
 
 def _read_entry(tx: Transaction, row: Mapping[str, Any]) -> Entry:

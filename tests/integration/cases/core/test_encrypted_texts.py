@@ -116,6 +116,12 @@ def test_no_typed_text_is_in_a_dump_and_all_are_on_the_page_and_in_the_case_file
     assert "key-lost" not in export
 
 
+def test_the_applicants_data_export_has_the_texts_of_the_history(office):
+    office.act("request_correction", note=office.word(), missing=[{"text": office.word()}])
+    export = str(office.call("list_own_cases", None, None, actor=office.citizen))
+    assert [word for word in office.typed if word not in export] == []
+
+
 def test_a_conversion_that_is_interrupted_in_every_batch_changes_no_text(office, before, monkeypatch):
     monkeypatch.setattr(conversion, "BATCH_SIZE", 3)
     list(before.type_everywhere())
