@@ -13,8 +13,8 @@ from contextvars import ContextVar
 correlation_id: ContextVar[str | None] = ContextVar("correlation_id", default=None)
 traceparent: ContextVar[str | None] = ContextVar("traceparent", default=None)
 client_ip: ContextVar[str | None] = ContextVar("address", default=None)
-"""The IP address of the client that called the gateway. It is used for rate limits against guessing, and is neither
-logged nor stored."""
+"""The IP address of the client that called the gateway. It is used for rate limits against guessing, and is not
+logged. It is stored only with staff's sign-ins, in the audit log."""
 
 browser: ContextVar[str | None] = ContextVar("browser", default=None)
 """A random id of the browser in which somebody asks for a one-time code before they are signed in. Other calls have

@@ -23,7 +23,7 @@ from cli.common.tables import (
     with_json_lines,
 )
 from onehall.contracts import access
-from services.identity.core.audit_log import cli_listing, hash_chain
+from services.identity.core.audit_log import hash_chain, search
 from services.identity.core.audit_log.domain import Cut, Link
 from services.identity.people.staff import queries
 
@@ -98,7 +98,7 @@ def list_(
 
     The log also records that you have read it. A pipe gets JSON lines, which have more details.
     """
-    filters = cli_listing.Filters(
+    filters = search.Filters(
         account=account,
         viewer=viewer,
         department=department,
@@ -126,9 +126,9 @@ def _make_columns() -> tuple[Column, ...]:
     )
 
 
-def _list_entries(filters: cli_listing.Filters) -> Iterator[Record]:
+def _list_entries(filters: search.Filters) -> Iterator[Record]:
     is_any = False
-    for entry in cli_listing.list_entries(identity_call(), filters):
+    for entry in search.list_entries(identity_call(), filters):
         is_any = True
         yield entry
     if filters.department and not is_any:

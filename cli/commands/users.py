@@ -88,7 +88,7 @@ def add(
     post = Post(roles, department, hall, region)
     registered = account_creation.register_account(
         *(identity_call(), account, particulars, password),
-        confirm=lambda tx, subject: staff.record_change(tx, subject, f"added {post.words}"),
+        confirm=lambda tx, subject: staff.record_added(tx, {subject: post}),
     )
     shown = dataclasses.asdict(registered) | {"email": particulars.email}
     click.echo(json.dumps(shown, ensure_ascii=False, indent=2))

@@ -26,8 +26,10 @@ from gateway.pages.account import (
 from gateway.pages.additions import many_services, one_service
 from gateway.pages.admin import (
     audit_log,
+    audit_search,
     clients,
     failed_deliveries,
+    new_staff,
     notification_templates,
     staff_accounts,
     staff_invitations,
@@ -329,6 +331,8 @@ for part in (
     staff_accounts,
     clients,
     audit_log,
+    audit_search,
+    new_staff,
     evidence_requests,
     rectifications,
     common_topics,

@@ -56,6 +56,11 @@ EXPORT: Final = "export"
 STAFF: Final = "staff"
 """In the access log: an account of staff was added or disabled, or its rights were changed. Nobody has read data.
 `detail` says what has changed."""
+SIGN_IN: Final = "sign-in"
+"""In the access log: a member of staff signed in. `detail` has the method and the IP address."""
+SIGN_IN_FAILED: Final = "sign-in-failed"
+"""In the access log: somebody failed to sign in to a staff account. It need not have been its owner."""
+SIGN_INS: Final = (SIGN_IN, SIGN_IN_FAILED)
 WHATS: Final = (
     *(CASE, HISTORY, DOCUMENT, DRAFT, EVIDENCE, CONTACT, PROFILE, IDENTITY, LOOK_UP, ACCESS_LOG, MANDATE),
     RESULT,
@@ -65,6 +70,7 @@ WHATS: Final = (
     EXPORT,
     ACCOUNT,
     *(RATING, RECTIFICATION, MESSAGE, DELIVERIES),
+    *SIGN_INS,
 )
 
 # codes for why they accessed it
@@ -80,9 +86,20 @@ CONSENTED: Final = "consented"
 ON_BEHALF: Final = "on-behalf"
 OWN_REQUEST: Final = "own-request"
 ADMINISTRATION: Final = "administration"
+AUTHENTICATION: Final = "authentication"
 STAFF_PURPOSES: Final = (HANDLING, COUNTER, TELEPHONE, COMPLAINT, SUPERVISION)
 """The purposes that staff can choose from when they say why they access a citizen's data."""
-PURPOSES: Final = (*STAFF_PURPOSES, AUDIT, AUTOMATIC, DELIVERY, CONSENTED, ON_BEHALF, ADMINISTRATION, OWN_REQUEST)
+PURPOSES: Final = (
+    *STAFF_PURPOSES,
+    AUDIT,
+    AUTOMATIC,
+    DELIVERY,
+    CONSENTED,
+    ON_BEHALF,
+    ADMINISTRATION,
+    OWN_REQUEST,
+    AUTHENTICATION,
+)
 
 # codes for how they accessed it, besides the channels
 COMMAND_LINE: Final = "command-line"

@@ -67,6 +67,8 @@ TABLES: Final[Tables] = {
         retention=_LOG_YEARS,
         mentions="viewer",
     ),
+    "failed_sign_ins": NotPersonal(staff="account"),
+    "new_staff": NotPersonal(staff="account added_by"),
     "look_reports": Personal(
         "account", merge=MOVE, closing=DELETE, export="look_reports", retention=_LOG_YEARS, mentions="answered_by"
     ),

@@ -30,6 +30,7 @@ from services.notify.preferences.topics import (
     PLEASE_COME,
     RECORD_READ,
     REVOKED_RESTORED,
+    STAFF_ADDED,
     UNSTAFFED,
     WEBHOOK_FAILED,
 )
@@ -126,6 +127,7 @@ _WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opi
 
 _LISTS: Final = {
     "rectification.escalated": "work/rectifications",
+    STAFF_ADDED: "department/new-staff",
     WEBHOOK_FAILED: "department/",
     "account.renamed": "account",
     RECORD_READ: "account/access-log",

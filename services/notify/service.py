@@ -101,6 +101,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_item_review_ended(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_review(session, envelope)
 
+    @on_event(topics.STAFF_ADDED)
+    def on_staff_added(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_of_new_staff(session, envelope)
+
     @on_event(topics.WEBHOOK_FAILED)
     def on_webhook_failed(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_webhook(session, envelope)

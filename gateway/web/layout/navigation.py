@@ -55,6 +55,7 @@ _WORK: Final = (
     ({"operator"}, Link("platform", "/operator/checklist", "checklist.title", "list-check")),
     ({"leader", "operator"}, Link("results", REPORT, "navigation.report", "chart-bar")),
     ({"auditor"}, Link("platform", "/auditor/", "auditor.title", "eye")),
+    ({"auditor"}, Link("platform", "/auditor/log", "audit-search.title", "search")),
     ({"auditor"}, Link("platform", "/auditor/ratings", "marks.title", "star")),
 )
 """The work pages of staff, each with the roles that it is for. After signing in, staff see the first page for their
@@ -85,6 +86,7 @@ _SETUP: Final = (
         {"officer"},
         Link("setup.texts", "/department/bulletins", "navigation.bulletins", "speakerphone", "setup.bulletins"),
     ),
+    ({"supervisor"}, Link("setup.staff", "/department/new-staff", "new-staff.title", "users", "setup.new-staff")),
 )
 """What a department sets up now and then. The sidebar has one link for all of it, and keeps to the daily work."""
 

@@ -158,7 +158,7 @@ from onehall.contracts.events.reminders import (
     StepDue,
 )
 from onehall.contracts.events.results import CaseResultRevoked, ResultIssued
-from onehall.contracts.events.staff import StaffAppointed, StaffEvent, StaffLeft
+from onehall.contracts.events.staff import StaffAdded, StaffAppointed, StaffEvent, StaffLeft
 from onehall.contracts.events.subscriptions import SubscriptionTested, WebhookFailed
 
 EVENTS: tuple[type[Event], ...] = (
@@ -300,6 +300,7 @@ EVENTS: tuple[type[Event], ...] = (
     AccountsJoined,
     StaffAppointed,
     StaffLeft,
+    StaffAdded,
     CompanyMembersChanged,
     CompanyChanged,
     CompanyStated,
@@ -463,6 +464,7 @@ __all__ = [
     "ResultWaiting",
     "SecurityChanged",
     "SignedIn",
+    "StaffAdded",
     "StaffAppointed",
     "StaffEvent",
     "StaffLeft",

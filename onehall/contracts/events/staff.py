@@ -43,3 +43,20 @@ class StaffLeft(StaffEvent):
     """
 
     type = "staff.left"
+
+
+@dataclass(frozen=True, slots=True)
+class StaffAdded(Event):
+    """One or more people have got a role in the `department`. Its supervisors are asked to check them."""
+
+    type = "work.staff-added"
+    source = "identity"
+    needs_no_turn = True
+    is_private = True
+
+    notice: str
+    department: str
+
+    @property
+    def subject(self) -> str:
+        return self.notice

@@ -7,6 +7,7 @@ after both answers that they cannot sign in here.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any, Final
 
 from onehall.contracts import security
@@ -39,7 +40,8 @@ def begin(tx: Transaction, phone: str, locale: str) -> str:
 
     Raise `InvalidInput`, and `TooManyAttempts` in the same cases as `by_otp.begin`.
     """
-    return by_otp.begin(tx, require_normalized(PHONE, phone), locale, device=None)
+    at_kiosk = replace(tx, actor=replace(tx.actor, channel=CHANNEL))
+    return by_otp.begin(at_kiosk, require_normalized(PHONE, phone), locale, device=None)
 
 
 def prove(call: Call, challenge: str, code: str) -> str:

@@ -21,6 +21,7 @@ from services.identity.authentication.otp.sending import Allowance, send_to
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import LOCALES
+from services.identity.core.audit_log import sign_ins
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.identifiers import lookup
 from services.identity.core.rate_limits import limiter
@@ -53,7 +54,11 @@ def begin(tx: Transaction, said: str, locale: str, device: str | None) -> str:
         limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(SIGN_IN_CODE, lookup.canonical(said))])
     may_use_codes = _may_use_codes(tx, person.subject if person else "")
     to = person.subject if person and may_use_codes else None
-    return send_to(tx, to, SMS, locale, Allowance(PURPOSE, MAX_A_DAY_TO_ADDRESS if is_known else MAX_CODES_PER_DAY))[1]
+    allowance = Allowance(PURPOSE, MAX_A_DAY_TO_ADDRESS if is_known else MAX_CODES_PER_DAY)
+    challenge = send_to(tx, to, SMS, locale, allowance)[1]
+    # staff get no code, so their attempt has already failed
+    sign_ins.record_failure(tx, person.subject if person else None, sign_ins.CODE, tx.actor.channel)
+    return challenge
 
 
 def _may_use_codes(tx: Transaction, subject: str) -> bool:

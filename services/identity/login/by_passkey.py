@@ -29,6 +29,7 @@ from services.identity.authentication.auth_factors.passkeys import (
     require_relying_party,
 )
 from services.identity.authentication.security_notices.commands import notify_change
+from services.identity.core.audit_log import sign_ins
 from services.identity.core.encryption import hash_secret
 from services.identity.core.rate_limits.domain import PASSKEY_IP
 from services.identity.core.rate_limits.limiter import enforce_rate_limit
@@ -69,6 +70,31 @@ def finish_sign_in(
         raise InvalidInput([Fault(pointer="/channel", rule="enum", value=browser.channel)])
     with call.transaction() as tx:
         begun = store.take_ceremony(tx.session, hash_secret(ceremony), SIGN_IN, tx.now)
+    try:
+        return _finish(call, begun, credential, browser, pending)
+    except SignInRefused:
+        sign_ins.commit_failure(call, _attempted_account(call, begun, credential), PASSKEY, browser.channel)
+        raise
+
+
+def _attempted_account(call: Call, begun: Any, credential: str) -> str | None:
+    """Return the account whose password was given before, or else the owner of the passkey that the response names."""
+    if begun is not None and begun.subject is not None:
+        return str(begun.subject)
+    try:
+        credential_id = _credential_id(parse(credential))
+    except InvalidInput:
+        return None
+    with call.transaction() as tx:
+        return store.find_owner(tx.session, credential_id)
+
+
+def _credential_id(parsed: dict[str, Any]) -> str:
+    named = str(parsed.get("id"))[:1_500]
+    return named if named.isprintable() else ""
+
+
+def _finish(call: Call, begun: Any, credential: str, browser: Browser, pending: str | None) -> dict[str, Any]:
     if begun is None:
         raise SignInRefused
     with call.transaction() as tx:
@@ -92,7 +118,7 @@ def _open_session(tx: Transaction, row: _Proved, waiting: PendingSignIn | None, 
     if waiting is not None:
         return two_factor.complete(tx, waiting, browser, PASSKEY, is_backed_up=row.is_backed_up)
     amr = amr_after((), PASSKEY, is_backed_up=row.is_backed_up)
-    return open_session(tx, row.subject, browser, browser.request_id, amr)
+    return open_session(tx, row.subject, browser, browser.request_id, amr, factor=PASSKEY)
 
 
 def _notify_of_clone(tx: Transaction, row: _Proved) -> None:
@@ -120,7 +146,7 @@ def _verified(tx: Transaction, begun: Any, credential: str) -> _Proved:
         parsed = parse(credential)
     except InvalidInput:
         raise SignInRefused from None
-    credential_id = str(parsed.get("id"))[:1_500]
+    credential_id = _credential_id(parsed)
     if begun.subject is None:
         _lock_owner(tx, credential_id)
     row = store.get_passkey(tx.session, credential_id)

@@ -24,6 +24,7 @@ from services.identity.authentication.upstreams.encrypted_response import Upstre
 from services.identity.core import metrics, password_hashing
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
+from services.identity.core.audit_log import sign_ins
 from services.identity.core.identifiers import store as persons
 from services.identity.core.text_validation import is_name
 from services.identity.core.transaction import Transaction
@@ -160,7 +161,7 @@ def _find_holder(tx: Transaction, holder: str, *, has_shown_face: bool) -> _Foun
     identity_store.lock_account(session, holder)
     account = identity_store.get_account(session, holder)
     if account is None:
-        return _Found(refusal=Refusal.LOCKED)
+        return _Found(holder, refusal=Refusal.LOCKED)
     if account.roles or recovery_store.get_account_with_password(session, holder) is not None:
         return _Found(why=Why.KNOWN)
     # a clerk has opened this account, and nobody can sign in to it yet
@@ -174,14 +175,14 @@ def _open(
     if found.refusal is Refusal.OTHER_NUMBER:
         _report_other_number(tx, response, found.subject)
     if found.refusal is not None:
-        return {"refused": found.refusal}
+        return _refuse(tx, found.subject, found.refusal, browser)
     account = identity_store.get_account(tx.session, found.subject)
     if account is None:
-        return {"refused": Refusal.LOCKED}
+        return _refuse(tx, found.subject, Refusal.LOCKED, browser)
     if not set(account.roles).isdisjoint(NOT_FOR):
-        return {"refused": Refusal.NEEDS_PASSWORD}
+        return _refuse(tx, found.subject, Refusal.NEEDS_PASSWORD, browser)
     if needs_proof and not can_confirm_by_phone(tx, account.subject):
-        return {"refused": Refusal.NOT_FRESH}
+        return _refuse(tx, found.subject, Refusal.NOT_FRESH, browser)
     if not upstream_accounts.record_use(tx, response):
         # a clerk has opened the account. From now on it can be recovered like any other, and no clerk merges it with
         # the account of somebody else
@@ -194,6 +195,11 @@ def _open(
     if document is not None and response.person.has_shown_face:
         account_merge.merge_unclaimed(tx, document, account.subject)
     return _begin(tx, response, account, browser, needs_phone=needs_proof)
+
+
+def _refuse(tx: Transaction, subject: str, refusal: Refusal, browser: Browser) -> dict[str, Any]:
+    sign_ins.record_failure(tx, subject, sign_ins.UPSTREAM, browser.channel)
+    return {"refused": refusal}
 
 
 def _report_other_number(tx: Transaction, response: UpstreamResponse, subject: str) -> None:

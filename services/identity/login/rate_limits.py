@@ -12,6 +12,7 @@ from onehall.contracts.errors import SignInRefused
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
+from services.identity.core.audit_log import sign_ins
 from services.identity.core.identifiers import lookup
 from services.identity.core.identifiers.lookup import Person
 from services.identity.core.rate_limits import device_cookies, limiter, store
@@ -24,7 +25,9 @@ SignIn = Callable[[str], dict[str, Any]]
 """A function that signs in the account with this user name, or raises `SignInRefused`."""
 
 
-def limit_sign_in(call: Call, entered: str, password: str, device: str | None, sign_in: SignIn) -> dict[str, Any]:
+def limit_sign_in(
+    call: Call, entered: str, password: str, device: str | None, sign_in: SignIn, channel: str = "web"
+) -> dict[str, Any]:
     """Call `sign_in` for the person whom the text `entered` means, if there were not too many wrong passwords before.
 
     `entered` is a user name, phone number, email address or ID number. `device` is the cookie by which an account knows
@@ -41,7 +44,13 @@ def limit_sign_in(call: Call, entered: str, password: str, device: str | None, s
         # in
         with suppress(SignInRefused):
             return _limit(call, entered, person, password, device, sign_in)
-    return _limit(call, entered, candidates[-1] if candidates else None, password, device, sign_in)
+    try:
+        return _limit(call, entered, candidates[-1] if candidates else None, password, device, sign_in)
+    except SignInRefused:
+        # an unknown name causes the same statements, and no entry
+        for subject in [person.subject for person in candidates] or [""]:
+            sign_ins.commit_failure(call, subject, sign_ins.PASSWORD, channel)
+        raise
 
 
 def _limit(

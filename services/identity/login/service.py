@@ -41,7 +41,7 @@ class SignInEntrypoints(ProviderBase):
         def sign_in(found: str) -> dict[str, Any]:
             return by_password.sign_in(call, found, password, here)
 
-        return limit_sign_in(call, username, password, device, sign_in)
+        return limit_sign_in(call, username, password, device, sign_in, channel)
 
     @rpc
     def sign_in_by_upstream(

@@ -31,6 +31,7 @@ from services.identity.authentication.otp.domain import ADDRESS_OF
 from services.identity.authentication.otp.sending import recipient_of
 from services.identity.core import store as identity_store
 from services.identity.core.accounts.domain import Account
+from services.identity.core.audit_log import sign_ins
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import mask
@@ -143,6 +144,10 @@ def verify(
         proved = _proved(tx, pending, kind, given)
         here = Browser(pending.channel, None, previous, browser)
         opened = _advance(tx, pending, here, proved, secret) if proved else None
+        if opened is None:
+            # `kind` comes from the browser
+            method = kind if kind in (TOTP, RECOVERY, *ADDRESSED) else sign_ins.OTHER
+            sign_ins.record_failure(tx, pending.subject, method, pending.channel)
     # raise the error after the transaction, because a wrong answer must be counted
     if opened is None:
         raise SignInRefused
@@ -195,7 +200,7 @@ def complete(
     store.remove_pending(tx.session, pending.secret_hash)
     amr = amr_after(pending.amr, kind, is_backed_up=is_backed_up)
     here = replace(browser, channel=pending.channel)
-    return open_session(tx, pending.subject, here, pending.request, amr, pending.proved_at)
+    return open_session(tx, pending.subject, here, pending.request, amr, pending.proved_at, factor=kind)
 
 
 def _proved(tx: Transaction, pending: PendingSignIn, kind: str, given: str) -> str | None:

@@ -335,6 +335,18 @@ CREATE TABLE event_types (
     after bigint
 );
 
+CREATE TABLE failed_sign_ins (
+    account text NOT NULL,
+    method text NOT NULL,
+    role text NOT NULL,
+    department text,
+    channel text NOT NULL,
+    detail text NOT NULL,
+    attempts integer NOT NULL,
+    first_at timestamp with time zone NOT NULL,
+    last_at timestamp with time zone NOT NULL
+);
+
 CREATE TABLE finished_releases (
     version text NOT NULL,
     finished_at timestamp with time zone DEFAULT now() NOT NULL
@@ -453,6 +465,15 @@ CREATE TABLE mandates (
     CONSTRAINT mandates_check CHECK ((agent <> principal)),
     CONSTRAINT mandates_kind_check CHECK ((kind = ANY (ARRAY['authorisation'::text, 'guardianship'::text]))),
     CONSTRAINT mandates_scope CHECK ((((item IS NULL) AND (number IS NULL) AND (confirmed_by IS NOT NULL)) OR ((kind = 'authorisation'::text) AND ((item IS NULL) <> (number IS NULL)) AND (confirmed_by IS NULL))))
+);
+
+CREATE TABLE new_staff (
+    id uuid NOT NULL,
+    at timestamp with time zone NOT NULL,
+    account text NOT NULL,
+    department text NOT NULL,
+    roles text[] NOT NULL,
+    added_by text
 );
 
 CREATE TABLE office_posts (
@@ -852,7 +873,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0060');
+INSERT INTO alembic_version VALUES ('0061');
 
 INSERT INTO history VALUES (0);
 
@@ -946,6 +967,9 @@ ALTER TABLE ONLY endpoints
 ALTER TABLE ONLY event_types
     ADD CONSTRAINT event_types_pkey PRIMARY KEY (type);
 
+ALTER TABLE ONLY failed_sign_ins
+    ADD CONSTRAINT failed_sign_ins_pkey PRIMARY KEY (account, method);
+
 ALTER TABLE ONLY finished_releases
     ADD CONSTRAINT finished_releases_pkey PRIMARY KEY (version);
 
@@ -984,6 +1008,9 @@ ALTER TABLE ONLY mandate_requests
 
 ALTER TABLE ONLY mandates
     ADD CONSTRAINT mandates_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY new_staff
+    ADD CONSTRAINT new_staff_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY office_posts
     ADD CONSTRAINT office_posts_pkey PRIMARY KEY (subject);
@@ -1108,11 +1135,17 @@ ALTER TABLE ONLY visits
 ALTER TABLE ONLY web_sessions
     ADD CONSTRAINT web_sessions_pkey PRIMARY KEY (secret_hash);
 
+CREATE INDEX access_log_by_time ON access_log USING btree (at, id);
+
 CREATE INDEX access_log_of_account ON access_log USING btree (account, at, id);
 
 CREATE INDEX access_log_of_counters ON access_log USING btree (at, id) WHERE (what = 'account'::text);
 
+CREATE INDEX access_log_of_failures ON access_log USING btree (at, id) WHERE (what = 'sign-in-failed'::text);
+
 CREATE INDEX access_log_of_staff ON access_log USING btree (at, id) WHERE (what = 'staff'::text);
+
+CREATE INDEX access_log_of_viewer ON access_log USING btree (viewer, at, id);
 
 CREATE INDEX access_log_unsealed ON access_log USING btree (at, id) WHERE (hash IS NULL);
 
@@ -1221,6 +1254,8 @@ CREATE INDEX mandate_requests_of_principal ON mandate_requests USING btree (prin
 CREATE INDEX mandates_of_agent ON mandates USING btree (agent, created_at);
 
 CREATE INDEX mandates_of_principal ON mandates USING btree (principal, created_at);
+
+CREATE INDEX new_staff_of_department ON new_staff USING btree (department, at, id);
 
 CREATE UNIQUE INDEX one_account_each ON identifiers USING btree (kind, blind_index) WHERE (confirmed_at IS NOT NULL);
 

@@ -6,6 +6,7 @@ from chassis.messaging import outbox
 from onehall.contracts.actors import Actor
 from onehall.contracts.events import SignedIn
 from services.identity.core import store as identity_store
+from services.identity.core.audit_log import sign_ins
 from services.identity.core.clients.domain import Client
 from services.identity.core.transaction import Transaction
 from services.identity.oauth import store as oauth_store
@@ -23,4 +24,5 @@ def begin(tx: Transaction, client: Client, family: TokenFamily) -> Grantee | Non
     actor = Actor(subject=account.subject, client=client.id, channel=client.channel)
     sequence = identity_store.next_sequence(tx.session, account.subject)
     outbox.add(tx.session, SignedIn(account.subject), sequence=sequence, actor=actor)
+    sign_ins.record_sign_in(tx, account, [sign_ins.DEVICE], client.channel)
     return Grantee(account, family)

@@ -20,6 +20,7 @@ from services.notify.preferences.topics import (
     COMPANY_STATED,
     ITEM_WITHDRAWN,
     OF_APPOINTMENTS,
+    STAFF_ADDED,
     WEBHOOK_FAILED,
     YOUR_TURN,
 )
@@ -64,7 +65,7 @@ _ALLOWED: Final = (
 
 def fields_of(event: str) -> tuple[str, ...]:
     """Return the names of the fields, such as `number`, that a text about this event may contain."""
-    if event.startswith(("account.", "rater.", "record.")):
+    if event.startswith(("account.", "rater.", "record.")) or event == STAFF_ADDED:
         return OF_AN_ACCOUNT
     if event.startswith(("rectification.escalated", "work.unstaffed")):
         return OF_AN_OVERDUE_RATING

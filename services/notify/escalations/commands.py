@@ -11,7 +11,14 @@ from typing import Final
 
 from chassis.db.database import Database, Session, at_end
 from onehall.contracts.envelope import Envelope
-from onehall.contracts.events import CaseEscalated, MessageEscalated, RectificationEscalated, WebhookFailed, WorkNotice
+from onehall.contracts.events import (
+    CaseEscalated,
+    MessageEscalated,
+    RectificationEscalated,
+    StaffAdded,
+    WebhookFailed,
+    WorkNotice,
+)
 from services.notify import metrics
 from services.notify import store as messages
 from services.notify.city import current_successors
@@ -20,7 +27,14 @@ from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
 from services.notify.gateway_api_client import ApiUnavailable
-from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, UNSTAFFED, WEBHOOK_FAILED, WORK_DIGEST
+from services.notify.preferences.topics import (
+    IN_WORK_DIGEST,
+    OF_NOBODY,
+    STAFF_ADDED,
+    UNSTAFFED,
+    WEBHOOK_FAILED,
+    WORK_DIGEST,
+)
 
 log = logging.getLogger(__name__)
 
@@ -89,6 +103,13 @@ def save_of_webhook(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(*about, told=envelope.type))
 
 
+def save_of_new_staff(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, StaffAdded):
+        raise TypeError(f"{envelope.type} is not about new staff")
+    store.add(session, Escalation(envelope.id, "", "", event.department, SUPERVISOR, envelope.time, told=STAFF_ADDED))
+
+
 def notify_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
     """Notify staff of a change in their work. If it is for one officer, they get the message at once. If it is for a
     department, the message is saved until the API has said who its officers are."""
@@ -128,7 +149,7 @@ def _notify_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> 
     try:
         for each in map(_readdress, due):
             subject, people = _recipients(each, staff_of)
-            if people or subject.endswith(TO_DEPARTMENT) or subject in (UNSTAFFED, WEBHOOK_FAILED):
+            if people or subject.endswith(TO_DEPARTMENT) or subject in (UNSTAFFED, WEBHOOK_FAILED, STAFF_ADDED):
                 # a department without officers still has the case in its worklist
                 _notify(database, each, subject, people, mornings)
             else:
@@ -164,7 +185,8 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         # supervisors are officers, so those who are left work in other regions
         return UNSTAFFED, staff_of(escalation.role, escalation.department, None)
     people = staff_of(escalation.role, escalation.department, escalation.region)
-    if people:
+    # operators add staff themselves, so they cannot check new staff in the place of supervisors
+    if people or escalation.told == STAFF_ADDED:
         return escalation.told, people
     if escalation.told == WEBHOOK_FAILED:
         return WEBHOOK_FAILED, staff_of(OFFICER, escalation.department, None)

@@ -186,6 +186,7 @@ RECORD_READ: Final = "record.read-at-counter"
 
 WELCOME: Final = "account.registered"
 
+STAFF_ADDED: Final = "work.staff-added"
 UNSTAFFED: Final = "work.unstaffed"
 WEBHOOK_FAILED: Final = "work.webhook-failed"
 """In this text, `number` is the name of the subscription."""
@@ -210,6 +211,7 @@ TO_STAFF: Final = {
     "work.shared": WORK,
     "work.item-review-wanted": WORK,
     WEBHOOK_FAILED: ACTION,
+    STAFF_ADDED: ACTION,
     UNSTAFFED: ACTION,
     "work.unstaffed-further": ACTION,
     "work.item-published": WORK,
@@ -251,6 +253,7 @@ AUTOMATIC: Final = (
     *("message.closed", *DIGESTS),
     *IN_WORK_DIGEST,
     WEBHOOK_FAILED,
+    STAFF_ADDED,
 )
 """Events that a timer or an automatic process causes, often at midnight. Messages about them wait until the morning,
 because the recipients may be asleep, and no office is open."""

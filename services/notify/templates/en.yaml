@@ -161,6 +161,7 @@ short-subjects:
   work.shared: New cases for you
   work.given-department: Case for your office
   work.webhook-failed: Events not delivered
+  work.staff-added: New staff to check
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
   work.item-review-wanted: Change needs review
@@ -374,6 +375,13 @@ events:
       The webhook {{ number }} has not accepted some events for a day, and we have stopped trying. Your system may lack cases, or show an old state.
 
       Please tell whoever runs it. Once it works, open the subscription and send all failed events again. We do not write again for each further event.
+
+  work.staff-added:
+    subject: "Your department has new staff"
+    body: |
+      One or more people have been given a role in your department, and can work on its cases.
+
+      Please check the list. If somebody on it should not be there, tell an auditor and have the account disabled.
 
   work.unstaffed:
     subject: "No officer works on {{ item }}"

@@ -19,6 +19,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import (
     CaseEscalated,
     MessageEscalated,
+    StaffAdded,
     WebhookFailed,
     WorkEscalated,
     WorkEscalating,
@@ -498,3 +499,15 @@ def test_a_failed_webhook_is_reported_to_supervisors_or_else_to_officers(notify_
     first, *others = (received_by(people[role][0]) for role in roles)
     assert first == ([("work.webhook-failed", "Your department's system lacks events: permits")], 1)
     assert all(received == ([], 0) for received in others)
+
+
+@pytest.mark.parametrize("roles", [("supervisor", "officer", "operator"), ("officer", "operator")])
+def test_new_staff_are_reported_to_supervisors_only(notify_database, received_by, roles):
+    people = {role: [str(uuid.uuid4())] for role in roles}
+    event = StaffAdded(str(uuid.uuid4()), "parks")
+    with notify_database.transaction() as session:
+        commands.save_of_new_staff(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+    notify_due(notify_database, lambda role, *_: people.get(role, []))
+    told = ([("work.staff-added", "Your department has new staff")], 1)
+    for role in roles:
+        assert received_by(people[role][0]) == (told if role == "supervisor" else ([], 0))

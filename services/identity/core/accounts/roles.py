@@ -70,6 +70,11 @@ class Post:
         their sessions and tokens must end at once."""
         return bool(before.roles) and (not self.roles or before._leaves(self.department))
 
+    def has_gained(self, before: Post) -> bool:
+        """Return whether the person has a role in their department that they did not have there in `before`."""
+        had = before.roles if before.department == self.department else ()
+        return bool(set(self.roles) - set(had))
+
     def needs_reassignment(self, before: Post) -> bool:
         """Return whether the cases and messages that were assigned to the person in the post `before` must be given to
         others."""

@@ -9,7 +9,7 @@ from chassis.runtime.timer import timer
 from chassis.util import clock
 from onehall.contracts.envelope import Envelope
 from services.identity.core.audit_log import commands as access_log_commands
-from services.identity.core.audit_log import hash_chain, integrity_check
+from services.identity.core.audit_log import hash_chain, integrity_check, search, sign_ins
 from services.identity.core.audit_log import queries as access_log_queries
 from services.identity.core.audit_log import retention as access_log_retention
 from services.identity.core.base import IdentityBase, rpc_in_transaction
@@ -18,10 +18,16 @@ from services.identity.core.base import IdentityBase, rpc_in_transaction
 class AccessLogEntrypoints(IdentityBase):
     list_staff_changes = rpc_in_transaction(access_log_queries.list_staff_changes)
     list_counter_accounts = rpc_in_transaction(access_log_queries.list_counter_accounts)
+    list_log_entries = rpc_in_transaction(search.list_page)
 
     @on_event("data.viewed")
     def on_data_viewed(self, session: Session, envelope: Envelope) -> None:
         access_log_commands.record_from_event(session, envelope)
+
+    @timer(interval=60)
+    def summarise_failed_sign_ins(self) -> None:
+        with self.database.transaction() as session:
+            sign_ins.summarise_failures(session, clock.now())
 
     @timer(interval=5)
     def seal_access_log(self) -> None:

@@ -11,6 +11,7 @@ from sqlalchemy import Row, bindparam, delete, func, insert, select, text, tuple
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
+from onehall.contracts import access
 from services.identity.core import tables as identity_tables
 from services.identity.core.audit_log.domain import Cut, DataAccess, Entry, Link
 from services.identity.core.audit_log.tables import cuts, entries, head, reports
@@ -57,6 +58,8 @@ def list_of(
     joined = joined.outerjoin(person, (person.c.subject == entries.c.viewer) & (entries.c.role == "agent"))
     found = select(*_ENTRY, client.c.name.label("client_name"), person.c.name.label("agent_name")).select_from(joined)
     found = found.where(entries.c.account.in_(list_accounts_of(session, account)))
+    # this list says who has accessed the person's data, and daily sign-ins would bury that
+    found = found.where(entries.c.what.not_in(access.SIGN_INS))
     if number is not None:
         found = found.where(entries.c.number == number)
     if before is not None:

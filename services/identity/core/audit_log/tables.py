@@ -31,9 +31,27 @@ entries = Table(
     Column("position", BigInteger, unique=True),
     Column("hash", LargeBinary),
     Index("access_log_of_account", "account", "at", "id"),
+    Index("access_log_of_viewer", "viewer", "at", "id"),
+    Index("access_log_by_time", "at", "id"),
+    Index("access_log_of_failures", "at", "id", postgresql_where=text("what = 'sign-in-failed'")),
     Index("access_log_of_staff", "at", "id", postgresql_where=text("what = 'staff'")),
     Index("access_log_of_counters", "at", "id", postgresql_where=text("what = 'account'")),
     Index("access_log_unsealed", "at", "id", postgresql_where=text("hash IS NULL")),
+)
+
+# counts the failures of the current window. It has no foreign key, which would lock the account against its owner
+failed_sign_ins = Table(
+    "failed_sign_ins",
+    metadata,
+    Column("account", Text, primary_key=True),
+    Column("method", Text, primary_key=True),
+    Column("role", Text, nullable=False),
+    Column("department", Text),
+    Column("channel", Text, nullable=False),
+    Column("detail", Text, nullable=False),
+    Column("attempts", Integer, nullable=False),
+    Column("first_at", Moment, nullable=False),
+    Column("last_at", Moment, nullable=False),
 )
 
 # this table has one row, the encrypted record of the log's last position and hash

@@ -32,7 +32,7 @@ from services.identity.core.accounts.domain import Account
 from services.identity.core.accounts.roles import Post, in_order
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.transaction import Call, Transaction
-from services.identity.people.staff import bulk_store, commands, import_validation, invitations, onboarding
+from services.identity.people.staff import bulk_store, commands, import_validation, invitations, new_staff, onboarding
 from services.identity.people.staff.import_matching import Known, Matching, choose_usernames, wished_usernames
 from services.identity.people.staff.import_validation import Person, error
 
@@ -239,6 +239,7 @@ def _change(tx: Transaction, changed: Sequence[tuple[_Step, Known]]) -> None:
     """Do for many accounts what `commands.grant`, `revoke` and `disable` do for one."""
     rows, addresses, events, log = [], {}, [], {}
     disabled, moved, promoted = list[str](), list[str](), list[str]()
+    arrived: dict[str, Post] = {}
     for step, known in changed:
         subject, person = known.subject, step.person
         post = person.post if person else known.post
@@ -260,6 +261,8 @@ def _change(tx: Transaction, changed: Sequence[tuple[_Step, Known]]) -> None:
             log[subject] = f"{'revoked' if has_lost else 'granted'} {post.words}"
             moved += [subject] if has_moved else []
             promoted += [subject] if gained else []
+            if post.has_gained(known.post):
+                arrived[subject] = post
     bulk_store.change_accounts(tx.session, rows)
     onboarding.save_addresses(tx, addresses)
     invitations.invite(tx, [known.subject for step, known in changed if step.invites])
@@ -268,3 +271,4 @@ def _change(tx: Transaction, changed: Sequence[tuple[_Step, Known]]) -> None:
     sessions.end_apps_of_all(tx, promoted)
     commands.publish(tx, events)
     commands.record_changes(tx, log)
+    new_staff.record(tx, arrived)

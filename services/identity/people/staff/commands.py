@@ -31,7 +31,7 @@ from services.identity.core.transaction import Transaction
 from services.identity.people.account_recovery import store as recoveries
 from services.identity.people.account_recovery.assisted import hand_over
 from services.identity.people.account_recovery.domain import OPERATOR as BY_OPERATOR
-from services.identity.people.staff import revoked_upstream_roles, role_mapping_store, store
+from services.identity.people.staff import new_staff, revoked_upstream_roles, role_mapping_store, store
 from services.identity.people.staff.store import Member
 
 
@@ -45,6 +45,12 @@ def record_changes(tx: Transaction, details: Mapping[str, str]) -> None:
     """Do what `record_change` does for several accounts, with one statement."""
     about = partial(administrative_access, what=access.STAFF, role=OPERATOR, purpose=access.ADMINISTRATION)
     record_actions(tx, [about(tx.actor, subject, detail=detail) for subject, detail in details.items()])
+
+
+def record_added(tx: Transaction, posts: Mapping[str, Post]) -> None:
+    """Record new staff accounts, by subject, for auditors and for the supervisors of their departments."""
+    record_changes(tx, {subject: f"added {post.words}" for subject, post in posts.items()})
+    new_staff.record(tx, posts)
 
 
 def grant(
@@ -150,6 +156,7 @@ def enable(tx: Transaction, username: str) -> None:
         identity_store.set_disabled(tx.session, member.subject, None)
         _publish_post(tx, member.subject, member.post, has_left=False)
         record_change(tx, member.subject, "enabled")
+        new_staff.record(tx, {member.subject: member.post})
 
 
 def reset_factors(tx: Transaction, username: str) -> None:
@@ -247,3 +254,5 @@ def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
     if set(post.roles) - set(member.post.roles):
         sessions.end_apps_with_staff_roles(tx, member.subject)
     record_change(tx, member.subject, f"{done} {post.words}")
+    if post.has_gained(member.post) and member.disabled_at is None:
+        new_staff.record(tx, {member.subject: post})

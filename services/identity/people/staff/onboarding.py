@@ -18,7 +18,7 @@ from services.identity.core.identifiers.lookup import username_errors
 from services.identity.core.password_hashing import INVITED_HASH
 from services.identity.core.transaction import Call, Transaction
 from services.identity.people.staff import bulk_store, invitations
-from services.identity.people.staff.commands import record_changes
+from services.identity.people.staff.commands import record_added
 from services.identity.people.staff.import_validation import MAX_NAME
 
 _TEXTS = ("username", "name", "email", "phone", "department", "hall", "region", "locale")
@@ -78,7 +78,7 @@ def open_accounts(tx: Transaction, members: Sequence[NewMember]) -> dict[str, st
         subject: Post(new.account.roles, new.account.department, new.account.hall, new.account.region)
         for subject, new in added.items()
     }
-    record_changes(tx, {subject: f"added {post.words}" for subject, post in posts.items()})
+    record_added(tx, posts)
     return invitations.invite(tx, added)
 
 

@@ -7,7 +7,11 @@ from contextlib import contextmanager
 from typing import Any
 
 from chassis.db import change_log
+from chassis.db.database import Session
+from chassis.db.job_scheduler import Due
 from chassis.runtime.rpc import rpc
+from chassis.runtime.timer import on_due, timer
+from chassis.util import clock
 from onehall.contracts.city import InUse
 from onehall.contracts.errors import Fault, InvalidInput
 from onehall.contracts.responses.staff_import import ListedStaff, StaffImportResult, StaffRow
@@ -16,7 +20,7 @@ from services.identity.core.accounts.roles import require_operator
 from services.identity.core.base import IdentityBase, rpc_in_transaction
 from services.identity.core.secret_forms import require_first_use
 from services.identity.core.transaction import Transaction
-from services.identity.people.staff import bulk_import, commands, invitations, onboarding, queries
+from services.identity.people.staff import bulk_import, commands, invitations, new_staff, onboarding, queries
 from services.identity.people.staff.operator_auth import require_fresh_operator, require_present_operator
 
 PAGE_SIZE = 50
@@ -40,6 +44,16 @@ class StaffEntrypoints(IdentityBase):
     list_staff_of = rpc_in_transaction(queries.list_working)
     get_staff_names = rpc_in_transaction(queries.get_staff_names)
     get_post_counts = rpc_in_transaction(queries.get_post_counts)
+    list_new_staff = rpc_in_transaction(new_staff.list_page)
+
+    @on_due(new_staff.ANNOUNCE)
+    def on_new_staff_due(self, session: Session, due: Due) -> None:
+        new_staff.announce(session, due, clock.now())
+
+    @timer(interval=3600, ends_things=True)
+    def prune_new_staff(self) -> None:
+        with self.database.transaction() as session:
+            new_staff.prune(session, clock.now())
 
     @rpc
     def get_in_use(self) -> InUse:

@@ -1,9 +1,9 @@
-"""The tables of offices whose upstream (an external login) gives staff their roles, and of these staff."""
+"""The tables of offices whose upstream gives staff their roles, of these staff, and of new staff."""
 
 from __future__ import annotations
 
-from sqlalchemy import Boolean, Column, ForeignKey, LargeBinary, Table, Text
-from sqlalchemy.dialects.postgresql import ARRAY, JSONB
+from sqlalchemy import Boolean, Column, ForeignKey, Index, LargeBinary, Table, Text
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
 from services.identity.core.tables import Moment, metadata
 
@@ -42,3 +42,16 @@ office_revocations = Table(
     Column("post", Text, nullable=False),  # what these groups gave (`Post.words`)
 )
 """It refers to no account, so that a revocation outlasts the account and the link."""
+
+new_staff = Table(
+    "new_staff",
+    metadata,
+    Column("id", UUID(as_uuid=False), primary_key=True),
+    Column("at", Moment, nullable=False),
+    Column("account", Text, nullable=False),
+    Column("department", Text, nullable=False),
+    Column("roles", ARRAY(Text), nullable=False),
+    Column("added_by", Text),
+    Index("new_staff_of_department", "department", "at", "id"),
+)
+"""It has no foreign key, so that closing the account does not remove the row."""

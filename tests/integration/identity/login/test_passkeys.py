@@ -20,6 +20,7 @@ from services.identity.login.browser_session import Browser
 from services.identity.people.account_recovery import dispute_change
 from tests.support.fakes.webauthn_authenticator import IS_COPIED, MAY_BE_COPIED, PRESENT, VERIFIED, Authenticator
 from tests.support.identity.oauth_driver import claims_of, race
+from tests.support.identity.sign_in_log import sign_ins_of
 from tests.support.servers.processes import SLOW, wait_until
 
 HOST, ORIGIN = "hall.example", "https://hall.example"
@@ -488,3 +489,19 @@ def test_of_two_removals_at_once_one_leaves_the_last_factor(driver):
     removed = race(*(lambda which=row.id: attempt(which) for row in officer.stored_passkeys))
     assert sorted(removed) == [False, True]
     assert len(officer.stored_passkeys) == 1
+
+
+def test_the_audit_log_has_each_use_of_a_staff_passkey(driver):
+    owner = Owner(driver, roles=("clerk",))
+    owner.add()
+    for pending in (None, owner.give_password()):
+        for_another_challenge = owner.key.get(owner.begin(pending)["options"])
+        with pytest.raises(SignInRefused):
+            owner.finish(owner.begin(pending)["ceremony"], for_another_challenge, pending)
+        owner.sign_in(pending)
+    assert sign_ins_of(driver, owner.account) == {
+        "sign-in method=password": 1,
+        "sign-in method=passkey": 1,
+        "sign-in method=password,passkey": 1,
+        "sign-in-failed method=passkey": 2,
+    }

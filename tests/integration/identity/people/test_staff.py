@@ -11,7 +11,7 @@ from sqlalchemy import text
 from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted, SessionEnded, SignInRefused
 from services.identity.core.accounts.roles import Post, require_operator
-from services.identity.core.audit_log import cli_listing
+from services.identity.core.audit_log import search
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.login import by_password, required_two_factor, two_factor
@@ -378,7 +378,7 @@ def test_the_log_is_listed_a_batch_at_a_time_and_filtered(driver, officer, manag
     operator = Actor("os:somebody", "onehall", "command-line")
 
     def listed(**filters):
-        return list(cli_listing.list_entries(driver.as_call(operator), cli_listing.Filters(**filters), batch=2))
+        return list(search.list_entries(driver.as_call(operator), search.Filters(**filters), batch=2))
 
     done = ["disabled", "enabled", "disabled", "enabled", "disabled"]
     assert [entry["detail"] for entry in listed(account=officer.username, what="staff")] == done
