@@ -36,12 +36,16 @@ from services.cases.lists import person_search
 from services.cases.rules.case_number import filing_day
 from services.cases.service import CasesService
 from services.identity.authentication.sessions import own_sessions
+from services.identity.core.accounts.roles import Post
 from services.identity.core.audit_log import commands as access_log_commands
 from services.identity.core.audit_log import queries as access_log_queries
+from services.identity.core.audit_log import search as log_search
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.delegation.mandates import queries as mandate_queries
 from services.identity.people.access_disputes import queries as report_queries
+from services.identity.people.staff import new_staff
 from services.identity.people.staff import queries as staff_queries
+from services.identity.people.staff.commands import record_added
 from services.identity.service import IdentityService
 from services.notify import queries as notify_queries
 from services.notify.service import NotifyService
@@ -462,6 +466,29 @@ def test_query_count_of_staff_and_auditor_lists_is_constant(driver):
         session.rollback()
 
 
+def test_query_count_of_new_staff_and_of_the_log_search_is_constant(driver, monkeypatch):
+    auditor = Actor("an-auditor", "web", roles=("auditor",))
+    supervisor = Actor("a-supervisor", "web", roles=("officer", "supervisor"), department=NAME)
+    posts = {driver.register().subject: Post(("officer",), NAME) for _ in range(3)}
+    with driver.database.transaction() as session:
+        record_added(driver.tx(session, Actor("os:counted", "onehall")), posts)
+
+        def list_new_staff(limit):
+            monkeypatch.setattr(new_staff, "PAGE_SIZE", limit)
+            return new_staff.list_page(driver.tx(session, supervisor))["items"]
+
+        def list_log_entries(limit):
+            return log_search.list_page(driver.tx(session, auditor), {"viewer": "os:counted"}, None, limit)["items"]
+
+        # only the first search adds the auditor's own entry
+        list_log_entries(1)
+        for read in (list_new_staff, list_log_entries):
+            query_counts, rows = cost(driver.database, read)
+            assert query_counts[0] == query_counts[1] <= 5
+            assert rows == [1, 3]
+        session.rollback()
+
+
 def test_query_count_of_the_access_log_is_constant(driver):
     account = driver.register().subject
     params = {"number": None, "cursor": None}
@@ -490,7 +517,7 @@ COUNTED_HERE = {
     *GROWN,
     *("list_documents", "list_evidence", "list_inbox", "list_own_ratings", "list_mandates", "list_sessions"),
     *("list_staff", "list_staff_of", "list_look_reports", "list_staff_changes", "list_access_log"),
-    "list_counter_accounts",
+    *("list_counter_accounts", "list_log_entries", "list_new_staff"),
 }
 COUNTED_THERE = {"list_cases", "list_case_rows", "list_own_cases", "list_work", "list_subscriptions"}
 """The lists that are tested in `lists/test_lists.py`, with all cases of a department."""

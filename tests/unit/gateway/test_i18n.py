@@ -106,6 +106,7 @@ KEY_PREFIXES = (
     "hall-assurance-fault", "kiosk-choice.", "kiosk-title",
     "raised-by", "register-code", "register-field", "registry.", "second.by",
     "second.code", "browser.", "change.", "sessions-follows", "sessions-told", "due.", "staff-change",
+    "audit-kind.", "audit-method.",
     "file-status", "client-name", "part.", "papers.", "paper-form.", "check.",
     "delivered-by.", "suspension.", "work.shown-", "work.assigned-", "work.choose-", "case.step-", "progress.awaited-",
     "progress.stands-",

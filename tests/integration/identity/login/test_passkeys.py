@@ -122,10 +122,10 @@ def test_a_dispute_and_a_concurrent_passkey_sign_in_do_not_deadlock(owner, monke
     disputes = []
     with ThreadPoolExecutor(1) as pool:
 
-        def while_disputing(tx, *arguments):
+        def while_disputing(tx, *arguments, **named):
             disputes.append(pool.submit(owner.in_transaction, dispute_change.refuse_own, own, notice))
             wait_until("the answer waits", lambda: tx.session.execute(WAITS_FOR_ME).scalar_one())
-            return opening(tx, *arguments)
+            return opening(tx, *arguments, **named)
 
         monkeypatch.setattr(by_passkey, "open_session", while_disputing)
         owner.finish(begun["ceremony"], owner.key.get(begun["options"]))

@@ -36,9 +36,9 @@ def sign_in(driver, name, password=PASSWORD):
     limit_sign_in(call, name, password, None, lambda found: by_password.sign_in(call, found, password, Browser("web")))
 
 
-def fail(driver, name, password="mistyped"):
+def fail(driver, name, typed="mistyped"):
     with pytest.raises(SignInRefused):
-        sign_in(driver, name, password)
+        sign_in(driver, name, typed)
 
 
 def find(driver, cursor=None, by=AUDITOR, **filters):

@@ -385,7 +385,7 @@ def test_the_log_is_listed_a_batch_at_a_time_and_filtered(driver, officer, manag
     assert [entry["detail"] for entry in listed(account=officer.subject, what="staff", since=driver.now)] == done[-1:]
     assert listed(account=officer.subject, what="staff", before=driver.now - timedelta(seconds=9)) == []
     assert {entry["viewer"] for entry in listed(viewer="os:root", what="staff", since=driver.now)} == {"os:root"}
-    assert listed(viewer=officer.username, account=officer.subject) == []
+    assert [entry["what"] for entry in listed(viewer=officer.username, account=officer.subject)] == ["sign-in"]
     with pytest.raises(NotFound):
         listed(account="nobody at all")
 
