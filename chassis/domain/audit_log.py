@@ -28,6 +28,7 @@ CLIENT_DEDUPLICATION_WINDOW: Final = timedelta(days=1)
 data very often, and an entry for each read would hide the accesses of people from the citizen."""
 
 CLERK: Final = "clerk"
+_NEVER_DEDUPLICATED: Final = (access.CASE_FILE, access.ERASURE)
 _CLIENT_ROLES: Final = (access.PROGRAM, access.PARTNER, access.CLIENT)
 
 
@@ -94,7 +95,7 @@ def record_all(
     if actor.act is None and any(data_access.viewer.role == CLERK for data_access in accesses):
         actor = actor.as_staff(CLERK)
     by_key = {_key(actor, data_access): data_access for data_access in accesses}
-    claimed = {key for key, data_access in by_key.items() if data_access.what == access.CASE_FILE}
+    claimed = {key for key, data_access in by_key.items() if data_access.what in _NEVER_DEDUPLICATED}
     for window in (DEDUPLICATION_WINDOW, CLIENT_DEDUPLICATION_WINDOW):
         keys = [key for key, data_access in by_key.items() if key not in claimed and _window(data_access) == window]
         claimed |= cooldown_keys.claim(session, keys, window, now)

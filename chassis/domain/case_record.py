@@ -121,6 +121,30 @@ class Entry(TypedDict):
     is_automatic: bool
 
 
+class ErasurePlace(TypedDict):
+    """Where an erased file or text stood, and since when. `kind` is `file`, `entry` (of the history, with `sequence`
+    and `event`), or the kind of an internal entry. `name` is that of a file's document or step."""
+
+    kind: str
+    at: str
+    is_internal: bool
+    document: NotRequired[str]
+    name: NotRequired[Texts]
+    sequence: NotRequired[int]
+    event: NotRequired[str]
+
+
+class Erased(TypedDict):
+    """A file or text that two officers have erased. `reason` is `other-person`, `wrong-case`, `not-needed` or
+    `improper`."""
+
+    at: str
+    place: ErasurePlace
+    reason: str
+    asked_by: Person
+    confirmed_by: Person
+
+
 class Correction(TypedDict):
     """The whole form before and after a correction. Null is unknown."""
 
@@ -336,6 +360,7 @@ class CaseRecord(TypedDict):
     results: list[Result]
     files: list[File]
     gaps: list[Gap]
+    erasures: NotRequired[list[Erased]]
 
 
 class InternalEntry(TypedDict):
@@ -359,6 +384,7 @@ class InternalRecord(TypedDict):
     confirmed_warnings: NotRequired[dict[str, list[str]]]
     files: list[File]
     gaps: list[Gap]
+    erasures: NotRequired[list[Erased]]
 
 
 class StoredFile(TypedDict):

@@ -6,4 +6,4 @@ from __future__ import annotations
 from typing import Final
 
 UNREADABLE: Final = "[内容无法读取 / This text cannot be read]"
-ERASED: Final = "[内容已删除 / This text was erased]"
+ERASED: Final = "[内容已清除 / This text was erased]"

@@ -110,7 +110,7 @@ class FileImport:
                 imported = attachments.find_imported(tx, number, file)
             if imported and imported.status == domain.REFUSED:
                 raise _Unusable(f"the check after its import has refused the file ({imported.fault}); replace it")
-            if imported and imported.status in domain.HANDED_IN:
+            if imported and imported.status in (*domain.HANDED_IN, attachments.ERASED):
                 return _KNOWN
         if sum(each.document == file.document for each in earlier) >= file.document.max_files:
             raise _Unusable(f"{file.document.code} takes at most {file.document.max_files} files")

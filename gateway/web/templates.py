@@ -28,6 +28,7 @@ from gateway.styles.icons_and_pictures import THEME_ICONS
 from gateway.web.appointment_text import event_of, in_one_line
 from gateway.web.components import Components, describe_control, html_attributes
 from gateway.web.dates import days_in_words, days_left_in_words, expected_on
+from gateway.web.erasure_text import name_place
 from gateway.web.fee_text import fee_in_words
 from gateway.web.form_recovery import SECRET_NAMES
 from gateway.web.input_limits import (
@@ -262,6 +263,7 @@ def _environment(translate: Catalogue) -> Environment:
         "name_outcome": name_outcome,
         "event_of": event_of,
         "in_one_line": partial(in_one_line, translate=translate),
+        "name_place": partial(name_place, translate=translate),
         "fee_in_words": partial(fee_in_words, translate=translate),
         "describe_condition": partial(describe_condition, translate=translate),
         "label_choice": partial(label_choice, translate=translate),

@@ -25,6 +25,8 @@ ROLES: Final = ("clerk", "officer", "operator", "auditor", PROGRAM, PARTNER, CLI
 CASE: Final = "case"
 CASE_FILE: Final = "case-file"
 """In the access log: somebody downloaded the whole record of a case. Each download is an entry."""
+ERASURE: Final = "erasure"
+"""In the access log: one of the two officers who have decided to erase a file or text of a case."""
 HISTORY: Final = "history"
 DOCUMENT: Final = "document"
 DRAFT: Final = "draft"
@@ -63,6 +65,7 @@ SIGN_IN_FAILED: Final = "sign-in-failed"
 SIGN_INS: Final = (SIGN_IN, SIGN_IN_FAILED)
 WHATS: Final = (
     *(CASE, HISTORY, DOCUMENT, DRAFT, EVIDENCE, CONTACT, PROFILE, IDENTITY, LOOK_UP, ACCESS_LOG, MANDATE),
+    ERASURE,
     RESULT,
     RECORD,
     CASE_FILE,

@@ -136,6 +136,7 @@ TABLES: Final[Tables] = {
     "case_texts": _of_case("cases.items.history"),
     "counted_answers": _of_case(_DERIVED),
     "document_outcomes": _of_case(_DERIVED),
+    "erasures": _of_case(_INTERNAL, mentions="asked_by decided_by"),
     "findings": _of_case(_DERIVED),
     "opinions": _of_case(_INTERNAL, mentions="asked_by officer ended_by"),
     "progress_access": _of_case(Withheld("the state of a secret")),

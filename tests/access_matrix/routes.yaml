@@ -245,6 +245,11 @@ routes:
   POST /cases/{number}/declarations: {names: case, may: applicant, sends: {_declare: x}}
   POST /cases/{number}/declarations/check: {names: result, may: officers, sends: {outcome: x}}
   POST /cases/{number}/second-officer: {names: result, may: officers}
+  GET /cases/{number}/erasures: {names: case, may: officers}
+  POST /cases/{number}/erasures:
+    - {names: case, may: officers, sends: {reason: x}}
+    - {names: case, may: officers, sends: {does: confirm}}
+    - {names: case, may: officers, sends: {does: keep}}
   GET /cases/{number}/opinions: {names: case, may: officers}
   POST /cases/{number}/opinions: {names: case, may: officers, sends: {to: x}}
   GET /cases/{number}/appointment: {names: case, tells: whom-to-ask}

@@ -21,6 +21,7 @@ PACKED = {
     "decision_grounds": "results",
     "declaration_checks": "declaration_check",
     "declarations": "documents",
+    "erasures": "erasures",
     "evidence": "documents",
     "evidence_checks": "documents",
     "form_confirmations": "documents",

@@ -13,6 +13,7 @@ from tests.harness.checkout import get_commit
 from tests.journeys.browser import Browser, translate
 from tests.journeys.city import PASSWORD, SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run, select_sixth
+from tests.journeys.erasure import check_erasure
 from tests.journeys.granted_cases import check_granted_cases
 from tests.journeys.known_failures import list_expected, list_fixed, list_unknown
 from tests.journeys.leader_report import check_report
@@ -192,6 +193,11 @@ def test_a_leader_reads_the_report_on_all_journeys(city, subscribers, finished):
 def test_an_officer_downloads_the_granted_cases_of_all_journeys(city, subscribers):
     travel(city, [Combination.parse("person-api-written-approve-nothing")], subscribers)
     check_granted_cases(city)
+
+
+def test_two_officers_erase_the_files_and_texts_of_a_journey(city, subscribers):
+    (journey,) = travel(city, [Combination.parse("person-web-written-question-nothing")], subscribers)
+    check_erasure(journey)
 
 
 def test_personal_data_is_treated_as_declared(city):

@@ -151,6 +151,8 @@ class CaseFile(StaffFields):
     may_apply_again: NotRequired[bool]
     """Whether the reader can begin a second attempt if the case ends, or has ended, without an approval."""
     begun_from: NotRequired[BegunFrom]
+    may_erase: NotRequired[bool]
+    has_erasure_request: NotRequired[bool]
     may_export: NotRequired[bool]
     moves_files: NotRequired[bool]
     undoable: NotRequired[int]

@@ -26,7 +26,7 @@ class RequestedThing(TypedDict):
 
 
 class NoticeContent(TypedDict):
-    """What a notice states. It is saved when the notice is issued, and never changes."""
+    """What a notice states. It is saved when the notice is issued. Only an erasure changes it."""
 
     department: str
     issuer: dict[str, str]

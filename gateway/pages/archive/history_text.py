@@ -11,6 +11,7 @@ from chassis.domain.responses.cases import HistoryEntry
 from gateway.pages.archive.wording import Wording, join_lines
 from gateway.pages.cases.action_forms import checks_in_words
 from gateway.web.appointment_text import event_of, in_one_line
+from gateway.web.erasure_text import name_place
 from onehall.contracts.correction_reasons import WORDS
 
 _FLAGS: Final = {
@@ -98,6 +99,8 @@ def _describe_details(words: Wording, entry: Entry) -> Iterator[str]:
         yield words.pair(t("archive.deadline"), t.day(day))
     if details.get("appointment"):
         yield in_one_line(details["appointment"], t)
+    if details.get("erased"):
+        yield name_place(details["erased"], t)
     if details.get("checks"):
         yield checks_in_words(details["checks"], t)
     if details.get("way"):

@@ -10,8 +10,10 @@ from zoneinfo import ZoneInfo
 
 from chassis.domain.case_record import (
     AppliedFor,
+    CaseRecord,
     Correction,
     Document,
+    Erased,
     Evidence,
     Export,
     File,
@@ -30,6 +32,7 @@ from gateway.pages.cases.referral_reasons import describe_reasons
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.printing.typesetting import script_of
 from gateway.questions.answer_text import in_words, mark_statement
+from gateway.web.erasure_text import name_place
 from onehall.contracts.questions import Form, held_licence
 
 Row = tuple[str, str]
@@ -54,7 +57,7 @@ def _describe_case(words: Wording) -> dict[str, Any]:
         "archive.summary": [("", _summarise(words))],
         "archive.parties": [("", _list_parties(words))],
         "archive.decision": [("", _describe_decision(words))],
-        "archive.gaps": [("", [_describe_gap(words, gap, record["files"]) for gap in record["gaps"]])],
+        "archive.gaps": [("", _list_gaps(words, record))],
         "grounds.title": [_describe_grounds(words, result) for result in record["results"]],
         "archive.answers": _list_answers(words),
         "archive.corrections": [_describe_correction(words, correction) for correction in record["corrections"]],
@@ -77,7 +80,7 @@ def _describe_internal(words: Wording, internal: InternalRecord) -> dict[str, An
         "archive.internal-entries": [("", [*referrals, *entries] or [(t("archive.none"), "")])],
         "grounds.title": [(number, describe_internal_warnings(kinds, t)) for number, kinds in confirmed.items()],
         "archive.files": [("", [_describe_file(words, file) for file in internal["files"]])],
-        "archive.gaps": [("", [_describe_gap(words, gap, internal["files"]) for gap in internal["gaps"]])],
+        "archive.gaps": [("", _list_gaps(words, internal))],
     }
     return _lay_out(words, t("archive.internal-title"), t("archive.internal-hint"), sections)
 
@@ -122,7 +125,7 @@ def _summarise(words: Wording) -> Iterator[Row]:
     if record["papers"]:
         yield t("archive.papers"), t.word("papers", record["papers"])
     yield t("archive.retention"), t.word("retention", record["retention"] or "unset")
-    yield t("archive.gap-count"), str(len(record["gaps"]))
+    yield t("archive.gap-count"), str(len(_list_gaps(words, record)))
 
 
 def _list_parties(words: Wording) -> Iterator[Row]:
@@ -211,6 +214,21 @@ def _list_answers(words: Wording) -> Sequence[Table]:
     return [(titles.get(title, title), rows) for title, rows in words.final_form.shown(masked=False)]
 
 
+def _list_gaps(words: Wording, record: CaseRecord | InternalRecord) -> list[Row]:
+    gaps = [_describe_gap(words, gap, record["files"]) for gap in record["gaps"]]
+    return gaps + [_describe_erasure(words, erased) for erased in record.get("erasures", ())]
+
+
+def _describe_erasure(words: Wording, erased: Erased) -> Row:
+    t = words.translate
+    return join_lines(name_place(erased["place"], t), words.moment(erased["place"]["at"])), join_lines(
+        t("archive.erased", at=words.moment(erased["at"])),
+        t("erasure.because", reason=t(f"erasure.reason-{erased['reason']}")),
+        t("erasure.asked-by", name=words.person(erased["asked_by"])),
+        t("erasure.confirmed-by", name=words.person(erased["confirmed_by"])),
+    )
+
+
 def _describe_gap(words: Wording, gap: Gap, files: Sequence[File]) -> Row:
     about = gap["about"] or ""
     names = [file["name"] for file in files if file["path"] == about]
@@ -261,9 +279,13 @@ def _describe_document(words: Wording, document: Document) -> Row:
             lines.append(t("online-form.outdated"))
     if document["evidence"]:
         lines += _describe_evidence(words, document["evidence"])
+    erasures = [
+        erased for erased in words.record.get("erasures", ()) if erased["place"].get("document") == document["code"]
+    ]
+    lines += [t("archive.erased", at=words.moment(erased["at"])) for erased in erasures]
     if not lines:
         lines.append(t("archive.required-lacking" if document["is_required"] else "archive.optional-lacking"))
-    elif document["is_required"] and _is_outdated(document, files):
+    elif document["is_required"] and not erasures and _is_outdated(document, files):
         lines.insert(0, t("archive.required-again"))
     return t.pick(document["name"]), join_lines(*lines)
 

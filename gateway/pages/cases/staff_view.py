@@ -193,6 +193,8 @@ def _describe_progress(page: Page, file: CaseFile) -> dict[str, Any]:
         "result": file["result"],
         "grounds": describe_for_staff(file, page),
         "undoable": file.get("undoable"),
+        "may_erase": file.get("may_erase", False),
+        "has_erasure_request": file.get("has_erasure_request", False),
         "may_export": file.get("may_export", False),
         "just_acted": "acted" in page.request.query_params,
     }

@@ -34,13 +34,13 @@ PAGE_SIZE = 50
 DONE = "done"
 SHOWN = (
     *("all", "mine", "unassigned", "overdue", "waiting", "to-call"),
-    *("to-prepare", "to-check", "to-confirm", "opinions", "escalated", DONE),
+    *("to-prepare", "to-check", "to-confirm", "to-erase", "opinions", "escalated", DONE),
 )
-NOT_ASSIGNED = ("to-prepare", "to-check", "to-confirm", "opinions", DONE)
+NOT_ASSIGNED = ("to-prepare", "to-check", "to-confirm", "to-erase", "opinions", DONE)
 """The worklists that have more than open cases of the department. Nobody can be assigned to these."""
 WITHOUT_APPLICANTS = ("opinions", DONE)
 """The worklists whose cases may be another department's."""
-IF_ANY = ("to-call", "to-prepare", "to-confirm", "opinions")
+IF_ANY = ("to-call", "to-prepare", "to-confirm", "to-erase", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
 RETIRED = ("late",)
 """Names of worklists that have no tab any more. Old URLs may still contain them."""

@@ -183,6 +183,19 @@ class CaseDocumentMoved(CaseEvent):
 
 
 @dataclass(frozen=True, slots=True)
+class ContentErased(CaseEvent):
+    """Two officers have erased a file or a text of the case. `reason` is a code.
+
+    This event is private, because older clients of departments do not know it. They find it in the history.
+    """
+
+    type = "work.content-erased"
+    is_private = True
+
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
 class WorkNotice(CaseNotice):
     """An event by which staff get a notice about a case: one officer, `account`, or the `department`.
 

@@ -16,6 +16,7 @@ from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import held_licence
 from services.cases.archive.access import require_exportable
 from services.cases.archive.documents import collect_documents
+from services.cases.archive.erasures import add_erasures
 from services.cases.archive.forms import collect_forms
 from services.cases.archive.history import DECISIONS, ENDINGS, list_history
 from services.cases.archive.internal import collect_internal
@@ -68,6 +69,7 @@ def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Ex
     _add_known_gaps(found, record, inventory)
     of_staff = Inventory()
     internal = collect_internal(tx, case, of_staff, attached) if with_internal else None
+    add_erasures(tx, record, internal)
     export: Export = {
         "record": record,
         "internal": internal,

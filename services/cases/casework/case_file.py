@@ -24,6 +24,7 @@ from services.cases.casework.applicant_questions.queries import thread_of
 from services.cases.casework.case_licence import add_licence
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
+from services.cases.casework.erasure.domain import may_erase
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
 from services.cases.casework.statutory_dates import add_statutory_dates
 from services.cases.casework.step_records.queries import records_for
@@ -284,6 +285,7 @@ def file_of(
         file["to_bring"] = [line.code for line in checklist.lines if line.bring is Bring.BRING]
     if case.status in states.ENDED and roles.is_competent(tx.actor, case):
         file["may_export"] = True
+    _add_erasure(tx, file, found)
     planned = add_licence(tx, file, item, found, earlier)
     renewal_views.add_to_case(tx, file, case)
     second_attempts.add_to_case(tx, file, found)
@@ -303,6 +305,12 @@ def get_result_draft(tx: Transaction, number: str, purpose: str | None = None) -
     if "result_draft" not in file:
         raise ActionNotAllowed("approve", file["case"]["status"], file["actions"])
     return file["result_draft"]
+
+
+def _add_erasure(tx: Transaction, file: CaseFile, found: store.LoadedCase) -> None:
+    if may_erase(tx.actor, found.case):
+        file["may_erase"] = True
+        file["has_erasure_request"] = found.has_erasure_request
 
 
 def _hide_approval_before_visit(file: CaseFile, case: Case, procedure: Procedure) -> None:

@@ -22,6 +22,7 @@ from services.cases.casework.applicant_questions import commands as applicant_qu
 from services.cases.casework.appointments.service import AppointmentEntrypoints
 from services.cases.casework.consultations import commands as consultations
 from services.cases.casework.consultations.service import ConsultationEntrypoints
+from services.cases.casework.erasure.service import ErasureEntrypoints
 from services.cases.casework.progress.service import ProgressEntrypoints
 from services.cases.casework.reminders.service import ReminderEntrypoints
 from services.cases.casework.result_entries.commands import save_entries
@@ -45,6 +46,7 @@ class CaseworkEntrypoints(
     ApplicantContactEntrypoints,
     AppointmentEntrypoints,
     ConsultationEntrypoints,
+    ErasureEntrypoints,
     ProgressEntrypoints,
     ReminderEntrypoints,
     SecondOfficerEntrypoints,

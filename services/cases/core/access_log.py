@@ -30,6 +30,11 @@ def log_official_access(tx: Transaction, account: str, number: str, what: str = 
     _emit(tx, DataAccess(viewer, account, what, number, viewer.purpose))
 
 
+def log_erasure(tx: Transaction, case: Case, officer: str) -> None:
+    viewer = Viewer(officer, states.OFFICER, access.HANDLING)
+    _emit(tx, DataAccess(viewer, case.applicant, access.ERASURE, case.number, viewer.purpose))
+
+
 def log_personal_data_access(tx: Transaction, account: str, what: str) -> None:
     """Report that somebody reads a person's data that belongs to no case.
 

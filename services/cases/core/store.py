@@ -170,7 +170,8 @@ _TO_SHOW = f"""
         (SELECT content FROM case_filers WHERE case_filers.number = coalesce(cases.joint, cases.number)),
         (SELECT to_json(companies) FROM companies WHERE account = coalesce(stated_company, applicant)), origins,
         ARRAY(SELECT sequence FROM case_notices WHERE case_notices.number = cases.number),
-        for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from
+        for_whom, (SELECT content FROM result_entries WHERE result_entries.number = cases.number), begun_from,
+        EXISTS (SELECT FROM erasures WHERE number = cases.number AND erasures.status IN ('proposed', 'asked'))
     FROM cases
 """  # noqa: S608
 _LOAD_TO_SHOW = Prepared("case_to_show", f"{_TO_SHOW} WHERE number = :number")
@@ -377,6 +378,7 @@ class LoadedCase(NamedTuple):
     """The sequences of the entries in its history that have a notice."""
     begun_from: str | None = None
     """The number of the case of which it is a second attempt."""
+    has_erasure_request: bool = False
 
 
 def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -506,7 +508,7 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
 
 
 def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
-    *row, prefilled, notices, for_whom, result_entries, begun_from = row
+    *row, prefilled, notices, for_whom, result_entries, begun_from, has_erasure_request = row
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
     case = Case(*columns)
@@ -526,6 +528,7 @@ def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
         result_entries,
         notices,
         begun_from,
+        has_erasure_request,
     )
 
 

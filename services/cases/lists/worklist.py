@@ -18,6 +18,8 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.store import FOR_ME
+from services.cases.casework.erasure import queries as erasures
+from services.cases.casework.erasure.store import HAS_REQUEST
 from services.cases.casework.second_officer_confirmation.queries import list_waiting
 from services.cases.core.authorization_sql import NOT_IN_CONFLICTS, WITH_CONFLICTS, conflict_values
 from services.cases.core.handling import assignable_officers, staff_departure
@@ -44,7 +46,8 @@ from services.cases.rules.workflow.states import SUPERVISOR
 ALL, MINE, FREE, LATE, ESCALATED = "all", "mine", "unassigned", "late", "escalated"
 PASSED, WAITING, TO_CHECK, TO_CONFIRM, OPINIONS = "overdue", "waiting", "to-check", "to-confirm", "opinions"
 DONE, TO_CALL = "done", "to-call"
-NOT_OPEN: Final = (TO_PREPARE, TO_CHECK, TO_CONFIRM, OPINIONS, DONE)
+TO_ERASE: Final = "to-erase"
+NOT_OPEN: Final = (TO_PREPARE, TO_CHECK, TO_CONFIRM, TO_ERASE, OPINIONS, DONE)
 """The filters that list more than open cases of the department. Nobody can be assigned to these."""
 FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, LATE, ESCALATED, *NOT_OPEN)
 MAX_COUNTED: Final = 100
@@ -86,6 +89,13 @@ def _count_requests(name: str, table: str, is_open: str, inherits: bool) -> str:
     )
 
 
+def _count_erasures(inherits: bool) -> str:
+    return (
+        f"SELECT '{TO_ERASE}', count(*) FROM (SELECT FROM cases"  # noqa: S608 - of constants
+        f" WHERE {HAS_REQUEST} AND {_is_own('department', inherits)} AND {_VISIBLE} LIMIT :most) AS found"
+    )
+
+
 def _is_own(column: str, inherits: bool, item: str = "item") -> str:
     return in_inherited(column, item=item) if inherits else f"{column} = :department"
 
@@ -105,6 +115,7 @@ def _page_extras(*, is_supervisor: bool, inherits: bool) -> CombinedQuery:
         *(_count_of(name, condition, inherits) for name, condition in _COUNTED.items()),
         _count_requests(TO_CHECK, "declaration_checks", "outcome IS NULL", inherits),
         _count_requests(TO_CONFIRM, "second_officer_requests", "ended_at IS NULL", inherits),
+        _count_erasures(inherits),
         _OPINIONS,
         _DONE_TODAY,
     ]
@@ -136,6 +147,7 @@ def list_work(
     applicant, and `escalated` those that were escalated to the supervisors. `to-call` has those whose applicant a
     message has not reached, also closed ones (`casework.applicant_contact`). These are in the order of their deadlines.
     `to-prepare` has automatic approvals whose collection is not announced, the newest first.
+    `to-erase` has the cases in which an erasure waits (`services.cases.casework.erasure`).
     `to-check` has approved cases with unchecked declarations (`services.cases.documents.declarations`), and
     `to-confirm` those for which an officer waits for a colleague
     (`services.cases.casework.second_officer_confirmation`). `opinions` has the cases on which the actor is asked for an
@@ -162,11 +174,13 @@ def list_work(
         response = list_to_check(tx, cursor, limit)
     elif shown == TO_CONFIRM:
         response = list_waiting(tx, cursor, limit)
+    elif shown == TO_ERASE:
+        response = erasures.list_waiting(tx, cursor, limit)
     elif shown == OPINIONS:
         response = consultations.list_waiting(tx, cursor, limit)
     else:
         response = list_done(tx, assigned, cursor, limit)
-    labelled = response["items"] if shown in (TO_CHECK, TO_CONFIRM) else []
+    labelled = response["items"] if shown in (TO_CHECK, TO_CONFIRM, TO_ERASE) else []
     found = _load_extras(tx, (), [row["number"] for row in labelled])
     labels = applicant_label.list_labels(tx, found["applicants"])
     for row in labelled:

@@ -723,6 +723,22 @@ CREATE TABLE encryption_keys (
     encrypts_texts boolean DEFAULT false NOT NULL
 );
 
+CREATE TABLE erasures (
+    id uuid NOT NULL,
+    number text NOT NULL,
+    target text NOT NULL,
+    place jsonb NOT NULL,
+    reason text NOT NULL,
+    status text NOT NULL,
+    asked_at timestamp with time zone NOT NULL,
+    asked_by text,
+    decided_at timestamp with time zone,
+    decided_by text,
+    erased_at timestamp with time zone,
+    sent_with text,
+    CONSTRAINT erasures_take_two CHECK (((status <> ALL (ARRAY['agreed'::text, 'erased'::text])) OR ((asked_by <> decided_by) IS TRUE)))
+);
+
 CREATE TABLE event_counts (
     department text NOT NULL,
     month date NOT NULL,
@@ -1730,7 +1746,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0156');
+INSERT INTO alembic_version VALUES ('0157');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -1933,6 +1949,9 @@ ALTER TABLE ONLY drafts
 
 ALTER TABLE ONLY encryption_keys
     ADD CONSTRAINT encryption_keys_pkey PRIMARY KEY (kind, id);
+
+ALTER TABLE ONLY erasures
+    ADD CONSTRAINT erasures_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY event_counts
     ADD CONSTRAINT event_counts_pkey PRIMARY KEY (department, month, region, item, channel, event) INCLUDE (count);
@@ -2349,6 +2368,10 @@ CREATE INDEX document_figures_by_month ON document_figures USING btree (month);
 
 CREATE INDEX drafts_of_applicant ON drafts USING btree (applicant, updated_at);
 
+CREATE UNIQUE INDEX erasures_of_case ON erasures USING btree (number, target) WHERE (status <> 'dropped'::text);
+
+CREATE INDEX erasures_waiting ON erasures USING btree (number) WHERE (status = ANY (ARRAY['proposed'::text, 'asked'::text]));
+
 CREATE INDEX event_counts_by_month ON event_counts USING btree (month);
 
 CREATE INDEX evidence_asked ON evidence USING btree (source, asked_at) INCLUDE (paper, item, status, was_late, answered_at) WHERE ((asked_at IS NOT NULL) AND (origin IS NULL));
@@ -2495,6 +2518,8 @@ CREATE INDEX withdrawn_seals_of_result ON withdrawn_seals USING btree (result);
 
 CREATE TRIGGER case_file_changed AFTER INSERT ON case_notes FOR EACH ROW WHEN (true) EXECUTE FUNCTION record_case_file_change();
 
+CREATE TRIGGER case_file_changed AFTER UPDATE ON erasures FOR EACH ROW WHEN ((new.status = 'erased'::text)) EXECUTE FUNCTION record_case_file_change();
+
 CREATE TRIGGER case_file_changed AFTER UPDATE OF sha256 ON result_seals FOR EACH ROW WHEN (((old.sha256 IS NULL) AND (new.sha256 IS NOT NULL))) EXECUTE FUNCTION record_case_file_change();
 
 CREATE TRIGGER case_file_changed AFTER UPDATE OF status, valid_until ON results FOR EACH ROW WHEN (((old.status <> new.status) OR (old.valid_until IS DISTINCT FROM new.valid_until))) EXECUTE FUNCTION record_case_file_change();
@@ -2572,6 +2597,9 @@ ALTER TABLE ONLY declarations
 
 ALTER TABLE ONLY draft_handovers
     ADD CONSTRAINT draft_handovers_draft_fkey FOREIGN KEY (draft) REFERENCES drafts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY erasures
+    ADD CONSTRAINT erasures_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
 
 ALTER TABLE ONLY evidence_checks
     ADD CONSTRAINT evidence_checks_evidence_fkey FOREIGN KEY (evidence) REFERENCES evidence(id);

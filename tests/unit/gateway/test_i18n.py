@@ -13,6 +13,7 @@ import pytest
 import yaml
 
 from chassis.diagnostics.findings import State
+from chassis.domain.responses import erasures
 from chassis.domain.responses.granted_cases import RowKind
 from chassis.util.po_files import read_catalogue
 from chassis.webhooks.sender import ERRORS
@@ -79,6 +80,7 @@ FINDINGS = (
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
 KEY_PREFIXES = (
+    *("erasure.kind-", "erasure.reason-", "erasure.state-"),
     *("case-notice.title.", "case-notice.opening.", "case-notice.row."),
     *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
     "blank-unreadable.",
@@ -279,6 +281,7 @@ def test_every_code_has_a_translation() -> None:
         *(f"audit-kind.{what}" for what in access.WHATS),
         *(f"audit-method.{method}" for method in ("password", "upstream", "code", "device", "other")),
         *(f"audit-method.{factor}" for factor in ("passkey", "totp", "sms", "mail", "recovery")),
+        *(f"erasure.reason-{reason}" for reason in erasures.REASONS),
         *(f"purpose.{purpose}" for purpose in access.PURPOSES),
         *(f"second.{what}.{kind}" for what in ("by", "code") for kind in ("totp", "sms", "mail", "recovery")),
         *(f"{family}.{channel}" for channel in CHANNELS for family in ("channel", "where", "way")),

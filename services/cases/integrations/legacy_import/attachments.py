@@ -17,8 +17,13 @@ from services.cases.documents.attachments import domain, store
 from services.cases.documents.attachments.domain import Attachment, Document
 from services.cases.rules.workflow import states
 
+ERASED: Final = "erased"
+"""The status of an imported file that staff have erased since. It is not imported again."""
+
 _IMPORTED: Final = text(
     "SELECT CAST(id AS text) AS id, status, fault FROM attachments WHERE sent_with = :key AND status <> 'abandoned'"
+    " UNION ALL SELECT target, status, NULL FROM erasures"
+    " WHERE number = :number AND status = 'erased' AND sent_with = :key"
 )
 
 
@@ -38,7 +43,7 @@ class Imported(NamedTuple):
 
 
 def find_imported(tx: Transaction, number: str, file: NewFile) -> Imported | None:
-    row = tx.session.execute(_IMPORTED, {"key": _key(number, file)}).first()
+    row = tx.session.execute(_IMPORTED, {"number": number, "key": _key(number, file)}).first()
     return Imported(*row) if row else None
 
 

@@ -8,6 +8,7 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.actors import SYSTEM_SUBJECT
 from onehall.contracts.events import CaseTakenOver
 from services.cases.core import bulk_store
@@ -61,6 +62,9 @@ def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tupl
             continue
         known = {text_loader.read(tx.ciphers.texts, note) for note in row.notes}
         notes = [Note(tx.now, each) for each in list_remarks(legacy) if each not in known]
+        if ERASED in known:
+            # any of them may be the one that staff have erased
+            notes = []
         imported = assignees.assign(ImportedCase(legacy, replace(case, assignee=None), {}, notes=notes))
         if notes:
             updates.noted.append(imported)

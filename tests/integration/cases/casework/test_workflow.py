@@ -458,6 +458,7 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
     work.act(undated, "request_correction", CLERK)
     assert [case["number"] for case in listed(work, OFFICER, "waiting")["items"]] == [undated]
     none = {"mine": 0, "overdue": 0, "to-call": 0, "to-prepare": 0, "to-check": 0, "to-confirm": 0, "opinions": 0}
+    none["to-erase"] = 0
     counts = listed(work, OFFICER)["counts"]
     assert counts.pop("done") >= 1
     assert counts == none | {"unassigned": 2, "waiting": 1}

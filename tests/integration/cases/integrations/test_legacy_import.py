@@ -30,6 +30,8 @@ from services.cases.core.texts import loader as text_loader
 from services.cases.documents.attachments import commands as attachments
 from services.cases.documents.requirements import outstanding_requests
 from services.cases.lists import queries as lists
+from tests.support.cases.driver import Driver
+from tests.support.cases.erasures import erase, find_key
 from tests.support.cases.places import read_places
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -426,6 +428,21 @@ def test_files_come_with_their_cases_once_and_wait_for_the_check(run, system, nu
     stored = b"".join(FileStore((tmp_path / "store").as_uri()).chunks(first["id"], first["parts"]))
     assert stored == (folder / first["name"]).read_bytes()
     assert "has refused the file (virus)" in run(system, "--files", str(folder))[2]
+
+
+def test_a_repeated_run_brings_back_nothing_that_was_erased(run, system, number, cases_database, tmp_path):
+    folder = tmp_path / "scans"
+    folder.mkdir()
+    system.add(number, state="accepted", remark="行动不便")
+    Image.new("RGB", (400, 500)).save(folder / f"{number}.jpg")
+    (case,) = run(as_one_list(system), "--files", str(folder))[1].values()
+    driver = Driver(cases_database).given(officer=OFFICER, now=system.now)
+    (file,) = driver.sql("SELECT CAST(id AS text) FROM attachments WHERE number = :number", number=case)
+    driver.do(attachments.save_checked, file, {"media_type": "image/jpeg", "sha256": "0" * 64}, actor=SYSTEM)
+    erase(driver, case, f"file.{file}")
+    erase(driver, case, find_key(driver, case, "备注：行动不便"))
+    assert "Files: 1 were here before" in run(system, "--files", str(folder))[2]
+    assert "行动不便" not in str(driver.read_case(case)["notes"])
 
 
 def test_a_long_run_shows_its_progress_also_in_a_log(run, system, number, monkeypatch):

@@ -383,6 +383,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city.run("ALTER TABLE cases ADD for_whom bytea, ADD begun_from text")
         city.run("CREATE TABLE result_entries (number text, content bytea)")
         city.run("CREATE TABLE case_notices (number text, sequence integer)")
+        city.run("CREATE TABLE erasures (number text, status text)")
         city.run("ALTER TABLE results ADD shape text NOT NULL DEFAULT ''")
         reopened, inherited = (city.file(february) for _ in range(2))
         city.act(reopened, "accept", february)
@@ -418,7 +419,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
                 outbox.add(session, event, sequence=event.part, actor=SYSTEM)
             city.run("UPDATE outbox SET created_at = :at WHERE subject = :subject", at=at, subject=f"city-{edition}")
         city.run("ALTER TABLE case_history DROP responsible; DROP TABLE counting_position")
-        city.run("ALTER TABLE cases DROP for_whom, DROP begun_from; DROP TABLE result_entries, case_notices")
+        city.run("ALTER TABLE cases DROP for_whom, DROP begun_from; DROP TABLE result_entries, case_notices, erasures")
     migrate("cases")
     with old_database.transaction() as session:
         city.session = session

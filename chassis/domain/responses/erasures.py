@@ -1,0 +1,50 @@
+"""The files and texts of a case that two officers can erase, and the requests to do so."""
+
+from __future__ import annotations
+
+from typing import Final, Literal, TypedDict
+
+from chassis.domain.case_record import ErasurePlace
+from chassis.domain.responses.cases import CaseView
+from chassis.domain.responses.documents import AttachmentView
+
+REASONS: Final = ("other-person", "wrong-case", "not-needed", "improper")
+"""A reason is chosen and not typed, because a typed one would repeat what it erases."""
+
+ErasureStatus = Literal["proposed", "asked", "agreed", "erased", "dropped"]
+"""Only a file that the parts of a bundle share is `agreed`, while it waits for other parts. There it is `proposed`
+until an officer asks for it."""
+
+
+class TargetView(TypedDict):
+    key: str
+    places: list[ErasurePlace]
+    """several if the case has the same text more than once"""
+    file: AttachmentView | None
+    has_preview: bool
+    texts: list[str]
+    is_printed: bool
+    """an issued certificate shows this photo, so it stays"""
+    is_quoted: bool
+    """some of the texts also stand in another place, which is not erased with this one"""
+    awaited: list[str]
+    """the departments of the bundle's other parts that have yet to erase the file"""
+
+
+class ErasureView(TypedDict):
+    id: str
+    target: str
+    place: ErasurePlace
+    reason: str
+    status: ErasureStatus
+    at: str
+    is_own: bool
+    officers: list[str | None]
+    """the names of who has asked and who has confirmed, as far as anybody has"""
+
+
+class Erasures(TypedDict):
+    case: CaseView
+    is_available: bool
+    targets: list[TargetView]
+    erasures: list[ErasureView]

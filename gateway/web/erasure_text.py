@@ -1,0 +1,14 @@
+"""Says in words where an erased file or text stood."""
+
+from __future__ import annotations
+
+from chassis.domain.case_record import ErasurePlace
+from gateway.i18n import Catalogue
+
+
+def name_place(place: ErasurePlace, translate: Catalogue) -> str:
+    if "name" in place:
+        return translate("erasure.file-of", name=translate.pick(place["name"]))
+    if "event" in place:
+        return translate("erasure.text-of", name=translate.word("event", place["event"]))
+    return translate(f"erasure.kind-{place['kind']}")

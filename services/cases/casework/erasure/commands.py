@@ -1,0 +1,157 @@
+"""One officer asks for an erasure, and another one confirms it. Not even a supervisor acts alone."""
+
+from __future__ import annotations
+
+import uuid
+from dataclasses import replace
+
+from chassis.db import feature_gates
+from chassis.domain.responses.erasures import REASONS
+from chassis.domain.responses.families import UPGRADE_UNFINISHED
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, Fault, InvalidInput, NotPermitted
+from onehall.contracts.events import ContentErased
+from services.cases.casework.erasure import store
+from services.cases.casework.erasure.domain import Erasure, require_eraser
+from services.cases.casework.erasure.files import FileTarget, list_files
+from services.cases.casework.erasure.texts import TextTarget, erase_text, list_texts
+from services.cases.core import access_log, locking_and_history
+from services.cases.core.handling import assignable_officers
+from services.cases.core.transaction import Transaction
+from services.cases.documents.attachments import store as attachments
+from services.cases.rules.workflow import states
+from services.cases.rules.workflow.case import Case
+
+
+def is_available(tx: Transaction) -> bool:
+    # Version skew with 0.8: it knows neither the event nor the placeholder of an erased text.
+    return feature_gates.is_finished(tx.session, "0.9.0")
+
+
+def request_erasure(tx: Transaction, number: str, key: str, reason: str, name: str | None = None) -> str:
+    """Return the id of the request. `name` is the officer's, because the colleague reads who asks."""
+    case = _lock(tx, number, name)
+    if not is_available(tx):
+        raise ActionNotAllowed("erase", UPGRADE_UNFINISHED)
+    if reason not in REASONS:
+        raise InvalidInput([Fault(pointer="/reason", rule="enum", value=list(REASONS))])
+    target = _require_target(tx, case, key)
+    for earlier in store.list_of_cases(tx.session, [case.number]):
+        if earlier.target != key:
+            continue
+        if earlier.status == "asked" and earlier.asked_by == tx.actor.hand and earlier.reason == reason:
+            return earlier.id
+        if earlier.status != "proposed":
+            raise ActionNotAllowed("erase", earlier.status)
+        _drop(tx, earlier)
+    request = Erasure(str(uuid.uuid4()), case.number, key, target.place, reason, "asked", tx.now, tx.actor.hand)
+    store.save(tx.session, request)
+    return request.id
+
+
+def confirm_erasure(tx: Transaction, number: str, request_id: str, name: str | None = None) -> None:
+    case = _lock(tx, number, name)
+    request = _require_request(tx, case, request_id)
+    if request.decided_by == tx.actor.hand:
+        return
+    if request.status != "asked":
+        raise ActionNotAllowed("erase", request.status)
+    if request.asked_by == tx.actor.hand:
+        raise NotPermitted("erase", SECOND_OFFICER)
+    target = _require_target(tx, case, request.target)
+    agreed = replace(request, place=target.place, status="agreed", decided_at=tx.now, decided_by=tx.actor.hand)
+    store.save(tx.session, agreed)
+    for officer in agreed.officers:
+        access_log.log_erasure(tx, case, officer)
+    if isinstance(target, FileTarget):
+        _erase_file(tx, case, agreed, target)
+    else:
+        erase_text(tx, case.number, target)
+        _record_gap(tx, case, agreed, tx.actor.as_staff(states.OFFICER))
+
+
+def drop_erasure(tx: Transaction, number: str, request_id: str) -> None:
+    """Withdraw or decline a request. One officer is enough to keep something."""
+    case = _lock(tx, number)
+    request = _require_request(tx, case, request_id)
+    if request.status == "erased":
+        raise ActionNotAllowed("keep", request.status)
+    _drop(tx, request)
+    if request.status == "agreed":
+        _withdraw_proposals(tx, case, request.target)
+
+
+def _erase_file(tx: Transaction, case: Case, agreed: Erasure, target: FileTarget) -> None:
+    requests = _load_of_other_parts(tx, target)
+    for use in target.others:
+        number = use.case.number
+        if number not in requests:
+            proposal = Erasure(str(uuid.uuid4()), number, target.key, use.place, agreed.reason, "proposed", tx.now)
+            store.save(tx.session, proposal)
+            requests[number] = proposal
+    if any(request.status != "agreed" for request in requests.values()):
+        return
+    store.keep_upload_key(tx.session, agreed, target.file.id)
+    # Nobody can read an abandoned file. Its row stays until a gateway reports that the bytes have left the store.
+    attachments.abandon(tx.session, target.file.id)
+    _record_gap(tx, case, agreed, tx.actor.as_staff(states.OFFICER))
+    for number, request in sorted(requests.items()):
+        part = locking_and_history.require_case(locking_and_history.lock(tx.session, number), number)
+        _record_gap(tx, part, request, locking_and_history.as_platform(tx.actor))
+
+
+def _load_of_other_parts(tx: Transaction, target: FileTarget) -> dict[str, Erasure]:
+    requests = store.list_of_cases(tx.session, [use.case.number for use in target.others])
+    return {request.number: request for request in requests if request.target == target.key}
+
+
+def _withdraw_proposals(tx: Transaction, case: Case, key: str) -> None:
+    """Other parts are asked only as long as one part wants the file erased."""
+    target = _find_target(tx, case, key)
+    if not isinstance(target, FileTarget):
+        return
+    requests = _load_of_other_parts(tx, target).values()
+    if any(request.status == "agreed" for request in requests):
+        return
+    for request in requests:
+        if request.status == "proposed":
+            _drop(tx, request)
+
+
+def _record_gap(tx: Transaction, case: Case, agreed: Erasure, actor: Actor) -> None:
+    store.save(tx.session, replace(agreed, status="erased", erased_at=tx.now))
+    if not agreed.place["is_internal"]:
+        locking_and_history.add_history_entry(tx, case, ContentErased, actor, reason=agreed.reason, erased=agreed.place)
+
+
+def _drop(tx: Transaction, request: Erasure) -> None:
+    store.save(tx.session, replace(request, status="dropped", decided_at=tx.now, decided_by=tx.actor.hand))
+
+
+def _lock(tx: Transaction, number: str, name: str | None = None) -> Case:
+    case = locking_and_history.require_case(locking_and_history.lock(tx.session, number), number[:64])
+    require_eraser(tx.actor, case)
+    assignable_officers.remember(tx)
+    assignable_officers.save_name(tx, name)
+    return case
+
+
+def _require_request(tx: Transaction, case: Case, request_id: str) -> Erasure:
+    for request in store.list_of_cases(tx.session, [case.number]):
+        if request.id == request_id:
+            return request
+    raise ActionNotAllowed("erase", "dropped")
+
+
+def _find_target(tx: Transaction, case: Case, key: str) -> FileTarget | TextTarget | None:
+    targets: list[FileTarget | TextTarget] = [*list_files(tx, case), *list_texts(tx, case.number)]
+    return next((target for target in targets if target.key == key), None)
+
+
+def _require_target(tx: Transaction, case: Case, key: str) -> FileTarget | TextTarget:
+    target = _find_target(tx, case, key)
+    if target is None:
+        raise ActionNotAllowed("erase", "gone")
+    if isinstance(target, FileTarget) and target.is_printed:
+        raise ActionNotAllowed("erase", "printed")
+    return target

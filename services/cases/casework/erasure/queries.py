@@ -1,0 +1,96 @@
+"""What officers see of erasures: the page of one case, and the cases that wait for them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from chassis.domain.responses.erasures import Erasures, ErasureView, TargetView
+from chassis.util.pagination import decode, page, require_limit
+from chassis.util.timestamps import time_view
+from onehall.contracts import access
+from services.cases.casework.erasure import store
+from services.cases.casework.erasure.commands import is_available
+from services.cases.casework.erasure.domain import Erasure, require_eraser
+from services.cases.casework.erasure.files import FileTarget, list_files
+from services.cases.casework.erasure.texts import TextTarget, list_texts
+from services.cases.core import access_log
+from services.cases.core import store as cases
+from services.cases.core.handling import assignable_officers
+from services.cases.core.locking_and_history import require_case
+from services.cases.core.transaction import Transaction
+from services.cases.core.views import case_view
+from services.cases.documents.attachments.domain import CLEAN
+from services.cases.documents.attachments.views import attachment_view
+from services.cases.rules.case_number import is_case_number
+
+
+def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasures:
+    """`name` is the reader's own. The access is logged."""
+    case = require_case(cases.load_case(tx.session, number) if is_case_number(number) else None, number[:64])
+    require_eraser(tx.actor, case)
+    access_log.log_access(tx, case, access.CASE)
+    files = list_files(tx, case)
+    texts = list_texts(tx, number)
+    other_parts = {use.case.number for target in files for use in target.others}
+    of_bundle = store.list_of_cases(tx.session, [number, *other_parts])
+    own = [erasure for erasure in of_bundle if erasure.number == number]
+    names = assignable_officers.names_of(tx, [officer for erasure in own for officer in erasure.officers])
+    if name:
+        names[tx.actor.hand] = name
+    targets = [_describe_file(tx, target, of_bundle) for target in files]
+    targets += [_describe_text(target, texts) for target in texts]
+    return Erasures(
+        case=case_view(case, tx.catalogue),
+        is_available=is_available(tx),
+        targets=targets,
+        erasures=[_describe_erasure(tx, erasure, names) for erasure in own],
+    )
+
+
+def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
+    """List the department's cases in which an erasure waits. The caller has checked that the actor is an officer."""
+    size = require_limit(limit)
+    rows = store.list_waiting_cases(tx.session, tx.actor, decode(cursor, is_case_number) or "", size + 1)
+    return page(rows, size, key=lambda case: case.number, view=lambda case: case_view(case, tx.catalogue))
+
+
+def _describe_file(tx: Transaction, target: FileTarget, erasures: Sequence[Erasure]) -> TargetView:
+    agreed = {erasure.number for erasure in erasures if erasure.target == target.key and erasure.status == "agreed"}
+    awaited = [use.case.handed_over(tx.places.successors) for use in target.others if use.case.number not in agreed]
+    return TargetView(
+        key=target.key,
+        places=[target.place],
+        file=attachment_view(target.file),
+        has_preview=target.file.status == CLEAN and not target.file.is_set_aside,
+        texts=[],
+        is_printed=target.is_printed,
+        is_quoted=False,
+        awaited=sorted({case.department for case in awaited}),
+    )
+
+
+def _describe_text(target: TextTarget, of_case: Sequence[TextTarget]) -> TargetView:
+    return TargetView(
+        key=target.key,
+        places=[copy.place for copy in target.copies],
+        file=None,
+        has_preview=False,
+        texts=list(target.texts),
+        is_printed=False,
+        is_quoted=any(other.quotes(target) for other in of_case if other is not target),
+        awaited=[],
+    )
+
+
+def _describe_erasure(tx: Transaction, erasure: Erasure, names: Mapping[str, str]) -> ErasureView:
+    return ErasureView(
+        id=erasure.id,
+        target=erasure.target,
+        place=erasure.place,
+        reason=erasure.reason,
+        status=erasure.status,
+        at=time_view(erasure.erased_at or erasure.asked_at),
+        is_own=erasure.asked_by == tx.actor.hand,
+        officers=[names.get(officer) for officer in erasure.officers],
+    )
