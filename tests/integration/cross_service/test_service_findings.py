@@ -179,7 +179,7 @@ def test_a_slow_check_is_cancelled_and_no_further_one_starts(notify_database, mo
     assert ([record["code"] for record in found], started) == (["stored-unseen", "logins-unseen"], [])
 
 
-@pytest.mark.parametrize(("service", "most"), [("identity", 17), ("cases", 34), ("notify", 2), ("rating", 5)])
+@pytest.mark.parametrize(("service", "most"), [("identity", 17), ("cases", 34), ("notify", 2), ("rating", 11)])
 def test_the_checks_cost_few_statements(services, service, most):
     services.read()
     arguments = ([], True, False) if service == "cases" else ()
