@@ -8,6 +8,7 @@ from contextlib import closing, suppress
 
 import pytest
 
+from services.cases.core.texts import conversion as text_conversion
 from tests.conftest import PORT, STATE
 from tests.harness.checkout import get_commit
 from tests.journeys.browser import Browser, translate
@@ -25,7 +26,7 @@ from tests.journeys.story import travel
 from tests.journeys.subscribers import TEST_EVENT, Subscribers
 from tests.journeys.traces import UNTRACED, leave_traces
 from tests.support.checks.personal_data import HOW_TO, OWNED
-from tests.support.checks.plain_answers import list_undeclared_answers
+from tests.support.checks.plain_answers import connect, list_undeclared_answers
 from tests.support.e2e.library import wait_for_sign_out
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
@@ -214,6 +215,8 @@ def test_personal_data_is_treated_as_declared(city):
         export = city.browser(leaving.filer.person).http.get("/account/data.json").raise_for_status().json()
         violations = [*audit.check_columns(), *audit.check_export(closed, export)]
         violations += list_undeclared_answers(city.environment)
+        with connect(city.environment, "cases") as session:
+            assert text_conversion.count_plain(session) == 0, "a typed text is stored unencrypted"
 
         before_closing = audit.count([closed])
         before_merge = audit.count([former])

@@ -6,8 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple, Protocol
 
-from sqlalchemy import Row
-
 from chassis.db.database import Session
 from chassis.messaging import outbox
 from onehall.contracts.events import CaseEvent, CaseTransferred
@@ -39,7 +37,7 @@ def with_responsible(session: Session, event: CaseEvent) -> CaseEvent:
     return replace(event, responsible=find_current(session, event))
 
 
-def list_responsible(case: Placed, history: Sequence[Row[Any]], handovers: HandoverHistory) -> dict[int, Responsible]:
+def list_responsible(case: Placed, history: Sequence[Any], handovers: HandoverHistory) -> dict[int, Responsible]:
     """Return who was responsible for each entry of a case's whole history, by its sequence.
 
     Releases up to 0.6 did not record it, and neither does the import of running cases.

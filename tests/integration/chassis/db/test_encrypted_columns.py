@@ -26,6 +26,7 @@ from services.cases.core.grounds import store as grounds
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.offers import list_store
 from services.cases.core.offers.domain import OfferList
+from services.cases.core.texts import store as text_store
 from services.cases.documents.attachments import store as attachments
 from services.cases.documents.evidence import form_comparison
 from services.cases.documents.evidence import store as evidence
@@ -309,6 +310,7 @@ def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(request
             {"id": file, "number": result, "content": confirmation},
         )
         form_store.save(session, cipher_for(encryption.FORMS, COOKIE_KEY), {result: form_store.Plain("{}", b"digest")})
+        text_store.save(session, cipher_for(encryption.TEXTS, COOKIE_KEY), [text_store.Plain("note 0", result, "a")])
         for_whom.save(session, cipher_for(encryption.FOR_WHOM, COOKIE_KEY), result, ForWhom(Relation.SELF))
         grounds.save(session, cipher_for(encryption.RESULTS, COOKIE_KEY), result, Grounds())
         address = cipher_for(encryption.ADDRESSES, COOKIE_KEY).encrypt(b"{}", result.encode())
