@@ -81,8 +81,8 @@ def test_missing_or_unknown_documents_are_422(people):
 BOMB = sample_files.docx(word__a=bytes(20 * sample_files.MEGABYTE))
 
 
-@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
-@pytest.mark.bad_input("a file of a forbidden type, misnamed, half a photo, locked by a password, or two files in one")
+@pytest.mark.bad_input("an archive or picture that would be huge when unpacked (a decompression bomb)")
+@pytest.mark.bad_input("a file with a forbidden type, a wrong extension, missing bytes, a password or two formats")
 @pytest.mark.parametrize(
     ("content", "name", "detail"),
     [
@@ -146,7 +146,7 @@ def test_an_action_by_the_wrong_department_is_403(people, case):
             problem_of(people.act("officer2", case, action, note="x"), 403)
 
 
-@pytest.mark.bad_input("one idempotency key for two filings, the documents included")
+@pytest.mark.bad_input("the same idempotency key for two filings whose answers or documents differ")
 @pytest.mark.no_retry
 def test_an_idempotency_key_reused_for_another_request_is_422(people):
     key = {"Idempotency-Key": str(uuid.uuid4())}

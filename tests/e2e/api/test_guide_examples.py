@@ -37,9 +37,9 @@ RESPONSES = {
     # the second entry of its history is the question to the source
     "api/evidence": {"item": "sole-trader", "status": "submitted", "sequence": 2},
     "api/joint-cases": {"item": "birth"},
-    "api/messages": {"kind": "question", "status": "open"},
     "partners": {"item": "elderly-card", "status": "submitted"},
     "api/ratings": {"score": 5},
+    "api/ratings#Messages": {"kind": "question", "status": "open"},
 }
 """What the last response of each page's first example contains."""
 
@@ -216,12 +216,17 @@ def run_shell(platform: Platform, script: str, folder: Path, stderr: int = subpr
 
 
 def examples(page: str) -> list[str]:
-    """Return the examples of a guide that somebody can paste into a shell or save as a program."""
-    return read_blocks(f"docs/integrate/{page}.md", "sh|python")
+    """Return the examples of a guide that somebody can paste into a shell or save as a program. With
+    `page#Heading`, they begin at that heading."""
+    name, _, heading = page.partition("#")
+    return read_blocks(f"docs/integrate/{name}.md", "sh|python", heading)
 
 
-def read_blocks(page: str, languages: str) -> list[str]:
-    return re.findall(rf"^```(?:{languages})\n(.*?)^```", (ROOT / page).read_text(), re.DOTALL | re.MULTILINE)
+def read_blocks(page: str, languages: str, heading: str = "") -> list[str]:
+    text = (ROOT / page).read_text()
+    if heading:
+        text = text.partition(f"\n## {heading}\n")[2]
+    return re.findall(rf"^```(?:{languages})\n(.*?)^```", text, re.DOTALL | re.MULTILINE)
 
 
 def responses(printed: str) -> list[dict[str, Any]]:

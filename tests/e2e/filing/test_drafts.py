@@ -138,7 +138,7 @@ def test_own_answers_are_no_conflict_after_two_lost_saves(browser, base, draft, 
         wait_until("it is saved", lambda: page.evaluate("1") and saved(people, draft)["full_name"] == "张晓兰")
 
 
-@pytest.mark.bad_input("an answer in a draft that is changed back after a lost save")
+@pytest.mark.bad_input("a draft's answer is saved, the response is lost, and the answer is changed back")
 @pytest.mark.slow
 def test_a_typo_that_is_undone_after_a_lost_response_does_not_come_back(browser, base, draft, people):  # noqa: F811
     with typing(browser, base, draft) as (page, saves):

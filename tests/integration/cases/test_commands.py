@@ -83,7 +83,7 @@ def form_of(database, citizen, number):
         return case_file.get_case(transaction(session, citizen), number, None)["form"]
 
 
-@pytest.mark.bad_input("one meaning in another spelling: blanks, dashes, full-width digits, invisible characters")
+@pytest.mark.bad_input("an answer with extra spaces, dashes, full-width digits or invisible characters")
 def test_answers_are_normalized_before_they_are_stored(submit, act, cases_database, citizen):
     right = example() | {"full_name": "\u4dae", "id_number": "11010519491231002X", "birth_date": "1949-12-31"}
     typed = right | {"full_name": " \ue863\u200b", "id_number": "110105-19491231-002x", "birth_date": "1949年12月31日"}
@@ -99,7 +99,7 @@ def test_answers_are_normalized_before_they_are_stored(submit, act, cases_databa
     assert form_of(cases_database, citizen, case["number"]) == right | {"full_name": "王芳"}
 
 
-@pytest.mark.bad_input("null for a member, or an answer in a form, that may be left out")
+@pytest.mark.bad_input("null for an optional field or an optional answer")
 def test_null_is_no_answer(submit, cases_database, citizen):
     """Many clients write null for a question that they leave out."""
     right, key = example("sole-trader"), str(uuid.uuid4())
@@ -215,7 +215,7 @@ def test_an_idempotency_key_reused_for_another_request_is_refused(submit):
         submit(key="k1", item="residence-permit")
 
 
-@pytest.mark.bad_input("the same request under its key, after its item has changed")
+@pytest.mark.bad_input("a filing is retried with its idempotency key after the service item has changed")
 def test_a_retry_after_the_item_has_changed_finds_the_filed_case(submit, citizen, cases_database):
     """The first response may have been lost. The case was filed, even if the new form would refuse it."""
     number = submit(key="k-7")["number"]

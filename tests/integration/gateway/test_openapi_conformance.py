@@ -240,7 +240,7 @@ def test_an_error_response_is_described_with_its_extra_members(hall: Hall) -> No
     assert (refused.status_code, refused.json()["revision"]) == (412, 0)
 
 
-@pytest.mark.bad_input("a consent to get a document that is unknown, somebody else's, or may not be asked for")
+@pytest.mark.bad_input("a consent to fetch a document that is unknown, unavailable or somebody else's")
 def test_a_filing_names_the_consents_that_cannot_be_used_and_why(hall: Hall) -> None:
     key, somebody_else = {"Idempotency-Key": str(uuid.uuid4())}, with_check_digit("11010519491231003")
     form = hall.example("sole-trader") | {"id_number": somebody_else}

@@ -192,7 +192,7 @@ def test_concurrent_cache_refreshes_load_templates_once(notify_database):
     assert len(statements) == 1
 
 
-@pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
+@pytest.mark.bad_input("two people edit the same notification template, bulletin or answer at once")
 def test_optimistic_locking_prevents_lost_template_edits(desk):
     def save(content, read):
         return desk.do(commands.save_text, EVENT, "", content, {}, read)["version"]

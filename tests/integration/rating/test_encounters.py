@@ -101,7 +101,7 @@ def test_each_encounter_is_rated_on_its_own(case, events):
     ]
 
 
-@pytest.mark.bad_input("a second rating of an encounter")
+@pytest.mark.bad_input("a second rating of the same visit or decision")
 def test_an_encounter_is_rated_once_whoever_tries(case):
     case.rate(SUBMITTED)
     for is_by_code in (False, True):

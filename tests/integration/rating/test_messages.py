@@ -484,7 +484,7 @@ def test_lists_are_paginated_and_the_data_export_has_the_texts(hall):
         hall.call(writer, queries.list_department_messages, None, None, None)
 
 
-@pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
+@pytest.mark.bad_input("two people edit the same notification template, bulletin or answer at once")
 def test_answer_to_a_stale_revision_is_refused(hall):
     writer, message = hall.write()
     read = hall.see(hall.officer, message)["history"][-1]["sequence"]

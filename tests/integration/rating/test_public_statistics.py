@@ -195,7 +195,7 @@ def test_response_and_rectification_rates(rating_database, department, ask, give
 
 
 @pytest.mark.bad_input(
-    "public statistics of a month that does not exist, or of a department, region or month without any"
+    "a request for public statistics with an invalid month, or with a filter for which there is no data"
 )
 @pytest.mark.parametrize(
     ("asked", "rule"),

@@ -74,7 +74,7 @@ AS_TYPED = [
 ]
 
 
-@pytest.mark.bad_input("one meaning in another spelling: blanks, dashes, full-width digits, invisible characters")
+@pytest.mark.bad_input("an answer with extra spaces, dashes, full-width digits or invisible characters")
 @pytest.mark.parametrize(("field", "answer", "expected"), MEANT + AS_TYPED)
 def test_answer_is_normalized_for_its_field_idempotently(field, answer, expected):
     meant = as_meant(field, answer)

@@ -50,7 +50,7 @@ INVALID = [
 ]
 
 
-@pytest.mark.bad_input("a telephone with an extension, or written in another way")
+@pytest.mark.bad_input("a phone number with an extension, or in an unusual format")
 @pytest.mark.parametrize(("written", "normalized"), MEANT)
 def test_number_is_normalized_with_a_separate_extension(written, normalized):
     assert str(telephone(written)) == normalized

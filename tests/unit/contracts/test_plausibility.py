@@ -64,7 +64,7 @@ def test_parents_of_any_plausible_age_and_with_any_document_get_no_warning(answe
     assert of_family(**answers) == []
 
 
-@pytest.mark.bad_input("what cannot be true, such as one ID number for both parents or a phone number as a name")
+@pytest.mark.bad_input("an implausible answer, such as the same ID number for both parents")
 @pytest.mark.parametrize(
     ("answers", "expected"),
     [

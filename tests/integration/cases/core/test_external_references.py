@@ -81,7 +81,7 @@ def test_numbers_of_other_systems_are_taken_as_they_are(reference):
     assert require_reference(f" {reference} ", TODAY) == reference
 
 
-@pytest.mark.bad_input("a partner's reference for another application or person, or with an ID number in it")
+@pytest.mark.bad_input("a partner's reference that belongs to another application, or contains an ID number")
 @pytest.mark.parametrize(
     ("reference", "rule"),
     [

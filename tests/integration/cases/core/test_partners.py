@@ -164,7 +164,7 @@ def test_the_applicant_has_the_case_and_reads_who_has_filed_it(town: Town) -> No
     assert applicant.act(filed["number"], "withdraw")["status"] == "withdrawn"
 
 
-@pytest.mark.bad_input("a partner's reference for another application or person, or with an ID number in it")
+@pytest.mark.bad_input("a partner's reference that belongs to another application, or contains an ID number")
 def test_filing_is_idempotent_by_reference(town: Town) -> None:
     number = new_id_number()
     filing = town.filing(number)

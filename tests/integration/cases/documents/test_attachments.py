@@ -373,7 +373,7 @@ def snapshot(hall: Hall) -> list[Any]:
         return sorted(map(str, session.execute(text(counts))))
 
 
-@pytest.mark.bad_input("one idempotency key for two filings, the documents included")
+@pytest.mark.bad_input("the same idempotency key for two filings whose answers or documents differ")
 def test_a_filing_names_its_documents_and_takes_them_along(hall):
     draft = hall.begin()
     ids = [hall.send(PDF, f"drafts/{draft}").json()["id"] for _ in range(2)]

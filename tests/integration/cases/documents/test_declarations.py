@@ -133,7 +133,7 @@ def test_a_clerk_or_an_agent_declares_for_the_applicant_and_the_row_says_who(off
     assert rows == [by_clerk, ("carol", "agent", "web", None), by_clerk]
 
 
-@pytest.mark.bad_input("a declaration of a document that is there, may not be declared, or was asked for by staff")
+@pytest.mark.bad_input("a declaration for a document that is uploaded, requested by staff, or not declarable")
 def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(office):
     for item, codes, expected in (
         (ITEM, ["photo", DOCUMENT, "nothing"], [(f"/declarations/{n}", "declaration.closed") for n in (0, 2)]),
@@ -163,7 +163,7 @@ def test_an_idempotency_key_files_with_one_list_of_declarations(office):
         office.file(key=key)
 
 
-@pytest.mark.bad_input("a declaration of a document that is there, may not be declared, or was asked for by staff")
+@pytest.mark.bad_input("a declaration for a document that is uploaded, requested by staff, or not declarable")
 @pytest.mark.parametrize("action", ["request_correction", "accept_provisionally"])
 def test_staff_ask_for_the_document_itself_with_a_reason(office, action):
     number = office.file(declarations=[DOCUMENT])

@@ -89,7 +89,7 @@ def test_an_upload_by_a_system_takes_two_rpcs(office):
     )
 
 
-@pytest.mark.bad_input("it sends the same action or file again with the same `Idempotency-Key`")
+@pytest.mark.bad_input("a department's system resends an action or a file with the same `Idempotency-Key`")
 def test_an_upload_is_idempotent_by_its_key(office):
     first, second = (office.hand_in(key="17") for _ in range(2))
     assert (first.json()["id"], second.status_code) == (second.json()["id"], 201)

@@ -217,7 +217,7 @@ def test_the_history_has_the_original_dates_and_the_legacy_number(run, system, n
     assert file["unanswered"] == ["registered_address", "current_address", "lived_here_since"]
 
 
-@pytest.mark.bad_input("an approval although an answer is missing that the certificate states")
+@pytest.mark.bad_input("an approval while the form lacks an answer that the certificate must show")
 def test_a_case_without_needed_answers_is_approved_after_a_correction(run, system, number, cases_database):
     system.add(number)
     here = run(system)[1][number]
@@ -322,7 +322,7 @@ def test_the_same_person_gets_all_cases_in_one_account(run, system, number, case
     assert (code, len({owner for (owner,) in owners})) == (0, 2), output
 
 
-@pytest.mark.bad_input("one of them with a number that belongs to another case")
+@pytest.mark.bad_input("an imported case whose number belongs to another case")
 def test_a_number_that_belongs_to_another_case_is_an_error(run, system, number):
     system.add(number, days=3)
     assert run(system)[0] == 0

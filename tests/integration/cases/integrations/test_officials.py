@@ -176,7 +176,7 @@ def test_only_a_system_that_has_the_case_may_act(office):
         office.do(officials.add_note_for_official, number, "x", OUYANG, actor=office.system)
 
 
-@pytest.mark.bad_input("a department's own system acts on a case that it does not have, or no longer has")
+@pytest.mark.bad_input("a department's system acts on a case that is not assigned to it")
 def test_a_case_that_was_taken_back_does_not_change_any_more(office):
     number = office.give()
     office.do(case_actions.act_on_case, number, "release", actor=office.officer, versions="*")
@@ -207,7 +207,7 @@ def test_people_have_no_officials(office):
         office.act(office.give(), "accept", system=office.officer)
 
 
-@pytest.mark.bad_input("it names an ID number or a phone number as staff number")
+@pytest.mark.bad_input("a department's system sends an ID number or a phone number as a staff number")
 @pytest.mark.parametrize(
     ("official", "pointer"),
     [
@@ -241,7 +241,7 @@ def test_staff_numbers_have_many_forms(office, staff_number):
     assert office.act(number, "accept", official=OUYANG | {"id": staff_number})["status"] == "accepted"
 
 
-@pytest.mark.bad_input("it sends the same action or file again with the same `Idempotency-Key`")
+@pytest.mark.bad_input("a department's system resends an action or a file with the same `Idempotency-Key`")
 def test_an_idempotent_retry_returns_the_current_case(office):
     number = office.give()
     kwargs = {"versions": [office.history(number)[-1]["sequence"]], "idempotency_key": "17"}

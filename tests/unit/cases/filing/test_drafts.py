@@ -91,7 +91,7 @@ def saved(draft, base, page, number=None, **changes):
     return merge(draft, changes, base, channel="web", at=NOW, save=SaveId(page, number))
 
 
-@pytest.mark.bad_input("an answer in a draft that is changed back after a lost save")
+@pytest.mark.bad_input("a draft's answer is saved, the response is lost, and the answer is changed back")
 @pytest.mark.parametrize("numbers", [(1, 2, 3), (None, None, None)], ids=["with scripts", "without"])
 def test_typo_undone_after_a_lost_response_stays_undone(numbers):
     right = saved(draft_of(), 0, "p", numbers[0], name="right").draft

@@ -225,7 +225,7 @@ def test_file_that_is_no_table_of_cases_is_reported(content):
     assert message.startswith("list.csv")
 
 
-@pytest.mark.bad_input("cases of another system, if nobody can say which of them have ended")
+@pytest.mark.bad_input("an import that does not show which of its cases have ended")
 def test_import_is_blocked_without_data_on_which_cases_have_ended(one):
     files = one.files()
     del files[f"{RESULTS}.csv"]
@@ -233,7 +233,7 @@ def test_import_is_blocked_without_data_on_which_cases_have_ended(one):
     assert found(files, Columns(always={"state": "accepted"})).orphan_errors == []
 
 
-@pytest.mark.bad_input("cases of another system, if nobody can say which of them have ended")
+@pytest.mark.bad_input("an import that does not show which of its cases have ended")
 @pytest.mark.parametrize("number", ["", "5.11602E+17"])
 def test_result_without_a_usable_case_number_blocks_the_import(one, number):
     one.put(RESULTS, {"project_no": number, "result_date": when(NOW)})

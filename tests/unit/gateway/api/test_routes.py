@@ -343,7 +343,7 @@ def test_json_content_type_variants_are_accepted() -> None:
         assert make_gateway_client(rpc).post("/api/v1/cases", **sent).status_code == 201
 
 
-@pytest.mark.bad_input("a number with blanks, a sign or a point in a URL, or in quotes in a body")
+@pytest.mark.bad_input("an integer with spaces, a sign or a decimal point in a URL, or a quoted number in JSON")
 @pytest.mark.parametrize("written", [" 3 ", "+3", "3.0", "1_0", "03", ""])
 def test_integer_query_parameters_are_parsed_strictly(written: str) -> None:
     client = make_gateway_client(FakeRpc())
@@ -361,7 +361,7 @@ def test_integer_query_parameters_are_parsed_strictly(written: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.bad_input("an unknown parameter, or two values of a single-valued one")
+@pytest.mark.bad_input("an unknown parameter, or two values for a parameter that takes only one")
 def test_unknown_query_parameter_is_422_on_every_route() -> None:
     client = make_gateway_client(FakeRpc())
     for method, path, operation in api_operations():
@@ -377,7 +377,7 @@ def test_unknown_query_parameter_is_422_on_every_route() -> None:
             assert any(word in error["detail"] for word in known) == (name in misspelt)
 
 
-@pytest.mark.bad_input("an unknown parameter, or two values of a single-valued one")
+@pytest.mark.bad_input("an unknown parameter, or two values for a parameter that takes only one")
 def test_repeated_query_parameter_is_422_unless_it_is_an_array() -> None:
     client = make_gateway_client(FakeRpc())
     for method, path, operation in api_operations():
@@ -409,7 +409,7 @@ def test_items_can_be_filtered_by_several_departments_and_kinds() -> None:
     assert rpc.of("cases.list_items") == [expected]
 
 
-@pytest.mark.bad_input("a number with blanks, a sign or a point in a URL, or in quotes in a body")
+@pytest.mark.bad_input("an integer with spaces, a sign or a decimal point in a URL, or a quoted number in JSON")
 @pytest.mark.parametrize("written", [" 3 ", "3"])
 def test_string_in_a_body_is_not_coerced_to_an_integer(written: str) -> None:
     client, schemas = make_gateway_client(FakeRpc()), describe()["components"]["schemas"]

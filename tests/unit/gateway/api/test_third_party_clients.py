@@ -87,7 +87,7 @@ def optional_members() -> Iterator[tuple[str, str, str]]:
             yield method, path, name
 
 
-@pytest.mark.bad_input("null for a member, or an answer in a form, that may be left out")
+@pytest.mark.bad_input("null for an optional field or an optional answer")
 @pytest.mark.slow
 def test_null_for_an_optional_member_means_that_it_is_left_out() -> None:
     client, headers = make_gateway_client(FakeRpc()), bearer(scope=EVERY_SCOPE)

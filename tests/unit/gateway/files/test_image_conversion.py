@@ -166,7 +166,7 @@ def test_no_page_of_a_scan_is_lost(tmp_path: Path) -> None:
     assert check(tmp_path, pages, PICTURES)[0] == {"fault": "pages"}
 
 
-@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
+@pytest.mark.bad_input("an archive or picture that would be huge when unpacked (a decompression bomb)")
 @pytest.mark.parametrize(
     ("content", "reason"),
     [

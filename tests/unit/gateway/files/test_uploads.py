@@ -159,8 +159,8 @@ def test_a_pdf_may_be_padded_with_zero_bytes_or_blanks() -> None:
         assert inspect(io.BytesIO(PDF + padding), "pdf", ALL)
 
 
-@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
-@pytest.mark.bad_input("a file of a forbidden type, misnamed, half a photo, locked by a password, or two files in one")
+@pytest.mark.bad_input("an archive or picture that would be huge when unpacked (a decompression bomb)")
+@pytest.mark.bad_input("a file with a forbidden type, a wrong extension, missing bytes, a password or two formats")
 @pytest.mark.parametrize(
     ("reason", "content", "extension"),
     [
@@ -352,7 +352,7 @@ def test_convertible_image_is_rejected_where_no_image_is_accepted() -> None:
         inspect(io.BytesIO(b"GIF89a" + bytes(20)), "gif", ["pdf"])
 
 
-@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
+@pytest.mark.bad_input("an archive or picture that would be huge when unpacked (a decompression bomb)")
 @pytest.mark.parametrize("bomb", [sample_files.docx(word__a=bytes(20 * MEGABYTE)), sample_files.lying_docx()])
 def test_zip_bomb_is_detected_with_little_memory(bomb: bytes) -> None:
     file = io.BytesIO(bomb)

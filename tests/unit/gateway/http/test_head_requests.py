@@ -126,7 +126,7 @@ def test_wrong_case_or_trailing_slash_redirects_to_the_canonical_path(method, ty
     assert response.headers["location"] == meant
 
 
-@pytest.mark.bad_input("a page's URL with the full stop of its sentence, or with two slashes")
+@pytest.mark.bad_input("a page's URL with a trailing full stop, or with a double slash")
 def test_trailing_punctuation_is_stripped_by_a_redirect():
     client = make_gateway_client(FakeRpc())
     meant = dict.fromkeys(("/progress.", "/progress。", "/Progress/).", "//progress", "/progress，"), "/progress")

@@ -81,7 +81,7 @@ def officer(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     )
 
 
-@pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
+@pytest.mark.bad_input("two people edit the same notification template, bulletin or answer at once")
 def test_bulletin_conflict_shows_both_texts_and_can_then_be_saved() -> None:
     rpc, gateway = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
     typed = form_of(gateway.get(EDIT).text) | {"text-en": "From 8 to 5 <at last>"}

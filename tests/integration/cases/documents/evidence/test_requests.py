@@ -272,7 +272,7 @@ def test_undecryptable_evidence_cannot_be_used_and_can_be_requested_again(hall):
     assert hall.seen(number)["may"] == ["consent"]
 
 
-@pytest.mark.bad_input("a second, other answer, or one that nobody waits for any more")
+@pytest.mark.bad_input("a second answer that differs from the first, or an answer to a request that has ended")
 def test_answering_is_idempotent_and_a_different_answer_is_refused(hall):
     number, known = hall.asked()
     first = hall.answer(known, number)
@@ -458,7 +458,7 @@ def test_a_renewed_certificate_supersedes_the_previous_one_and_is_used(hall):
     assert hall.seen(number)["fields"]["current_address"] == "春熙路 99 号"
 
 
-@pytest.mark.bad_input("a second, other answer, or one that nobody waits for any more")
+@pytest.mark.bad_input("a second answer that differs from the first, or an answer to a request that has ended")
 def test_consent_can_be_withdrawn_until_the_evidence_is_used(hall):
     number, known = hall.asked()
     assert hall.decide(number, "withdraw")["status"] == "wanted"

@@ -101,7 +101,7 @@ def test_a_redelivered_answer_is_deduplicated_whether_accepted_or_refused(hall, 
     assert [event["data"]["answer"] for event in source_client.received_events()] == [refused.id]
 
 
-@pytest.mark.bad_input("any of these over the bus")
+@pytest.mark.bad_input("an invalid answer that is sent through the message broker")
 @pytest.mark.parametrize(
     ("payload", "errors"),
     [

@@ -208,7 +208,7 @@ def test_the_refunded_sum_is_on_every_form_of_the_result(office):
     assert office.do(queries.list_certificates, None, None)["items"][0]["granted"] == result["granted"]
 
 
-@pytest.mark.bad_input("an approval without the granted sum, with a wrong one, or with a last day that has passed")
+@pytest.mark.bad_input("an approval with a missing or invalid amount, or with an expiry date in the past")
 @pytest.mark.parametrize(
     ("granted", "wrong"),
     [
@@ -264,7 +264,7 @@ def test_whoever_grants_needs_the_photo(cases_database):
     office.act(number, "approve")
 
 
-@pytest.mark.bad_input("an approval without the granted sum, with a wrong one, or with a last day that has passed")
+@pytest.mark.bad_input("an approval with a missing or invalid amount, or with an expiry date in the past")
 def test_the_office_may_set_the_expiry_date(cases_database):
     until = {"x-title": {"zh-Hans": "至", "zh-Hant": "至", "en": "Until"}, "type": "string", "format": "date"}
     granted = {"properties": {"valid_until": until | {"maxLength": 10}}}

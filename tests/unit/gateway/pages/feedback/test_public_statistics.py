@@ -92,7 +92,7 @@ def test_tables_contain_what_the_bars_show() -> None:
 
 
 @pytest.mark.bad_input(
-    "public statistics of a month that does not exist, or of a department, region or month without any"
+    "a request for public statistics with an invalid month, or with a filter for which there is no data"
 )
 def test_invalid_filters_show_errors_and_the_valid_choices() -> None:
     errors = [

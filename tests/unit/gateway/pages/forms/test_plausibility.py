@@ -51,7 +51,7 @@ def groups_of(gateway: GatewayClient) -> str:
     return f"/drafts/{KEY}/questions/1" if gateway.get(QUESTIONS, headers=EN).status_code != 200 else QUESTIONS
 
 
-@pytest.mark.bad_input("what cannot be true, such as one ID number for both parents or a phone number as a name")
+@pytest.mark.bad_input("an implausible answer, such as the same ID number for both parents")
 def test_warning_is_shown_at_the_field_and_a_second_submit_continues() -> None:
     draft, _, gateway = applying()
     url = groups_of(gateway)
