@@ -25,6 +25,13 @@ PAGE_SIZE: Final = 50
 _MAX_LENGTH: Final = 200
 _DEFAULT_PERIOD: Final = timedelta(days=30)
 _KINDS: Final = tuple(dict.fromkeys((*access.SIGN_INS, access.STAFF, *access.WHATS)))
+_PURPOSES: Final = {
+    access.HANDLING: "audit-search.handling",
+    access.CONSENTED: "audit-search.consented",
+    access.ON_BEHALF: "audit-search.on-behalf",
+    access.OWN_REQUEST: "audit-search.own-request",
+}
+"""Texts for the purposes whose usual texts address the citizen."""
 _ERRORS: Final = {
     "/account": ("account", "audit-search.unknown-name"),
     "/viewer": ("viewer", "audit-search.unknown-name"),
@@ -100,10 +107,13 @@ def _midnight(page: Page, typed: str, pointer: str, *, days_later: int = 0) -> s
 
 
 def _describe(translate: Catalogue, entry: LogEntry) -> str:
-    """Put an entry's `detail` into words."""
+    """Put an entry's `detail` into words, or else its purpose."""
+    if entry["detail"] is None:
+        purpose = entry["purpose"]
+        return translate(_PURPOSES[purpose]) if purpose in _PURPOSES else translate.word("purpose", purpose)
     if entry["what"] not in access.SIGN_INS:
         return describe_change(translate, entry["detail"])
-    detail = dict(pair.split("=", 1) for pair in (entry["detail"] or "").split())
+    detail = dict(pair.split("=", 1) for pair in entry["detail"].split())
     parts = [" + ".join(translate.word("audit-method", method) for method in detail["method"].split(","))]
     if "attempts" in detail:
         parts.append(translate("audit-search.attempts", count=detail["attempts"]))
