@@ -5,14 +5,17 @@ from __future__ import annotations
 
 import json
 from contextlib import closing, suppress
+from datetime import UTC, datetime
 
 import pytest
 
+from chassis.db import job_scheduler
 from services.cases.core.texts import conversion as text_conversion
+from services.identity.people.staff import new_staff
 from tests.conftest import PORT, STATE
 from tests.harness.checkout import get_commit
 from tests.journeys.browser import Browser, translate
-from tests.journeys.city import PASSWORD, SETTINGS, City, found_city
+from tests.journeys.city import DEPARTMENT, PASSWORD, SETTINGS, City, found_city
 from tests.journeys.dimensions import Combination, list_for_ci, list_for_long_run, select_sixth
 from tests.journeys.erasure import check_erasure
 from tests.journeys.granted_cases import check_granted_cases
@@ -173,6 +176,31 @@ def test_a_department_sees_its_reader_and_sends_an_event_again(subscribers):
     newest = subscribers.press("webhook", "resend-delivery", delivery=deliveries.buttons[0][1])
     assert translate("webhook.replayed") in newest.text
     wait_until("it has arrived again", lambda: subscribers.read("webhook").count(TEST_EVENT) == 3)
+
+
+def test_an_auditor_finds_who_came_in_and_who_tried(city):
+    auditor = Person.new(username="shen.ji", role="auditor")
+    city.register(auditor)
+    browser = Browser(city.site)
+    for password in ("mistyped", PASSWORD):
+        browser.post(browser.open("/login/start").url, {"username": auditor.username, "password": password})
+    for what in ("sign-in-failed", "sign-in"):
+        found = browser.post("/auditor/log", {"viewer": auditor.username, "what": what}).require_ok()
+        assert found.text.count("IP 地址 ") == 1
+    assert city.desk.get("/auditor/log").status == 403
+
+
+def test_a_supervisor_is_led_to_a_new_colleague(city):
+    supervisor = Person.new(username="zhu.guan", role="officer supervisor")
+    city.register(supervisor)
+    city.run("user", "add", "xin.ren", "--name", "辛仁", "--role", "clerk", "--department", DEPARTMENT, "--invite")
+    with city.call(datetime.now(UTC)).transaction() as tx:
+        job_scheduler.advance(tx.session, new_staff.ANNOUNCE, {DEPARTMENT: tx.now})
+    browser = Browser(city.site)
+    browser.post(browser.open("/login/start").url, {"username": supervisor.username, "password": PASSWORD})
+    path = "/department/new-staff"
+    wait_until("the inbox links to the list", lambda: any(link.endswith(path) for link in browser.open("/inbox").links))
+    assert "辛仁" in browser.open(path).text
 
 
 def test_a_leader_reads_the_report_on_all_journeys(city, subscribers, finished):

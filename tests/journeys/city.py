@@ -169,6 +169,8 @@ class City:
         workplace: dict[str, Any] = {}
         if person.role == LEADER:
             workplace = {"roles": (LEADER,), "region": REGION}
+        elif person.role == "auditor":
+            workplace = {"roles": (person.role,)}
         elif person.role:
             workplace = {"roles": tuple(person.role.split()), "department": department, "hall": hall}
         account = Account("", person.username, person.name, **workplace)
