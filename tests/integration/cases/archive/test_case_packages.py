@@ -134,6 +134,14 @@ def test_the_pdf_says_who_decided_and_why(office):
     assert "Casenumber" in office.package(lang="en").text
 
 
+def test_an_unreadable_reason_is_a_named_gap(office):
+    office.call("act_on_case", office.number, "not_accept", "不属于本机关职权", None, {}, "*", actor=office.eve)
+    office.sql("DELETE FROM case_texts WHERE number = :number")
+    package = office.package()
+    assert ("key-lost", package.record["decision"]["at"]) in package.gaps
+    assert "理由或意见[内容无法读取" in package.text
+
+
 def test_clerks_and_officers_whom_cases_has_no_name_for_are_named(office):
     office.act("accept", CLERK)
     office.act("refuse", office.dan)
