@@ -19,8 +19,8 @@ from services.cases.casework import joint_case_file
 from services.cases.core.beneficiary_name import list_named
 from services.cases.core.external_references import store as references
 from services.cases.core.handling import assignable_officers
-from services.cases.core.handling.tokenizer import tokenize
 from services.cases.core.region_filter import area_of
+from services.cases.core.texts.tokenizer import tokenize
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.results import number_blind_index, photos

@@ -13,8 +13,8 @@ from sqlalchemy import Row, text
 from chassis.db.database import Database, Session
 from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from services.cases.core.encryption import Ciphers
-from services.cases.core.handling.tokenizer import tokenize
 from services.cases.core.texts import loader
+from services.cases.core.texts.tokenizer import tokenize
 
 _BATCH_SIZE: Final = 200
 

@@ -15,8 +15,8 @@ from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import notes
-from services.cases.core.handling.tokenizer import tokenize
 from services.cases.core.texts.note_index import index_notes
+from services.cases.core.texts.tokenizer import tokenize
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.integrations.subscriptions import queries as subscription_queries
