@@ -49,7 +49,7 @@ def service_of(kind: KeyKind) -> KeyService:
 def read_keys(environment: Mapping[str, str], kind: KeyKind) -> tuple[str | None, str | None]:
     """Return the current key and the second one of a rotation.
 
-    Without a key of its own, `rating` uses that of `cases`, so that the settings of earlier releases are enough.
+    Without a key of its own, `rating` uses that of `cases`, so that the settings of release 0.8 are enough.
     """
     key, other = environment.get(variable_of(kind)), environment.get(variable_of(kind, is_other=True))
     if kind == "rating" and not key:
