@@ -1,6 +1,6 @@
 """Rewrites the syntax tree of a template so that it renders the same page faster.
 
-docs/develop/pages.md#rendering-speed has the measurement.
+docs/develop/pages.md#rendering-speed says how to measure a change.
 """
 
 from __future__ import annotations

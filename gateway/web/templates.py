@@ -183,7 +183,7 @@ class Scripts(Extension):
 
 class InlineTranslations(Extension):
     """A Jinja extension that replaces a call such as `t("site.skip")` by its text when a template is compiled. Jinja
-    escapes the text like any other string literal. docs/develop/pages.md#rendering-speed has the measurement."""
+    escapes the text like any other string literal."""
 
     def filter_stream(self, stream: TokenStream) -> list[Token]:
         translate = cast(Catalogue, self.environment.globals["t"])
@@ -207,8 +207,7 @@ class _Context(Context):
 
 
 class _Environment(Environment):
-    """Jinja's environment with cheaper globals, calls and output. docs/develop/pages.md#rendering-speed has the
-    measurements."""
+    """Jinja's environment with cheaper globals, calls and output."""
 
     context_class = _Context
 
