@@ -94,9 +94,9 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
         default="",
         pattern=r"^$|^amqps://[\w.-]+(:[0-9]{1,4}|:[1-5][0-9]{4})?/?$",
         description=(
-            "where departments' clients reach the broker, `amqps://host:5671`, if `AMQP_URI` is another URL. "
-            "The pages of subscriptions show it, and `CertificateEnds` and `onehall doctor` warn before its "
-            "certificate expires. `deploy/compose/departments.yml` sets it"
+            "the URL at which departments' clients reach the broker, such as `amqps://host:5671`. You need it if they "
+            "use another address than `AMQP_URI`. The pages of subscriptions show this URL. `CertificateEnds` and "
+            "`onehall doctor` warn before its certificate expires. `deploy/compose/departments.yml` sets it"
         ),
     )
     trusted_proxies: str = Field(

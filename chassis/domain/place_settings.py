@@ -26,7 +26,7 @@ class PlaceSettings(Settings):
     places_file: PlacesFile | None = Field(
         default=None,
         description=(
-            "a [file with halls, offices and regions](docs/operate/install/places.md#the-places-file). While it is "
-            "set, it is in force instead of the directory in the database"
+            "a [file with halls, offices and regions](docs/operate/install/places.md#the-places-file). If this is set, "
+            "OneHall uses the file instead of the directory in the database"
         ),
     )

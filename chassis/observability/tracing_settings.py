@@ -17,8 +17,8 @@ _RATIO = re.compile(r"0?\.\d+|[01](\.0*)?")
 _SAMPLERS = ("always_on", "always_off", "traceidratio")
 
 _ENDPOINT_TEXT = (
-    "switches on [traces](docs/operate/run/traces.md): the URL of the collector. The second one is the whole URL, with"
-    " `/v1/traces`"
+    "switches on [traces](docs/operate/run/traces.md): the URL of the collector. The setting with `TRACES` in its name "
+    "takes the whole URL, including `/v1/traces`"
 )
 _PROTOCOL_TEXT = f"only `{_PROTOCOL}` is supported"
 _HEADERS_TEXT = "headers for the collector: `name=value,name=value`"

@@ -14,7 +14,8 @@ class FileSettings(ProcessSettings):
     files_url: str = Field(
         pattern=r"^(file|s3|memory)://",
         description=(
-            "where uploaded files are stored, `file:///folder` or `s3://bucket/prefix`. All replicas need the same"
+            "where uploaded files are stored, `file:///folder` or `s3://bucket/prefix`. All replicas must use the same "
+            "store"
         ),
     )
     files_secret: SecretStr = Field(

@@ -33,7 +33,8 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
         default="",
         description=(
             "the networks from which the city's [assistants](docs/integrate/assistants.md#limits) call, such as "
-            "`10.20.7.0/28`. An IP address there may send ten times as many calls and wrong progress codes"
+            "`10.20.7.0/28`. For IP addresses in these networks, the rate limits on calls and on wrong progress codes "
+            "are ten times as high"
         ),
     )
     fairness_figures: bool = Field(
@@ -48,9 +49,9 @@ class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, 
         ge=1,
         le=3,
         description=(
-            "the level of assurance that people need to "
-            "[confirm a form online](docs/editors/forms.md#forms-that-are-filled-in-online). "
-            "Below it, they print and sign it"
+            "the level of assurance that people need to [confirm a form "
+            "online](docs/editors/forms.md#forms-that-are-filled-in-online). People with a lower level must print and "
+            "sign the form"
         ),
     )
     answer_days: int = Field(

@@ -50,7 +50,7 @@ class RectificationSettings(DeadlineSettings):
     rectification_words: str = Field(
         default=_WORDS,
         description=(
-            "words, separated by commas. If a rating that is not bad contains one of them, an officer checks "
-            "whether it is a complaint; `-` for none"
+            "words that suggest a complaint, separated by commas. An officer checks each rating that contains one of "
+            "these words, even if its score is good. `-` switches this check off"
         ),
     )

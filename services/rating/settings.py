@@ -60,8 +60,9 @@ class RatingSettings(RpcSettings, MessageSettings, RectificationSettings, PlaceS
     rating_default_days: DaysOfRegions = Field(
         default="",
         description=(
-            "for each region, the days after which a closed case without a rating counts as rated fairly satisfied: "
-            "`511602=7,510100=10`. Such cases are [counted separately](docs/integrate/api/statistics.md)"
+            "if nobody rates a closed case within this many days, it gets the default rating (fairly satisfied). Give "
+            "the days for each region: `511602=7,510100=10`. Such cases are [counted "
+            "separately](docs/integrate/api/statistics.md)"
         ),
     )
     figures_smallest_count: int = Field(

@@ -37,8 +37,8 @@ class AliyunSettings(ProcessSettings):
     aliyun_key_id: str = Field(
         default="",
         description=(
-            "the account at Alibaba Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). Set this, its "
-            "secret, the signature and the templates together, or none of them"
+            "the account at Alibaba Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). If you set "
+            "this, you must also set the secret, the signature and the templates"
         ),
     )
     aliyun_key_secret: SecretStr = Field(default=SecretStr(""), description="the secret of `ONEHALL_ALIYUN_KEY_ID`")

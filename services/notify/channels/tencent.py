@@ -36,10 +36,9 @@ class TencentSettings(ProcessSettings):
     sms_secret_id: str = Field(
         default="",
         description=(
-            "the account at Tencent Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). Set this, its "
-            "key, the "
-            "application, signature and templates together, or none of them. Without any provider of text messages, "
-            "codes are sent by email only"
+            "the account at Tencent Cloud SMS ([text messages](docs/operate/connect/text-messages.md)). If you set "
+            "this, you must also set the key, the application id, the signature and the templates. Without any "
+            "provider of text messages, codes are sent by email only"
         ),
     )
     sms_secret_key: SecretStr = Field(default=SecretStr(""), description="the key of `ONEHALL_SMS_SECRET_ID`")
