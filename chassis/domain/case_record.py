@@ -7,6 +7,7 @@ from typing import Annotated, Any, Final, Literal, NotRequired
 # pydantic cannot read the class of Python 3.11
 from typing_extensions import TypedDict
 
+from chassis.domain.responses.erasures import ErasurePlace
 from chassis.domain.responses.form_prints import FormPrint
 from chassis.domain.responses.notices import Notice
 
@@ -119,19 +120,6 @@ class Entry(TypedDict):
     is_undone: bool
     is_visit: bool
     is_automatic: bool
-
-
-class ErasurePlace(TypedDict):
-    """Where an erased file or text stood, and since when. `kind` is `file`, `entry` (of the history, with `sequence`
-    and `event`), or the kind of an internal entry. `name` is that of a file's document or step."""
-
-    kind: str
-    at: str
-    is_internal: bool
-    document: NotRequired[str]
-    name: NotRequired[Texts]
-    sequence: NotRequired[int]
-    event: NotRequired[str]
 
 
 class Erased(TypedDict):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.domain.case_record import ErasurePlace
+from chassis.domain.responses.erasures import ErasurePlace
 from gateway.i18n import Catalogue
 
 

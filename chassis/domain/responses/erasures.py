@@ -1,10 +1,10 @@
 """The files and texts of a case that two officers can erase, and the requests to do so."""
 
-from __future__ import annotations
+from typing import Final, Literal, NotRequired
 
-from typing import Final, Literal, TypedDict
+# `ErasurePlace` is in the schema of case files, and pydantic cannot read the class of Python 3.11
+from typing_extensions import TypedDict
 
-from chassis.domain.case_record import ErasurePlace
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.responses.documents import AttachmentView
 
@@ -14,6 +14,19 @@ REASONS: Final = ("other-person", "wrong-case", "not-needed", "improper")
 ErasureStatus = Literal["proposed", "asked", "agreed", "erased", "dropped"]
 """Only a file that the parts of a bundle share is `agreed`, while it waits for other parts. There it is `proposed`
 until an officer asks for it."""
+
+
+class ErasurePlace(TypedDict):
+    """Where an erased file or text stood, and since when. `kind` is `file`, `entry` (of the history, with `sequence`
+    and `event`), or the kind of an internal entry. `name` is that of a file's document or step."""
+
+    kind: str
+    at: str
+    is_internal: bool
+    document: NotRequired[str]
+    name: NotRequired[dict[str, str]]
+    sequence: NotRequired[int]
+    event: NotRequired[str]
 
 
 class TargetView(TypedDict):

@@ -24,7 +24,7 @@ from services.cases.casework.applicant_questions.queries import thread_of
 from services.cases.casework.case_licence import add_licence
 from services.cases.casework.consultations import queries as consultations
 from services.cases.casework.consultations.commands import may_ask
-from services.cases.casework.erasure.domain import may_erase
+from services.cases.casework.erasure.access import may_erase
 from services.cases.casework.second_officer_confirmation import queries as confirmation_queries
 from services.cases.casework.statutory_dates import add_statutory_dates
 from services.cases.casework.step_records.queries import records_for

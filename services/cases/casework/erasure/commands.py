@@ -12,8 +12,9 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.events import ContentErased
 from services.cases.casework.erasure import store
-from services.cases.casework.erasure.domain import Erasure, require_eraser
+from services.cases.casework.erasure.access import require_eraser
 from services.cases.casework.erasure.files import FileTarget, list_files
+from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, erase_text, list_texts
 from services.cases.core import access_log, locking_and_history
 from services.cases.core.handling import assignable_officers

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from chassis.domain.case_record import ErasurePlace
+from chassis.domain.responses.erasures import ErasurePlace
 from chassis.util.timestamps import time_view
 from services.cases.catalogue.joint_parts import joint_code
 from services.cases.core.joint_parts import store as joint_store

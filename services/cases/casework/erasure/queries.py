@@ -10,9 +10,10 @@ from chassis.util.pagination import decode, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.casework.erasure import store
+from services.cases.casework.erasure.access import require_eraser
 from services.cases.casework.erasure.commands import is_available
-from services.cases.casework.erasure.domain import Erasure, require_eraser
 from services.cases.casework.erasure.files import FileTarget, list_files
+from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, list_texts
 from services.cases.core import access_log
 from services.cases.core import store as cases

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection
-from dataclasses import asdict, fields
+from dataclasses import asdict, dataclass, fields
+from datetime import datetime
 from typing import Final
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.department_filter import department_values, in_department
+from chassis.domain.responses.erasures import ErasurePlace, ErasureStatus
 from onehall.contracts.actors import Actor
-from services.cases.casework.erasure.domain import Erasure
 from services.cases.core.authorization_sql import conflict_values, has_conflict
 from services.cases.core.region_filter import area_of, in_area
 from services.cases.rules.workflow.case import Case
@@ -49,6 +50,27 @@ _WAITING: Final = text(
     ORDER BY number LIMIT :most
     """  # noqa: S608 - of constants
 )
+
+
+@dataclass(frozen=True, slots=True)
+class Erasure:
+    """A request, and later the record of the gap. It has neither the text nor the file's name."""
+
+    id: str
+    number: str
+    target: str
+    place: ErasurePlace
+    reason: str
+    status: ErasureStatus
+    asked_at: datetime
+    asked_by: str | None = None
+    decided_at: datetime | None = None
+    decided_by: str | None = None
+    erased_at: datetime | None = None
+
+    @property
+    def officers(self) -> list[str]:
+        return [officer for officer in (self.asked_by, self.decided_by) if officer]
 
 
 def save(session: Session, erasure: Erasure) -> None:

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from sqlalchemy import text
 
-from chassis.domain.case_record import ErasurePlace
+from chassis.domain.responses.erasures import ErasurePlace
 from chassis.domain.text_placeholders import ERASED, UNREADABLE
 from chassis.util.timestamps import time_view
 from onehall.contracts.encounters import tells_opinion
