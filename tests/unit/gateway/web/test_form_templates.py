@@ -38,7 +38,7 @@ STATE: Final = SimpleNamespace(ciphers=SimpleNamespace(opener=SimpleNamespace(cl
 REQUEST: Final = cast("Request", SimpleNamespace(app=SimpleNamespace(state=SimpleNamespace(gateway=STATE))))
 VISITOR: Final = Visitor("s-1", "张三", Actor("sub-1", "web"), None)
 TOO_LONG: Final = "oh-too-long"
-SHARED_NAMES: Final = {"assigned", "department", "id", "item", "kind", "number", "region", "sure", "user_code"}
+SHARED_NAMES: Final = {"assigned", "department", "id", "item", "kind", "number", "region", "sure", "user_code", "what"}
 """The names that hidden fields of some forms share with a choice or a number that people give in others. No text that
 somebody has written may have such a name, because it would be lost."""
 
