@@ -3,6 +3,11 @@ rows in the service's own database.
 
 A row is written in the transaction that creates the need. It is deleted in the transaction that does the work. So each
 event runs exactly once, even if a process dies. Any free replica takes it (`chassis.runtime.timer.on_due`).
+
+A delayed message in a broker cannot be found, moved or cancelled, and it may wait behind a later one in the same queue.
+
+A scheduled event runs one to five seconds late, because services poll. A backlog is handled at 100 rows a second for
+each replica and each kind of job.
 """
 
 from __future__ import annotations

@@ -5,6 +5,8 @@ bucket. For each bucket we store one timestamp: when it will be full again (the 
 
 A service that uses limits has the table of `chassis.tables.create_rate_limits`. The table has only a hash of the person
 or address that a bucket belongs to.
+
+The library `limits` would need another data store.
 """
 
 from __future__ import annotations

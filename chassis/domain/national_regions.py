@@ -1,4 +1,7 @@
-"""The national table of regions (`regions.txt`), with obsolete codes and names."""
+"""The national table of regions (`regions.txt`), with obsolete codes and names.
+
+The table is our own, because no Python library for GB/T 2260 is both maintained and complete.
+"""
 
 from __future__ import annotations
 

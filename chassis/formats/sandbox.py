@@ -4,6 +4,8 @@ privileges.
 Two features of Linux do this. seccomp allows only the system calls for computing, for reading files and for using the
 pipes that are open: there is no network, no writing, no other program and no access to other processes. Landlock limits
 which files can be read to code and fonts.
+
+We cannot use bubblewrap, because Docker and Kubernetes forbid its namespaces by default.
 """
 
 from __future__ import annotations

@@ -1,5 +1,9 @@
 """File type detection: finds out the real type of a file by its content (magic bytes). The extension must not
-contradict the content, and the type that a browser names is ignored."""
+contradict the content, and the type that a browser names is ignored.
+
+A sniffing library guesses among hundreds of types. A few signatures, each confirmed by a reader for that format, are
+more certain.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The table of encryption keys, in `cases` and in `rating`. It has their ids, and never a key."""
+"""The table of encryption keys, in `cases` and in `rating`. It has their ids, and never a key.
+
+Each process records the id of its key before it writes. This tells a starting process which keys it lacks, a backup
+which keys it depends on, and `onehall key reseal` whether any process still writes with the previous key.
+"""
 
 from __future__ import annotations
 

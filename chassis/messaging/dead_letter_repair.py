@@ -2,6 +2,10 @@
 
 The service that publishes the queue's events saves the request. Its relay carries it out
 (`chassis.relay.dead_letter_requests`), at once or when it and the broker work again.
+
+The list has the error of the second-to-last attempt, because after the last attempt the broker moves the event
+unchanged. To record the last error, the service would have to publish the dead letter itself, and hold the event
+whenever `<queue>.dead` is missing.
 """
 
 from __future__ import annotations

@@ -1,5 +1,9 @@
 """The transactional outbox, a table of events that are to be published. A command adds an event in the same transaction
-as the change that the event reports. The relay, a process of its own, publishes it."""
+as the change that the event reports. The relay, a process of its own, publishes it.
+
+The event of a delegated case has a further routing key (`other_keys`) for each department that works on it. With one
+message for each department, a subscriber to both would get duplicates. A temporary binding could come too late.
+"""
 
 from __future__ import annotations
 

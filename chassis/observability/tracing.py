@@ -5,6 +5,15 @@ trace is recorded is decided once, where it begins or enters the platform, and a
 
 Names and attributes must be words of our own code, such as route templates and event types. Never pass a value from a
 request, a case number, an address or the text of an error.
+
+A handler's span is a child of the span that created the event. It cannot be a child of the relay's span, because the
+relay sends the stored event unchanged.
+
+A scheduled event begins a new trace while traces are on. Otherwise a filing's trace would last for weeks, and its first
+second would be too small to see. The correlation id connects the two traces.
+
+An asyncio task inherits the current span. If a task outlives its request, start it with an empty `contextvars.Context`.
+Its calls would otherwise be added to that request's trace for ever.
 """
 
 from __future__ import annotations

@@ -4,6 +4,8 @@ back into the queue), drops them, or sends one event.
 It reads the dead letters in `<queue>.dead` only when somebody has asked for it. Those that were not chosen go back, and
 the broker counts one more delivery for them. If the relay is killed between publishing and acknowledging, the event
 comes twice, with the same id.
+
+A department cannot do this itself. If it could write at the broker, even to its own queue, it could fill the disk.
 """
 
 from __future__ import annotations

@@ -4,6 +4,13 @@ A change of a filter is a row between the events of the outbox table (`filter_hi
 before it are published, and none that came after. Then publishing stops for a moment, and the queue's bindings are
 changed. So the position at this moment separates the events that obey the previous filter from those that obey the new
 one.
+
+Replaying into the queue and binding it again would be simpler, but the queue could then get duplicates, events out of
+order, or events that match only the previous filter. The relay falls back to a replay, with a warning, only if the
+change is still pending ten seconds after all earlier events were published.
+
+The cost: the events of all subscribers wait while the bindings change, usually for less than 0.1 s. So at most 50
+bindings are changed at once, and changes share the rate limit of new subscriptions.
 """
 
 from __future__ import annotations

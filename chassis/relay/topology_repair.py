@@ -6,6 +6,12 @@ several queues or bindings is lost, so we check for it here. What is lost is res
 history again, and then new events. A lost queue begins at the position up to which it was surely handled
 (`chassis.relay.consumer_progress`). A queue that has only missed events begins at the position where it was last
 complete.
+
+If only some bindings are lost, the remaining bindings keep delivering for up to 5 seconds. A case's later events can
+then arrive before the missed events. A service's inbox restores the order.
+
+The cost: the subscriber gets some events twice. At worst, the replay starts at the last time that the queue stayed
+empty for 90 seconds. If the queue is never empty for so long, up to a day of events is replayed.
 """
 
 from __future__ import annotations

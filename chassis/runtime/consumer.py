@@ -8,6 +8,10 @@ sends failed events to retry queues, and then to the dead-letter queue.
 Events that come within a moment share a transaction. If one of them fails, each gets its own.
 
 It publishes on the connection from which it reads, because the heartbeats of this connection notice a frozen broker.
+
+A suspected poison message must be fetched alone, but RabbitMQ cannot change the prefetch of a running consumer. So we
+peek at one event first, and let a second consumer fetch the others. The departments' library reconnects instead,
+because switching consumers would activate a standby subscriber.
 """
 
 from __future__ import annotations

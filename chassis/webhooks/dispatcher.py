@@ -5,6 +5,9 @@ due. This is called a cycle, and everything that happens during a cycle is writt
 transaction.
 
 Requests run at the same time on asyncio's loop. The database has a thread of its own, and does one cycle at a time.
+
+Concurrency is also limited for each owner, who could otherwise occupy all slots with many slow endpoints. One process
+sends at most a few thousand deliveries a second, because it has one database connection.
 """
 
 from __future__ import annotations

@@ -1,6 +1,10 @@
 """The retry policy of webhooks (backoff with jitter, and a circuit breaker): decides when a request is retried, when it
 fails for good, and when a webhook gets no requests for a while. These are pure functions, without clock, random numbers
-and database."""
+and database.
+
+A delivery is abandoned after a day. If we waited for ever, one event that an endpoint cannot accept would stop all
+later events of that case.
+"""
 
 from __future__ import annotations
 

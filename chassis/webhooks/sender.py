@@ -1,5 +1,9 @@
 """Sends one HTTP request to an external URL: a POST, over TLS unless the host is this machine. The IP address is
-checked first (SSRF protection)."""
+checked first (SSRF protection).
+
+The HTTP client is httpcore2, because its public API lets us plug in the SSRF guard, and it has no redirects, cookies or
+proxies. With httpx2 we would have to replace a private attribute.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,9 @@
 """SSRF protection: decides to which URLs and IP addresses a webhook may go. Somebody who names an endpoint must not be
-able to reach our own network with it."""
+able to reach our own network with it.
+
+`ONEHALL_WEBHOOK_PRIVATE_ADDRESSES` is a list of networks and not a switch, so that allowing a government's network does
+not allow the cloud's metadata service.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,12 @@
-"""Encrypts stored objects in Cobblestone-256, the streaming format of C2SP. It detects every change and truncation."""
+"""Encrypts stored objects in Cobblestone-256, the streaming format of C2SP. It detects every change and truncation.
+
+Files have a key of their own, because the gateway must not have the key of `cases`. Their format is Cobblestone-256,
+which our dependency `cryptography` implements. Of the alternatives, Tink would add three packages, libsodium's
+secretstream would leave the framing to us, and `age` would need another key format.
+
+The cost: the format supports neither the Chinese cipher SM4 nor seeking. A range request must decrypt from the file's
+beginning, and validating a file loads all of it into memory.
+"""
 
 from __future__ import annotations
 

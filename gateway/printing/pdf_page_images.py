@@ -1,4 +1,8 @@
-"""Pages of a PDF as pictures, for officers who decide by a document, and for clients that cannot print a PDF."""
+"""Pages of a PDF as pictures, for officers who decide by a document, and for clients that cannot print a PDF.
+
+PDFium renders what browsers render, and its licence lets us ship it. Browsers may not cache a rendered page, so no view
+bypasses the access log. Rendered pages are never written to the store, so deleting a file leaves nothing behind there.
+"""
 
 from __future__ import annotations
 

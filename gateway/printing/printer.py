@@ -1,4 +1,12 @@
-"""Renders PDFs for requests, without blocking the event loop."""
+"""Renders PDFs for requests, without blocking the event loop.
+
+Typst 0.15 renders the PDFs. It checks PDF/A-2a and PDF/UA-1 while it exports, embeds subsets of fonts, breaks Chinese
+lines, takes 10 ms a page, and never reads data as markup. WeasyPrint needs Pango from the system. With ReportLab and
+fpdf2 we would have to do the layout by hand.
+
+The gateway makes the PDF, because services run on eventlet, where the layout of a page would block every other RPC, and
+files should not go over the broker.
+"""
 
 from __future__ import annotations
 

@@ -9,6 +9,8 @@ be created again on another one.
 
 Calls and replies go through aiormq, on which aio-pika is built. aio-pika would copy each message into an object of its
 own, and start one more task for each reply.
+
+With quorum queues an RPC took 12 ms instead of 4 (three nodes of RabbitMQ 4.3 on two shared cores).
 """
 
 from __future__ import annotations

@@ -1,5 +1,9 @@
 """Security middleware: CSRF protection, security headers on every response, and size limits for request headers and
-bodies."""
+bodies.
+
+Requests are checked by their origin. CSRF tokens would need a session before the sign-in, and open tabs would break
+when their tokens expire.
+"""
 
 from __future__ import annotations
 

@@ -5,6 +5,9 @@ Stored cases, results and ratings keep the department that they had, and compete
 
 What is open counts for whoever has the work today (`Successors`). What was done counts for whoever had it then: an
 event says so in `responsible`, and `HandoverHistory` answers for those of release 0.6 and older.
+
+The catalogue applies successors when it loads an item. Publishing a new version of each item would invalidate drafts,
+and the next import of an unchanged list would bring the closed department back.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """Decodes HEIC photos with the system's libheif, through the C functions that every version since 1.15 has.
 
 The file is untrusted, so this runs in a sandboxed subprocess.
+
+The system's library gets security fixes with the system, and `ctypes` needs no compiler. The wheels of `pillow-heif`
+and PyAV contain the encoder x265, whose licence (GPL) does not fit ours, and `pi-heif` is discontinued.
 """
 
 from __future__ import annotations

@@ -3,6 +3,10 @@ expiration.
 
 Each request is a new object in the store, so a broken connection loses nothing that has arrived. Quoted clauses are
 from the protocol's own text (tus.io, 1.0.0).
+
+tus has clients for every platform, and the IETF's successor is not an RFC yet. We implement it ourselves, because
+tuspyserver and fastapi-tusd keep their state beside the bytes, and cannot leave rights and limits to another
+service.
 """
 
 from __future__ import annotations

@@ -1,4 +1,12 @@
-"""The API's reference, which Scalar draws in the browser from our OpenAPI document."""
+"""The API's reference, which Scalar draws in the browser from our OpenAPI document.
+
+This is the only page that allows inline styles. Scalar tests once whether it may use `eval`, and the Content Security
+Policy must keep blocking this.
+
+Scalar's bundle is self-contained, so its entry in `gateway/styles/package-lock.json` has no `dependencies`. To update
+it, change `version` and `integrity` there by hand (`npm view @scalar/api-reference@VERSION dist.integrity`). An update
+through npm would add 300 unused packages.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,9 @@
 """Adds the question "for whom?" and the optional account to an item, so that all channels show them as ordinary
-questions. `cases` says what to ask."""
+questions. `cases` says what to ask.
+
+All choices are in one radio group. Selecting "Somebody else" reveals the further choices through CSS. A separate
+question would need an extra page in browsers without scripts, and the two answers could contradict each other.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,8 @@
 
 So no page posts all rows. It posts changes, by the keys that drafts use: `holders-k3-share` sets a cell, and
 `holders-k3` adds the row with `True` or removes it with `None`.
+
+Rows cannot be edited offline. A form with rows cannot use quick filing, in which registers fill in the whole form.
 """
 
 from __future__ import annotations

@@ -2,6 +2,8 @@
 
 They come from npm, in the versions of the lock file beside this module. The repository does not have them, because they
 are 73 MB of other people's files. Rare characters are in 62 small files, and a document loads only those that it needs.
+
+PyPI has no well-kept package of these fonts, and Debian's package needs root.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Decimal answers: their canonical spelling, and sums, products and shares of them. No value is ever a float."""
+"""Decimal answers: their canonical spelling, and sums, products and shares of them. No value is ever a float.
+
+Decimals are strings, because many JSON parsers read numbers as floats. Each decimal has one canonical spelling, so
+digests and comparisons work on text.
+"""
 
 from __future__ import annotations
 

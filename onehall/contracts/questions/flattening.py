@@ -1,4 +1,8 @@
-"""Turns rows into ordinary questions and back, so that pages, masks and checks need not know about rows."""
+"""Turns rows into ordinary questions and back, so that pages, masks and checks need not know about rows.
+
+The rows of a repeating group have ids, because files and correction requests must stay with a row when an earlier row
+is removed.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,10 @@
 """A form, and what follows from its answers: the questions that it asks, computed values, and applicable documents.
 
 Answers may be incomplete or invalid, as in a draft. Only `cases` decides whether they are valid.
+
+Computed values have three operations, and no expression language. So every computation can be checked for cycles and
+units when it is published. Computed values are stored as answers, and later readers need not compute. If a client sends
+a wrong computed value, it is refused instead of corrected, because the client's user has seen the wrong figure.
 """
 
 from __future__ import annotations

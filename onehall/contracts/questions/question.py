@@ -1,4 +1,8 @@
-"""A question of a form, and its kind."""
+"""A question of a form, and its kind.
+
+Our keyword `x-kind` names a question's kind only where standard JSON Schema cannot express it. Adding the keyword to
+other questions would change older items, and outdate their drafts.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 An officer confirms its findings, and an automatic approval refers the case. An API client is refused only over those
 that its release knew. The others are recorded with the result, for whoever pays.
+
+Newborns have no ID number, so two cases are matched by name unless both have a number. A false match only costs the
+officer a confirmation, but a missed match costs a second payment.
 """
 
 from __future__ import annotations

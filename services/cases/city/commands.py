@@ -1,4 +1,9 @@
-"""Changes the directory and the site settings. Each change is a new version, and an entry in the change log."""
+"""Changes the directory and the site settings. Each change is a new version, and an entry in the change log.
+
+`cases` must refuse to delete a department or hall that still has staff or API clients, but only `identity` knows about
+those. So the gateway and the command line ask `identity` which departments and halls are in use, and pass that list
+with each change.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
 """A blind index over the forms of cases: a table with keyed hashes of some answers, and its backfill.
 
 A row's `made_by` names the key and the rule that have made its hashes. A trigger empties it when the form changes.
+
+Completeness is checked on a sample, because checking all cases at each decision would be too slow.
 """
 # ruff: noqa: S608 - the names are our own
 

@@ -2,6 +2,13 @@
 of the request.
 
 When a draft is filed, its id is the key. So this module also finds the case that was filed from a draft.
+
+When a client retries a filing or an action, the first attempt may be committed but not yet replicated. So the retry
+locks a row, which makes its own commit wait for the standby.
+
+The digest is encrypted, because an attacker could use a plain digest to confirm guessed answers. An HMAC could not be
+recomputed with a new key, since the request is gone by then. The digests of actions are kept for only 30 days, so they
+can be HMACs.
 """
 
 from __future__ import annotations

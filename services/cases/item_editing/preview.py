@@ -1,4 +1,7 @@
-"""Makes up a case and a result for a draft, with the code that shows real ones. Nothing is stored."""
+"""Makes up a case and a result for a draft, with the code that shows real ones. Nothing is stored.
+
+The search for duplicate answers is left out, because an editor could find real cases with it.
+"""
 
 from __future__ import annotations
 

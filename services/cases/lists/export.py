@@ -1,6 +1,9 @@
 """Exports lists for officers and operators. The gateway streams the pages, up to a limit of rows.
 
 The rows have no personal data, not even the pseudonymous account, because nobody controls who opens a file later.
+
+The last row of a file is determined before the first byte is sent, because a response header has the URL of the next
+file.
 """
 
 from __future__ import annotations

@@ -2,6 +2,12 @@
 
 Each one reads an index in the order of the list, from the end of the last page. So a page takes the same time among ten
 cases and ten million. The text of the statements is fixed; user input is only passed as parameters.
+
+With an index for each combination of filters, every filing and every action would become slower. Instead the indexes of
+departments, items and open cases are covering indexes: they contain all columns that staff filter by. The worst filter
+is one that matches few cases. For a department that has a hundred thousand of a million cases, such a filter takes 25
+ms with a covering index, and 500 ms without. In return, the three indexes take 230 MB instead of 100 MB. A new filter
+for staff must be added to them.
 """
 
 from __future__ import annotations

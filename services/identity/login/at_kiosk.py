@@ -3,6 +3,9 @@
 This is the same as signing in with a code on the web (`by_otp`), and the same people can use it. But a kiosk does not
 ask for a second factor, because nobody should enter one where strangers stand. A person who has a second factor is told
 after both answers that they cannot sign in here.
+
+Kiosks and the web share their rate limits, so a kiosk gives an attacker no extra guesses. A list of registered kiosks
+would not stop phishing with a kiosk's QR code, because a phisher needs no kiosk.
 """
 
 from __future__ import annotations

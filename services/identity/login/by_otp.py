@@ -6,6 +6,10 @@ on the same phone. After that, a second factor is needed if the account has one.
 
 Staff cannot sign in like this, nor can people who have not given an ID number here, or whose only second factor is that
 phone. They get no code, but the page shows the same as for others.
+
+Like NIST, we do not count knowledge of an ID number (`kba`) as a factor, so it does not raise the assurance level.
+After this kind of sign-in, the person cannot change the account's credentials. They cannot stop a recovery either,
+because the real owner may have begun it after losing the password.
 """
 
 from __future__ import annotations

@@ -1,4 +1,12 @@
-"""Gives a person who came back from an upstream an account: a new one, or the one that they have already."""
+"""Gives a person who came back from an upstream an account: a new one, or the one that they have already.
+
+Accounts are linked by the upstream's permanent id of a person. If the upstream's verified ID number matches an existing
+account, the person must sign in to that account once before it is linked. Otherwise an upstream's mistake could open
+another person's account.
+
+A phone number, an email address or a name never links an account automatically. Families share phones, and numbers get
+new owners.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,10 @@
 """Checks proofs that a client has the key to which its tokens are bound (DPoP, demonstrating proof of possession, RFC
-9449), at the provider's own endpoints."""
+9449), at the provider's own endpoints.
+
+A request with the wrong key revokes nothing, or a thief without the key could end the owner's session. A proof may be
+used only once at all gateways together, so they ask `identity` whether it is new. A server nonce would cost every
+client a second request.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,9 @@
 """Gives clients their own id for each person (pairwise subjects, OpenID Connect Core, section 8.1). Clients get the
-same id only if they belong to the same sector. Others cannot correlate their data about a person by it."""
+same id only if they belong to the same sector. Others cannot correlate their data about a person by it.
+
+The gateway asks `identity` to resolve a subject, because an encrypted claim with the account would need a second key in
+two services.
+"""
 
 from __future__ import annotations
 

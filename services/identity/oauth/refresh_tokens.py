@@ -3,7 +3,11 @@ token from each sign-in is valid at any time.
 
 The client may not receive the response with the next token. So for some minutes (`REFRESH_GRACE`), a used token still
 gives the same next token, unless that one was already used. If it was, two parties have the tokens, and one of them
-must have stolen them (docs/develop/reasons/identity.md).
+must have stolen them.
+
+The cost: a thief who uses the token within these minutes is noticed one rotation later, when both thief and owner have
+used the successor. Thief and owner never both keep access for longer than an access token lives. A shorter grace period
+would not improve this, and would sign out phones that lose a response in a tunnel.
 """
 
 from __future__ import annotations

@@ -4,6 +4,10 @@ can tell who has.
 These are the people who were served in the week before the rating or at any time since, and have not rated that service
 under their names. People who were served today do not count: departments get no rating on its first day, so they would
 know that these people have not given it.
+
+An anonymous rating records only the department that served the rater, so the rater is anonymous only among the people
+whom that department served. If that department is closed and has served too few people to hide the rater, the rating
+goes to the successor, and its score counts for no department.
 """
 
 from __future__ import annotations

@@ -6,6 +6,9 @@ and answer it, and it counts in the public statistics of the month of this night
 A rating keeps only those facts about its encounter, such as the hall, that enough people share. "Enough" is the
 smallest count that the public statistics show. If fewer people were served in the whole department, the rating is held
 back until there are more.
+
+A rating is detached on time even if its comment is unreadable. That comment is then lost, because keeping its bytes
+would keep the link.
 """
 
 from __future__ import annotations

@@ -6,6 +6,10 @@ up to 0.2 have twelve characters, and need the case number.
 
 A link is for emails. It shows the same progress as a code, but only for some time, and cannot be used for anything
 else.
+
+A random code that is stored as a hash could be shown only once. Our codes have 49 bits, and each guess is tried against
+all cases at once. With ten million cases and six guesses a minute, an attacker with one IP address needs many years
+for a hit.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""What a link is, and to which materials it applies. This module uses no database."""
+"""What a link is, and to which materials it applies. This module uses no database.
+
+A link does not fix the search keys of a register: few forms ask for them, they would change the document codes of a
+joint case, and each new register would need a new version of the item. A document that is the applicant's own only in
+some situations (`own_in`) stays one document, because existing clients and drafts would not know a second code.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Measures how much of a query a search result covers, to separate real matches from guesses."""
+"""Measures how much of a query a search result covers, to separate real matches from guesses.
+
+Uncertain results are marked, because people take any first result for the answer. The cost: about one correct result in
+ten is marked, too.
+"""
 
 from __future__ import annotations
 

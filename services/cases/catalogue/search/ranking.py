@@ -3,6 +3,8 @@
 Curated entries (items with their own form, and referrals) have keywords that somebody chose. In one index with
 thousands of official names, these would change how rare each word is, and match any query by chance before its pinyin
 or a correction is tried. With an index of their own, no import changes their order.
+
+Synonyms are a list (`meanings.yaml`). A language model might find more, but each installation would have to run one.
 """
 
 from __future__ import annotations

@@ -2,6 +2,8 @@
 
 It runs at every compilation, because an import can change the material or the applicant's questions. A form that no
 longer fits is left out, so its material is an upload again, and the import goes on.
+
+Paper forms are stored beside the source, because later imports skip an item whose source was changed.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Finds senseless proofs and cycles among the proofs that items ask for (docs/develop/reasons/service-items.md).
+"""Finds senseless proofs and cycles among the proofs that items ask for.
 
 Items and kinds of documents are the nodes of a graph. An item needs every required document. For a document, any one of
 its accepted kinds is enough. A kind of document can be obtained if somebody outside the catalogue issues it, or if an
@@ -6,6 +6,8 @@ item issues it that can itself be obtained.
 
 The obtainable items are the smallest set that follows from these rules. They are found as Horn clauses are solved, in
 linear time (Dowling and Gallier, 1984). Every other item is part of a cycle or depends on one.
+
+A plain search for cycles, as in `graphlib`, would also report items whose certificate can be obtained in another way.
 """
 
 from __future__ import annotations

@@ -2,6 +2,11 @@
 
 Nobody is refused because of it: the other case may be a mistake, and staff decide. Applicants never see this, because
 the other case may be somebody else's.
+
+All cases with the same answer are compared, because a limit could hide the case that was paid.
+
+The search for duplicate answers looks up one hash for each district's item. A hash that all districts share would have
+to be recomputed for all older cases whenever a district is added.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Writes `case_forms`. A row's key is the number of a case or a joint case, or the `part_key` of a waiting part."""
+"""Writes `case_forms`. A row's key is the number of a case or a joint case, or the `part_key` of a waiting part.
+
+Forms have their own table, so that a key rotation neither locks cases nor touches their many indexes.
+"""
 
 from __future__ import annotations
 

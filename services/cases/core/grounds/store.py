@@ -1,6 +1,8 @@
 """The table `decision_grounds`. Every decision issues one result, so the result's id is the key.
 
 Grounds are loaded with their result (`documents.results.store`), and so share its cipher.
+
+They are not part of the result's content, because a release fails on keys there that it does not know.
 """
 
 from __future__ import annotations

@@ -1,5 +1,10 @@
 """The search index of internal notes. `case_notes.words` has the words of a plain note, and keyed hashes of the words
-of an encrypted one (a blind index). `hashed_with` is the id of their key."""
+of an encrypted one (a blind index). `hashed_with` is the id of their key.
+
+The cost: a database dump shows which notes share a word, and how frequent each word is. An officer who also has a dump
+can test a guessed word by writing it into a note. Numbers of seven or more digits are never indexed, so that a search
+of notes finds nobody by a phone or ID number.
+"""
 # ruff: noqa: S608 - the names are our own
 
 from __future__ import annotations

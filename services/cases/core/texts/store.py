@@ -1,4 +1,8 @@
-"""Writes `case_texts`. A ciphertext is bound to its key, so it cannot be moved to another row or case."""
+"""Writes `case_texts`. A ciphertext is bound to its key, so it cannot be moved to another row or case.
+
+A key rotation rewrites only `case_texts`, so the history can stay append-only. The history's trigger allows one change:
+markers may replace an entry's texts once `case_texts` has a row for them.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 words.
 
 All text is converted to simplified characters and lower case, so a search in either script finds the same notes.
+
+We split the text ourselves for three reasons. PostgreSQL's parsers find no words in Chinese. pg_trgm needs three
+characters, and most Chinese words have two. Extensions such as zhparser are not on every server.
 """
 
 from __future__ import annotations

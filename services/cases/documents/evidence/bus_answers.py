@@ -1,6 +1,16 @@
 """Answers that sources send over the bus.
 
 They are handled like answers at the API, and a refusal is sent back over the bus.
+
+The broker authenticates the sender: a source's token allows one routing key of one exchange. A message that names
+another sender or type is dropped. It must not become a dead letter, because a redrive would bypass the check. So the
+broker never dead-letters the messages of this queue. Only `cases` does, after checking the sender. The cost: an answer
+that crashes `cases` 100 times is lost, together with the answers that were prefetched with it. Their sources then get
+`evidence.overdue`.
+
+An answer on the bus must contain `asked_at`, the time of the request, so that a delayed answer is not mistaken for the
+answer to a later request. Duplicates are detected by sender and id, and not by content: after the applicant has
+declined an answer, the same answer may rightly come again.
 """
 
 from __future__ import annotations

@@ -1,5 +1,9 @@
 """The ways in which a linked document can be provided today, the best first: a certificate that the applicant holds, a
-register, a request to a department that has opted in."""
+register, a request to a department that has opted in.
+
+A department must opt in because its staff have three working days to answer, which is longer than many services promise
+for the whole case.
+"""
 
 from __future__ import annotations
 

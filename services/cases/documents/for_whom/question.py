@@ -1,4 +1,8 @@
-"""Which services ask "for whom?", with which choices, and which ask for an account."""
+"""Which services ask "for whom?", with which choices, and which ask for an account.
+
+The question is not part of the service item: published items would need a new version, and existing API clients would
+find unknown names in `form`.
+"""
 
 from __future__ import annotations
 

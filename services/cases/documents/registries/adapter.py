@@ -7,6 +7,9 @@
 is used, except in local runs. The search keys are in the body, because servers on the way log URLs.
 
 A register of records has the scope `records` and `POST <url>/v1/records` (`onehall.contracts.records`).
+
+An answer that does not match its schema is ignored, and so is a 404 whose body does not say `not-found`. Otherwise a
+change to the register's API could look as if citizens had no record.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""What an application needs: a line for each document. This module uses no clock and no database."""
+"""What an application needs: a line for each document. This module uses no clock and no database.
+
+A missing file does not block an acceptance, because the document may have arrived on paper or as evidence. Staff see
+the list of missing documents, and decide.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """The rules of results: what a decision issues, how long it is valid, and what ends it.
 
 This module uses no clock and no database.
+
+A result's `Content.fields` are passed to other services as evidence. The situation, the concerned person, the amount
+and the bank account must not be passed on, so they are in `Content.particulars`.
 """
 
 from __future__ import annotations

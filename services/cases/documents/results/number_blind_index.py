@@ -1,5 +1,10 @@
 """Finds results by the numbers that they print. Their content is encrypted, so each has keyed hashes of its numbers (a
-blind index)."""
+blind index).
+
+All granted values are hashed, even if they need not be unique. If an editor later declares a value unique, the older
+results already have its hash. An approval takes an advisory lock on its numbers. A unique index would not work: a
+renewal may keep a number, a revocation frees it, and older data contains duplicates.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The table of results. Their content is encrypted, and a result is found by the SHA-256 of its code."""
+"""The table of results. Their content is encrypted, and a result is found by the SHA-256 of its code.
+
+The verification code is random, so somebody who copies the database can neither verify nor forge a document.
+The code does not change with the encryption key, because it is printed on paper.
+"""
 
 from __future__ import annotations
 

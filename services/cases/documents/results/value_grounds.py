@@ -1,4 +1,7 @@
-"""Reads the ground of each value of a result. A value without one is marked as the applicant's statement."""
+"""Reads the ground of each value of a result. A value without one is marked as the applicant's statement.
+
+When a result is used as evidence, marked values are left out, because a reader could overlook a mark.
+"""
 
 from __future__ import annotations
 

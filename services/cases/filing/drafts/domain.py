@@ -5,6 +5,13 @@ A repeating group has an entry for each row (`holders-k3`) and for each cell (`h
 True, or None once the row is removed. This tombstone keeps a stale page from bringing the row back.
 
 This module uses no clock and no database.
+
+Last-write-wins would silently lose an answer when two devices are open. Each field remembers the id of the save that
+set it. Revision numbers would not be enough after a lost response: a value that was changed and changed back would look
+untouched.
+
+Moving a draft to a newer version of its item is a separate step, because an automatic change could alter answers
+unnoticed.
 """
 
 from __future__ import annotations

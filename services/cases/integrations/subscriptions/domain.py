@@ -1,6 +1,9 @@
 """The rules of subscriptions: who may receive which events, and what a request may contain.
 
 This module uses no clock and no database.
+
+An agreement is checked when a subscription is made and when the agreement ends, not for each event, because the broker
+routes by key only. A partner gets no ratings: nobody rates freely if their bank can read the rating.
 """
 
 from __future__ import annotations

@@ -1,5 +1,9 @@
 """Validates the event filters of subscriptions and agreements against the catalogue. This module uses no clock and no
-database."""
+database.
+
+Only events of the source `cases` can be subscribed to. They cover the whole history of a case in order, including its
+rating, and are never about an account. A subscription to several sources would have no order between them.
+"""
 
 from __future__ import annotations
 

@@ -10,6 +10,10 @@ cannot skip an event or count it twice. Cases that are older than the statistics
 An event counts for the department that was responsible when it happened. Months whose events were gone at the upgrade
 from release 0.6 were carried over as that release had counted them, under the departments that the cases are stored
 with.
+
+Durations in days are small whole numbers, so percentiles are computed exactly from counts. Small counts are not hidden,
+because only the department, operators and leaders see them. A case that was passed to another department counts for the
+legally competent department, except in the number of open cases.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The state machine of a case as data: statuses and transitions. The actions are in `action_rules`."""
+"""The state machine of a case as data: statuses and transitions. The actions are in `action_rules`.
+
+The libraries pytransitions and python-statemachine do not help with the hard part, which is who may act and which
+events follow. Their machines also change an object in place.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 phished.
 
 The person must always unlock the passkey with a PIN, a finger or a face, so it counts as two factors.
+
+Synced passkeys are allowed, because most phones have no others. We ask for no attestation: it would reveal everybody's
+phone model, and keep nobody out.
 """
 
 from __future__ import annotations

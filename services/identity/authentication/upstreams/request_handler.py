@@ -3,6 +3,9 @@ hangs would otherwise fill the workers of `identity`.
 
 Each request comes over HTTP in a thread of its own. It waits there for the database, and for the event loop on which
 the upstream is called.
+
+The gateway calls this process over HTTP, because passing a request through the database with `NOTIFY` would take
+seconds behind a connection pooler.
 """
 
 from __future__ import annotations

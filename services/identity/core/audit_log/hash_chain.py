@@ -3,6 +3,9 @@ process at a time chains entries. Metrics and log messages call this "sealing".
 
 The head of the chain, its last position and hash, is also saved encrypted. So somebody who can write to the database
 but does not have the key cannot make a truncated or changed log that passes verification.
+
+Entries are chained in batches, because a lock for each entry would allow only some hundreds of accesses a second.
+Somebody who has the database and the key can make a new chain.
 """
 
 from __future__ import annotations

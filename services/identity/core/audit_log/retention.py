@@ -4,6 +4,9 @@ verified.
 Entries are removed in segments, each in its own transaction: the segment's hashes are verified, its last hash is saved
 encrypted, and then its entries are deleted. A segment that was tampered with is never removed, because it is the only
 proof of the change.
+
+Old entries are deleted as rows. Partitions would be faster to drop, but PostgreSQL has no unique key across them, and
+we need a unique key to recognise an entry that is delivered twice.
 """
 
 from __future__ import annotations

@@ -1,5 +1,9 @@
 """The RPC methods, event handlers and timers of the audit log. Auditors read lists, other services report who viewed
-data, and timers chain, verify and prune entries."""
+data, and timers chain, verify and prune entries.
+
+The events `data.viewed` have no order (`Event.is_alone`). With one sequence for each citizen, officers who read at the
+same time would wait for one row.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,9 @@
 """The rate limit rules: how often each thing may be tried, such as a password. `chassis.db.rate_limits` explains what a
-`Rule` means and what is stored for it."""
+`Rule` means and what is stored for it.
+
+One-time codes, and sign-ins that wait for a second factor, are invalidated after five wrong attempts. There are so few
+possible codes that a refilling rate limit would let somebody guess one in the end.
+"""
 
 from __future__ import annotations
 

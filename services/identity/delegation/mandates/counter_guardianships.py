@@ -2,6 +2,9 @@
 
 The caller is the clerk, and `visit` is the secret of the visit. Recording is stricter than the released
 `confirm_guardianship`: the guardian's card was read, the ward is a minor, the names agree, and a proof is named.
+
+Only guardians of minors are recorded here, because one clerk alone should not be able to give somebody control of an
+adult's account.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Confirms guardianships, opens the accounts of wards, and notifies those whom a new guardian concerns."""
+"""Confirms guardianships, opens the accounts of wards, and notifies those whom a new guardian concerns.
+
+These notifications are not security notices, because "this was not me" would lock the reader's password, and leave the
+guardian in place.
+"""
 
 from __future__ import annotations
 

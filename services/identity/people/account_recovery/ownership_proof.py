@@ -2,6 +2,9 @@
 
 To prevent account enumeration, all responses are the same and take the same work until they have entered the first
 right code. So nobody learns whether there is such an account, whether it can be recovered, or whether a code was sent.
+
+An account that has reached its daily limit of codes is treated like an unknown account. Otherwise an attacker could use
+the limit to learn that two identifiers, such as a phone number and a user name, belong to one account.
 """
 
 from __future__ import annotations

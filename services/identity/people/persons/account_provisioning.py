@@ -5,6 +5,9 @@ A partner has seen the person's card, a department has known them in its legacy 
 written authority to a counter. But nobody has proved here who they are. So such an account does not reserve the ID
 number (`unclaimed_accounts`), and nobody can sign in to it. Its owner can still confirm the number in an account of
 their own. The cases move there when a clerk or an external login has seen the person (`merge_unclaimed`).
+
+Other partners find the account only by number and name together. If the name differs, a second account is opened, so
+that one partner's mistake does not block other partners.
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 A licence and its successors are a line, and at most one result of a line is valid. Every change of a line first takes
 the lock of its holder and type.
+
+A changed or renewed licence inherits only two particulars. One is the concerned person. The other is the officer's
+description of what is approved, because that description may restrict the licence.
 """
 
 from __future__ import annotations

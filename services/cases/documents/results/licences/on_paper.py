@@ -1,6 +1,8 @@
 """A case that changes, renews or cancels a licence without having chosen it, as a relative of a dead holder must.
 
 Its approval ends nothing here. So it waits while it would contradict a licence that verifies as valid.
+
+A case acts only on its applicant's own licences, because anybody can type another person's ID number.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Accepting a case, asking for what it lacks, and the applicant's answer."""
+"""Accepting a case, asking for what it lacks, and the applicant's answer.
+
+Staff must ask for all corrections in one request. They may ask again after reopening an approved case, because their
+only other choice would be to refuse. They may not ask again after reopening a refused case, or an officer could evade
+the rule by refusing and reopening.
+"""
 
 from __future__ import annotations
 

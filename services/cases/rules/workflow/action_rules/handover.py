@@ -1,4 +1,9 @@
-"""Handing over the result, the case itself, or paper documents between a hall and a department."""
+"""Handing over the result, the case itself, or paper documents between a hall and a department.
+
+Each handover is an ordinary action in the case's history, because a table of handovers would be a second record, with
+its own order and gaps. The time limits run from the filing, because citizens should not wait longer when offices pass
+documents on.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,11 @@
 """Signs people in with any OpenID provider (OpenID Connect Core, with a code and PKCE). Active Directory and SAML come
-by a bridge that is such a provider."""
+by a bridge that is such a provider.
+
+Consent to offline access takes a second redirect to the upstream. OneHall needs offline access only for staff, to
+recheck their roles. Only the first sign-in shows whether the person is staff, and whether the provider requires
+consent. Sending `prompt=consent` for everybody would show each citizen an extra page, and would need an administrator's
+approval in Entra ID.
+"""
 
 from __future__ import annotations
 
