@@ -7,7 +7,7 @@ which keys it depends on, and `onehall key reseal` whether any process still wri
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import timedelta
 from typing import Final
 
@@ -24,8 +24,8 @@ TEXTS_RELEASE: Final = "0.9.0"
 
 _READ_GATE: Final = text("""
     SELECT (SELECT min(version) FROM first_release) AS first_release,
-        bool_or(used_since IS NOT NULL OR id = :id AND verified_at IS NOT NULL) AS allows_forms,
-        bool_or(encrypts_texts OR id = :id AND is_verified_for_texts) AS allows_texts
+        bool_or(used_since IS NOT NULL OR (id = :id AND verified_at IS NOT NULL)) AS allows_forms,
+        bool_or(encrypts_texts OR (id = :id AND is_verified_for_texts)) AS allows_texts
     FROM encryption_keys WHERE kind = :kind
 """)
 _CLAIM: Final = text("""
@@ -41,8 +41,10 @@ _LIST: Final = text("""
     FROM encryption_keys ORDER BY claimed_at DESC NULLS LAST, kind, id
 """)
 _VERIFY: Final = text("""
-    INSERT INTO encryption_keys (kind, id, verified_at, is_verified_for_texts) VALUES (:kind, :id, now(), true)
-    ON CONFLICT (kind, id) DO UPDATE SET verified_at = now(), is_verified_for_texts = true
+    INSERT INTO encryption_keys AS known (kind, id, verified_at, is_verified_for_texts)
+    VALUES (:kind, :id, now(), :for_texts)
+    ON CONFLICT (kind, id) DO UPDATE
+    SET verified_at = now(), is_verified_for_texts = known.is_verified_for_texts OR :for_texts
 """)
 _RETIRE: Final = text("""
     UPDATE encryption_keys SET used_since = NULL, claimed_at = NULL, lost_at = NULL, files_left = NULL
@@ -64,7 +66,7 @@ class KnownKey:
     files_left: int | None
     """About how many files are not encrypted with this key yet."""
     is_verified_for_texts: bool
-    """A copy that release 0.8 has verified does not count, because it need not have the key of `rating`."""
+    """Whether the copy was also checked against the database of `rating`, which release 0.8 never did."""
     encrypts_texts: bool
 
     @property
@@ -94,15 +96,23 @@ def claim(session: Session, kind: KeyKind, key_id: str) -> Claim:
     """
     key = {"kind": kind, "id": key_id}
     gate = session.execute(_READ_GATE, key).one()
+    if kind in SERVICES and _has_begun(session, TEXTS_RELEASE, gate.first_release, gate.allows_texts):
+        granted = Claim(encrypts=True, encrypts_texts=True)
+    elif kind == "rating":
+        # it has nothing but free text
+        granted = Claim()
+    else:
+        granted = Claim(encrypts=_has_begun(session, FORMS_RELEASE, gate.first_release, gate.allows_forms))
+    session.execute(_CLAIM, key | asdict(granted))
+    return granted
 
-    def is_open(release: str, is_allowed: bool | None) -> bool:
-        is_new = gate.first_release is not None and release_of(gate.first_release) >= release_of(release)
-        return bool(is_new or is_allowed) and feature_gates.is_finished(session, release)
 
-    encrypts_texts = kind in SERVICES and is_open(TEXTS_RELEASE, gate.allows_texts)
-    encrypts = encrypts_texts or (kind != "rating" and is_open(FORMS_RELEASE, gate.allows_forms))
-    session.execute(_CLAIM, key | {"encrypts": encrypts, "encrypts_texts": encrypts_texts})
-    return Claim(encrypts, encrypts_texts)
+def _has_begun(session: Session, release: str, first_release: str | None, is_verified_or_used: bool | None) -> bool:
+    """Return whether the encryption that this release has brought is on."""
+    is_new_platform = first_release is not None and release_of(first_release) >= release_of(release)
+    if not (is_new_platform or is_verified_or_used):
+        return False
+    return feature_gates.is_finished(session, release)
 
 
 def may_encrypt_texts(session: Session, key: KnownKey) -> bool:
@@ -130,9 +140,9 @@ def select_to_keep(known: Sequence[KnownKey]) -> set[KeyRef]:
     return {key.ref for key in known if key.is_needed or key in current}
 
 
-def save_verified(session: Session, keys: Iterable[KeyRef]) -> None:
+def save_verified(session: Session, keys: Iterable[KeyRef], *, for_texts: bool) -> None:
     for key in sorted(keys):
-        session.execute(_VERIFY, key._asdict())
+        session.execute(_VERIFY, key._asdict() | {"for_texts": for_texts})
 
 
 def retire(session: Session, key: KeyRef, idle_for: timedelta) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -12,11 +12,11 @@ import click
 
 from chassis.crypto.key_ids import SERVICES, KeyKind, describe, find_configured, key_id, service_of
 from chassis.db import feature_gates
-from chassis.db.database import Session
+from chassis.db.database import Database
 from chassis.keys import store
 from chassis.util.state_folder import state_folder
 from cli.common.identity_context import note_change
-from cli.common.settings_and_databases import database_of
+from cli.common.settings_and_databases import database_of, has_rating_database
 
 MAX_BYTES: Final = 1024 * 1024
 _DATA: Final[dict[KeyKind, str]] = {"cases": "forms", "files": "files"}
@@ -33,7 +33,10 @@ def verify(copy: Path) -> None:
 
     An upgraded platform begins to encrypt them after this and `onehall upgrade finish`.
     """
-    databases = {service: database_of(service) for service in SERVICES}
+    knows_all_keys = has_rating_database()
+    databases = {"cases": database_of("cases")}
+    if knows_all_keys:
+        databases["rating"] = database_of("rating")
     copied = _read_ids(copy)
     known = []
     for database in databases.values():
@@ -45,21 +48,38 @@ def verify(copy: Path) -> None:
     if missing := [key for key in wanted if key.id not in copied]:
         raise click.ClickException(f"nothing changed: this copy lacks {describe(missing)}")
     for service, database in databases.items():
+        keys = [key for key in wanted if service_of(key.kind) == service]
         with database.transaction() as session:
-            store.save_verified(session, [key for key in wanted if service_of(key.kind) == service])
-    with databases["cases"].transaction() as session:
-        note_change(session, "key", "copy", "verified")
-        click.echo(f"This copy has all keys: {describe(wanted)}.")
-        if waiting := _list_waiting(known):
-            click.echo(f"New {' and '.join(waiting)} are encrypted {_describe_start(session, store.FORMS_RELEASE)}.")
-        own_keys = [store.find_current(known, service) for service in SERVICES]
-        if any(key and not key.encrypts_texts for key in own_keys):
-            click.echo(f"Free text is encrypted {_describe_start(session, store.TEXTS_RELEASE)}.")
+            store.save_verified(session, keys, for_texts=knows_all_keys)
+            if service == "cases":
+                note_change(session, "key", "copy", "verified")
+
+    click.echo(f"This copy has all keys: {describe(wanted)}.")
+    if waiting := _list_waiting(known):
+        start = _describe_start([databases["cases"]], store.FORMS_RELEASE)
+        click.echo(f"New {' and '.join(waiting)} are encrypted {start}.")
+    if not knows_all_keys:
+        click.echo(
+            "`rating` may need a further key, which is not checked because ONEHALL_RATING_DATABASE_URL is not set."
+            " The encryption of free text begins only after this command has run with that setting.",
+            err=True,
+        )
+    elif _are_texts_waiting(known):
+        click.echo(f"Free text is encrypted {_describe_start(databases.values(), store.TEXTS_RELEASE)}.")
     click.echo("`onehall doctor` says whether anything is left to do.")
 
 
-def _describe_start(session: Session, release: str) -> str:
-    return "from now on" if feature_gates.is_finished(session, release) else "after `onehall upgrade finish`"
+def _describe_start(databases: Iterable[Database], release: str) -> str:
+    for database in databases:
+        with database.transaction() as session:
+            if not feature_gates.is_finished(session, release):
+                return "after `onehall upgrade finish`"
+    return "from now on"
+
+
+def _are_texts_waiting(known: Sequence[store.KnownKey]) -> bool:
+    current = [store.find_current(known, service) for service in SERVICES]
+    return any(key and not key.encrypts_texts for key in current)
 
 
 def _list_waiting(known: Sequence[store.KnownKey]) -> list[str]:

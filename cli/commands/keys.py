@@ -32,7 +32,7 @@ from cli.common.identity_context import (
     notice_keys,
     vault,
 )
-from cli.common.settings_and_databases import cases_database, database_of, identity_database
+from cli.common.settings_and_databases import cases_database, database_of, has_rating_database, identity_database
 from cli.common.tables import (
     Column,
     print_table,
@@ -224,8 +224,11 @@ def _claim_keys_of_cases(outcome: _Outcome) -> bool:
 
 
 def _claim_rating_key(outcome: _Outcome) -> tuple[str, str | None] | None:
-    if not os.environ.get("ONEHALL_RATING_DATABASE_URL"):
-        outcome.skipped.append("ratings and messages, because ONEHALL_RATING_DATABASE_URL is not set")
+    if not has_rating_database():
+        skipped = "ratings and messages, because ONEHALL_RATING_DATABASE_URL is not set"
+        if len(_ids_of("cases")) > 1:
+            skipped += " (keep ONEHALL_OTHER_CASES_KEY, which they may still need)"
+        outcome.skipped.append(skipped)
         return None
     database = database_of("rating")
     _require_previous_idle(database, "rating")

@@ -11,7 +11,7 @@ from chassis.diagnostics import process_status
 from chassis.util import clock
 from cli.commands.catalogue import document_links
 from cli.common.identity_context import note_change
-from cli.common.settings_and_databases import database_of
+from cli.common.settings_and_databases import database_of, has_rating_database
 from cli.common.unfinished_upgrade import list_unfinished_services
 from onehall.contracts.release import VERSION
 from services.cases.catalogue import cache
@@ -30,6 +30,12 @@ def finish(yes: bool) -> None:
     All processes must run this release. Afterwards you cannot roll back any more, so wait until you trust it.
     """
     services = list_unfinished_services()
+    if not has_rating_database():
+        click.echo(
+            "`rating` is left out, because ONEHALL_RATING_DATABASE_URL is not set."
+            " Ratings and messages are encrypted only after this command has run with that setting.",
+            err=True,
+        )
     if not services:
         click.echo(f"nothing changed: the upgrade to {VERSION} is finished already")
         return

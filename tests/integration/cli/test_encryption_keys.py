@@ -217,6 +217,36 @@ def test_a_platform_that_began_as_0_8_waits_with_free_text(city, order):
         assert city.start(service, NEW, key).encrypts_texts, "a rotation brings no plaintext back"
 
 
+def test_the_settings_of_0_8_verify_a_copy_for_forms_but_not_for_free_text(city):
+    def verify(**settings):
+        code, output = city.key("verify", str(city.copy), **settings)
+        assert code == 0
+        return output
+
+    released = {"RATING_DATABASE_URL": "", "RATING_KEY": ""}
+    for database in (city.cases, city.rating):
+        city.sql("DELETE FROM first_release", database)
+    city.start("cases", KEY)
+    output = verify(**released)
+    assert "ONEHALL_RATING_DATABASE_URL is not set" in output
+    assert "Free text is encrypted" not in output
+    assert (city.start("cases", KEY), city.start("rating", KEY)) == (Claim(encrypts=True), Claim())
+    assert "encryption-waits" in city.findings()
+
+    city.sql("DELETE FROM finished_releases", city.rating)
+    assert "Free text is encrypted after `onehall upgrade finish`" in verify()
+    verify(**released)
+    assert city.start("cases", KEY).encrypts_texts, "the complete check still counts"
+
+
+def test_a_reseal_without_the_database_of_ratings_says_that_they_may_need_the_previous_key(city):
+    city.start_cases(KEY)
+    city.start_cases(NEW, KEY)
+    code, output = city.key("reseal", CASES_KEY=NEW, OTHER_CASES_KEY=KEY, RATING_DATABASE_URL="", RATING_KEY="")
+    assert code == 0
+    assert "keep ONEHALL_OTHER_CASES_KEY" in output.splitlines()[-1]
+
+
 def test_the_doctor_names_each_step_until_no_plaintext_is_left(city):
     city.add_comment()
     city.start("rating", OF_RATING)

@@ -97,6 +97,14 @@ def test_new_features_wait_for_the_end_of_the_upgrade(onehall, cases_database, u
     assert onehall("catalogue", "publish", *paths)[1].startswith(f"{len(paths)} new")
 
 
+def test_the_settings_of_0_8_finish_all_but_rating(onehall, cases_database, unfinished, monkeypatch):
+    monkeypatch.delenv("ONEHALL_RATING_DATABASE_URL")
+    for outcome in ("is finished.", "finished already"):
+        status, output, errors = onehall("upgrade", "finish")
+        assert (status, outcome in output, "ONEHALL_RATING_DATABASE_URL" in errors) == (0, True, True)
+    assert find_in(cases_database, find_unfinished_upgrade) == []
+
+
 def test_what_older_releases_have_brought_does_not_wait(onehall, unfinished, tmp_path):
     path = write_source(tmp_path, "audience: any\nasks: {证件: {passport: {title: 护照, identifies: true}}}")
     assert onehall("catalogue", "publish", path)[0] == 0
