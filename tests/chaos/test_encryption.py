@@ -158,12 +158,15 @@ def test_killed_conversions_and_rotations_lose_nothing_here_or_in_a_backup(tmp_p
         number = people.file().raise_for_status().json()["number"]
         people.close(number)
         rating = {"score": 5, "comment": "办得很快"}
-        people.sign_in("citizen").post(f"/api/v1/cases/{number}/rating", json=rating).raise_for_status()
+        citizen = people.sign_in("citizen")
+        wait_until("the case is rated", lambda: citizen.post(f"/api/v1/cases/{number}/rating", json=rating).is_success)
         with under_load(people, 1):
             first = read_record(platform)
             kill_conversion_of_forms(platform, tmp_path / "copy.json")
             with uploading(people) as photos:
                 backups["converting"] = reseal_with_kills(platform, tmp_path / "converting")
+        plain = "SELECT number FROM ratings WHERE comment IS NOT NULL"
+        wait_until("the comments are encrypted", lambda: not query(platform, "rating", plain))
 
         platform.down()
         old = platform.secret
