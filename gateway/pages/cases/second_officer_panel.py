@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.text_placeholders import UNREADABLE
 from gateway.i18n import Catalogue
 from gateway.pages.cases.held_licence import describe_restored
 from onehall.contracts.errors import SECOND_OFFICER, NotPermitted
@@ -46,4 +47,4 @@ def request_in(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     ends = [translate(key) for key in _ENDS[act]]
     if act == "reopen":
         ends += describe_restored(file, translate)
-    return request | {"readers": readers, "ends": ends}
+    return request | {"readers": readers, "ends": ends, "is_unreadable": request["note"] == UNREADABLE}

@@ -15,8 +15,10 @@ from __future__ import annotations
 
 import random
 from dataclasses import replace
+from datetime import timedelta
 from typing import Final
 
+from chassis.domain.text_placeholders import UNREADABLE
 from onehall.contracts.actors import Actor
 from services.rating import default_ratings
 from services.rating.encounters import anonymity_hold, anonymous_store, burst_detection, pending_anonymous_ratings
@@ -34,12 +36,15 @@ from services.rating.transaction import Transaction
 BATCH_SIZE: Final = 500
 """How many anonymous ratings one transaction handles at most."""
 
+_WAIT_FOR_KEY: Final = timedelta(days=7)
+
 
 def detach(tx: Transaction) -> bool:
     """Remove the connection between anonymous ratings and their service encounters, as soon as nobody can change the
     ratings any more. This happens in random order. Return whether there are more for another transaction."""
     burst_detection.forget_refused(tx)
-    held, due = anonymity_hold.list_all(tx), pending_anonymous_ratings.list_due(tx)
+    held = anonymity_hold.list_all(tx)
+    due = [each for each in pending_anonymous_ratings.list_due(tx) if not _waits_for_key(tx, each)]
     anonymity_sets = find_anonymity_sets(tx, [*held, *due, *(_inherited(tx, each) for each in (*held, *due))])
     ready = [each.rating.id for each in (*held, *due) if disclosed_form(tx, each, anonymity_sets) is not None]
     chosen = set(random.sample(ready, min(len(ready), BATCH_SIZE)))
@@ -69,6 +74,11 @@ def detach(tx: Transaction) -> bool:
     ]
     default_ratings.take_out(tx, [each.encounter for each in closings if each.encounter is not None])
     return bool(late)
+
+
+def _waits_for_key(tx: Transaction, pending: PendingRating) -> bool:
+    """Detaching loses an unreadable comment for good. The wait is short, because the row still names its author."""
+    return pending.rating.said.comment == UNREADABLE and tx.now < pending.until + _WAIT_FOR_KEY
 
 
 def disclosed_form(tx: Transaction, each: PendingRating, anonymity_sets: AnonymitySets) -> AnonymousRating | None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import text
@@ -193,6 +193,12 @@ def test_work_goes_on_with_unreadable_texts_and_does_not_overwrite_them(database
 
     configure(ciphers=CIPHERS)
     assert city.see(city.officer, city.question)["place"] == PLACE
+    assert city.call(city.writer, get_anonymous_rating, city.codes[1])["comment"] == "secret-pending"
+
+    configure(ciphers=ciphers_of(NEW_KEY))
+    pass_night(database, MORNING + NIGHT + timedelta(days=7))
+    with database.transaction() as session:
+        assert session.execute(text("SELECT id FROM waiting_ratings")).all() == [], "anonymity waits only for a week"
 
 
 @pytest.mark.attack("somebody copies the ciphertext of a report into their own message, to read it")

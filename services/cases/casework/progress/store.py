@@ -25,6 +25,7 @@ from sqlalchemy.dialects.postgresql import insert
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from chassis.domain.text_placeholders import drop_placeholder
 from onehall.contracts.actors import COMPANY_PREFIX
 from services.cases.casework.progress.codes import Access
 from services.cases.core.handling.staff_names import DISAMBIGUATED_NAME
@@ -119,8 +120,8 @@ def list_appointments(tx: Transaction, numbers: Collection[str]) -> dict[str, di
     appointments = {}
     for row in rows:
         details = entry_texts.restore(tx.ciphers.texts, None, row.details, row.texts).details or {}
-        if details.get("appointment"):
-            appointments[row.number] = details["appointment"]
+        if appointment := details.get("appointment"):
+            appointments[row.number] = {name: value for name, value in appointment.items() if drop_placeholder(value)}
         elif details.get("called_off"):
             appointments[row.number] = {"on": details["called_off"]}
     return appointments

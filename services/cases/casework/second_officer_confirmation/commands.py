@@ -6,6 +6,7 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
+from chassis.domain.text_placeholders import UNREADABLE
 from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from services.cases.casework.case_actions import act_on_case
 from services.cases.core import locking_and_history
@@ -79,6 +80,9 @@ def confirm(tx: Transaction, number: str, request_id: object, versions: Versions
     request = _require_waiting(tx, case, request_id, CONFIRM)
     if request.asked_by == tx.actor.hand:
         raise NotPermitted(CONFIRM)
+    if request.note == UNREADABLE:
+        # the applicant is owed the reason, so the colleague has to ask again
+        raise ActionNotAllowed(CONFIRM, case.status)
     if versions is not None:
         with reporting_changes(tx, versions):
             require_version(case, REOPEN, versions_read(tx, case, versions))

@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final, TypedDict
 
+from chassis.domain.text_placeholders import UNREADABLE
 from chassis.util.pagination import decode_timestamp, page, require_limit
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import NotPermitted
@@ -88,5 +89,5 @@ def _request_view(tx: Transaction, case: Case, request: Request, names: Mapping[
         "asked_at": time_view(request.asked_at),
         "is_own": is_own,
         "asked_by": names.get(request.asked_by),
-        "may_confirm": not is_own and roles.is_competent(tx.actor, case),
+        "may_confirm": not is_own and roles.is_competent(tx.actor, case) and request.note != UNREADABLE,
     }

@@ -8,6 +8,7 @@ from datetime import date
 from typing import Any
 
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.text_placeholders import drop_placeholder
 from chassis.domain.working_days import add_days, count_days, day_of
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import ActionNotAllowed, NotPermitted
@@ -68,7 +69,7 @@ def _undo_documents(tx: Transaction, case: Case, history: Sequence[Any], entry: 
     # the applicant may have uploaded some of the documents, and those have arrived
     named = request.named if request else ()
     handed_in = attachments.list_handed_in_since(tx.session, case.number, request.at) if request else ()
-    missing = [each for each in named if each.document not in handed_in]
+    missing = [replace(each, text=drop_placeholder(each.text)) for each in named if each.document not in handed_in]
     if request is None or not missing:
         raise ActionNotAllowed(UNDO, case.status)
     request_entry = next(each for each in history if each.at == request.at and each.event == request.event)
@@ -108,8 +109,9 @@ def _ask_again(
     if labels := (request_entry.details or {}).get("labels"):
         details["labels"] = labels
     change = Change(moved, (case_event,), actor, details, case)
-    store.save_change(tx, change, request_entry.note)
-    issue_notice(tx, change, request_entry.note)
+    note = drop_placeholder(request_entry.note)
+    store.save_change(tx, change, note)
+    issue_notice(tx, change, note)
     return moved
 
 

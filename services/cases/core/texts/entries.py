@@ -40,7 +40,12 @@ def select(alias: str = "case_history") -> str:
 def list_texts(note: str | None, details: Details) -> dict[str, str]:
     """Map paths such as `note` and `missing/0/text` to the texts."""
     texts: dict[str, str] = {}
-    _replace_texts(note, details, texts.setdefault)
+
+    def collect(path: str, typed: str) -> str:
+        texts[path] = typed
+        return typed
+
+    _replace_texts(note, details, collect)
     return texts
 
 

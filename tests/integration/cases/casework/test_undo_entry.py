@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
+from sqlalchemy import text
 
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.casework import case_file
@@ -75,6 +76,19 @@ def test_a_document_is_asked_for_again_with_as_many_days_as_before(work):  # noq
     assert file["history"][-1]["note"] == "It is blurred."
     assert work.events(number)[-2:] == ["work.documents-undone", "case.correction-requested"]
     assert take_in(work, number, NOW + timedelta(days=9)) == "submitted"
+
+
+@pytest.mark.parametrize("loss", ["DELETE FROM case_texts", "UPDATE case_texts SET content = NULL"])
+def test_a_lost_or_erased_text_is_not_copied_into_the_new_request(work, loss):  # noqa: F811
+    number = work.file()
+    details = {"missing": [{"document": DOCUMENT, "text": "Both sides"}]}
+    work.act(number, "request_correction", CLERK, details=details, note="It is blurred.")
+    take_in(work, number)
+    with work.database.transaction() as session:
+        session.execute(text(f"{loss} WHERE number = :number"), {"number": number})
+    undo(work, number)
+    request = file_of(work, number)["history"][-1]
+    assert (request["note"], request["details"]["missing"]) == (None, [{"document": DOCUMENT}])
 
 
 def test_only_the_latest_undoable_entry_can_be_undone_and_only_once(work):  # noqa: F811

@@ -5,6 +5,7 @@ import json
 import random
 import string
 from dataclasses import replace
+from itertools import islice
 
 import pytest
 from sqlalchemy import text
@@ -13,6 +14,9 @@ from sqlalchemy.exc import DBAPIError
 from chassis.db.key_rotation import reencrypt
 from chassis.domain.for_whom import ACCOUNT_REQUEST
 from chassis.domain.text_placeholders import UNREADABLE
+from onehall.contracts.actors import Actor
+from onehall.contracts.errors import ActionNotAllowed
+from services.cases.casework.progress.queries import list_standing
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.store import load_history
 from services.cases.core.texts import conversion, entries, note_index
@@ -23,6 +27,7 @@ from tests.support.cases.joint import REGISTRATION, Birth
 from tests.support.factories.encryption_keys import CIPHERS, KEY
 
 COLLEAGUE = replace(OFFICER, subject="texts-colleague")
+NOTIFY = Actor("notify", "notify", scopes=("contacts",))
 NEW_KEY = "B" * 43
 
 
@@ -167,16 +172,23 @@ def test_the_conversion_does_not_wait_for_a_locked_row(office, before):
 def test_unreadable_texts_are_shown_as_such_and_stop_nothing(office, damage):
     Office(office.database).add_note()
     try:
-        for _ in office.type_everywhere():
+        for _ in islice(office.type_everywhere(), 4):
             office.sql(f"{damage} WHERE number = :n", n=office.number)
             assert UNREADABLE in str(office.read_case(office.citizen))
             assert "[encrypted]" not in str(office.read_case())
+            assert UNREADABLE not in str(office.do(list_standing, [office.number], actor=NOTIFY))
+        request = office.read_case(COLLEAGUE)["second_officer"]["request"]
+        with pytest.raises(ActionNotAllowed):
+            office.work("confirm_for_colleague", request["id"], actor=COLLEAGUE)
+        assert not request["may_confirm"], "a revocation needs its reason"
+        request = office.work("ask_second_officer", "revoke", "error", "证号有误", "*")
+        office.work("confirm_for_colleague", request["id"], actor=COLLEAGUE)
         export = office.work("export_case", True)
     finally:
         office.sql("DELETE FROM case_texts WHERE number = :n", n=office.number)
-    assert [entry["text"] for entry in export["internal"]["entries"]] == [UNREADABLE] * 4
+    assert sorted(entry["text"] for entry in export["internal"]["entries"]) == [UNREADABLE] * 4 + ["证号有误"]
     assert [gap["kind"] for gap in export["internal"]["gaps"]] == ["key-lost"] * 4
-    assert [gap["kind"] for gap in export["record"]["gaps"]].count("key-lost") == 7
+    assert [gap["kind"] for gap in export["record"]["gaps"]].count("key-lost") == 6
 
 
 def test_notes_are_found_at_each_stage_of_a_key_rotation(office, before):

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from chassis.domain.text_placeholders import UNREADABLE
 from gateway.i18n import CATALOGUES, LANGUAGES
 from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, NotPermitted
 from tests.support.gateway.fakes import (
@@ -120,6 +121,13 @@ def test_one_press_confirms_or_declines() -> None:
     assert rpc.of("cases.confirm_for_colleague") == [("OH-1", "r-1", [4])]
     assert gateway.post(f"{PAGE}/second-officer", data=posted | {"does": "end"}).status_code == 303
     assert rpc.of("cases.end_second_officer_request") == [("OH-1", "r-1")]
+
+
+def test_a_request_with_an_unreadable_reason_can_only_be_declined() -> None:
+    _, gateway = officer(is_own=False, may_confirm=False, note=UNREADABLE)
+    page = gateway.get(PAGE, headers=ENGLISH).text
+    assert translate("second-officer.unreadable") in page
+    assert ('value="end"' in page, 'value="confirm"' in page) == (True, False)
 
 
 def test_the_asker_can_only_withdraw() -> None:
