@@ -30,6 +30,7 @@ class Report:
     late: int = 0
     assigned: int = 0
     noted: int = 0
+    withheld: list[str] = field(default_factory=list)
     gaps: Counter[tuple[str, str]] = field(default_factory=Counter)
     without_photo: Counter[str] = field(default_factory=Counter)
     unassigned: Counter[str] = field(default_factory=Counter)
@@ -53,6 +54,7 @@ class Report:
     def count_updates(self, updates: Updates) -> None:
         self.assigned += len(updates.assigned)
         self.noted += len(updates.noted)
+        self.withheld += updates.withheld
         self.unassigned.update(name[:40] for name in updates.unassigned)
 
     def lines(self) -> Iterator[str]:
@@ -86,6 +88,8 @@ class Report:
         if self.assigned or self.noted:
             get = "would get" if self.is_dry else "got"
             yield f"Of those that were here before, {self.assigned:,} {get} their assignee and {self.noted:,} a note"
+        for number in self.withheld:
+            yield f"{number} gets no note, because staff have erased an imported one. Add a new remark on its page"
         if self.known:
             yield "Cases that were here before keep their state, dates, steps and answers, whatever the files say now"
         if self.late:

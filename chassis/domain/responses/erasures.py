@@ -18,7 +18,8 @@ until an officer asks for it."""
 
 class ErasurePlace(TypedDict):
     """Where an erased file or text stood, and since when. `kind` is `file`, `entry` (of the history, with `sequence`
-    and `event`), or the kind of an internal entry. `name` is that of a file's document or step."""
+    and `event`), `approval-reason`, `absence` (why a document is lacking), or the kind of an internal entry. `name` is
+    that of a file's document or step."""
 
     kind: str
     at: str
@@ -40,6 +41,8 @@ class TargetView(TypedDict):
     """an issued certificate shows this photo, so it stays"""
     is_quoted: bool
     """some of the texts also stand in another place, which is not erased with this one"""
+    is_in_result: bool
+    """an issued result has the text, too, and keeps it"""
     awaited: list[str]
     """the departments of the bundle's other parts that have yet to erase the file"""
 
@@ -52,6 +55,8 @@ class ErasureView(TypedDict):
     status: ErasureStatus
     at: str
     is_own: bool
+    has_lapsed: bool
+    """the officer who has asked no longer holds the post, so somebody must ask again"""
     officers: list[str | None]
     """the names of who has asked and who has confirmed, as far as anybody has"""
 

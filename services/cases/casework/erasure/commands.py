@@ -6,6 +6,7 @@ import uuid
 from dataclasses import replace
 
 from chassis.db import feature_gates
+from chassis.domain import staff_posts
 from chassis.domain.responses.erasures import REASONS
 from chassis.domain.responses.families import UPGRADE_UNFINISHED
 from onehall.contracts.actors import Actor
@@ -20,13 +21,21 @@ from services.cases.core import access_log, locking_and_history
 from services.cases.core.handling import assignable_officers
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments import store as attachments
-from services.cases.rules.workflow import states
+from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
 
 def is_available(tx: Transaction) -> bool:
     # Version skew with 0.8: it knows neither the event nor the placeholder of an erased text.
     return feature_gates.is_finished(tx.session, "0.9.0")
+
+
+def has_lapsed(tx: Transaction, case: Case, request: Erasure) -> bool:
+    """A request counts only while its officer holds the post. An account may have been disabled for its misuse."""
+    if request.status != "asked" or request.asked_by is None:
+        return False
+    post = staff_posts.load(tx.session, request.asked_by)
+    return post is not None and not roles.is_competent(post.actor(tx.places), case)
 
 
 def request_erasure(tx: Transaction, number: str, key: str, reason: str, name: str | None = None) -> str:
@@ -37,12 +46,11 @@ def request_erasure(tx: Transaction, number: str, key: str, reason: str, name: s
     if reason not in REASONS:
         raise InvalidInput([Fault(pointer="/reason", rule="enum", value=list(REASONS))])
     target = _require_target(tx, case, key)
-    for earlier in store.list_of_cases(tx.session, [case.number]):
-        if earlier.target != key:
-            continue
-        if earlier.status == "asked" and earlier.asked_by == tx.actor.hand and earlier.reason == reason:
+    if earlier := _load_requests(tx, [case.number], key).get(case.number):
+        is_repeated = earlier.status == "asked" and earlier.asked_by == tx.actor.hand and earlier.reason == reason
+        if is_repeated:
             return earlier.id
-        if earlier.status != "proposed":
+        if earlier.status != "proposed" and not has_lapsed(tx, case, earlier):
             raise ActionNotAllowed("erase", earlier.status)
         _drop(tx, earlier)
     request = Erasure(str(uuid.uuid4()), case.number, key, target.place, reason, "asked", tx.now, tx.actor.hand)
@@ -59,6 +67,8 @@ def confirm_erasure(tx: Transaction, number: str, request_id: str, name: str | N
         raise ActionNotAllowed("erase", request.status)
     if request.asked_by == tx.actor.hand:
         raise NotPermitted("erase", SECOND_OFFICER)
+    if has_lapsed(tx, case, request):
+        raise ActionNotAllowed("erase", "lapsed")
     target = _require_target(tx, case, request.target)
     agreed = replace(request, place=target.place, status="agreed", decided_at=tx.now, decided_by=tx.actor.hand)
     store.save(tx.session, agreed)
@@ -83,13 +93,7 @@ def drop_erasure(tx: Transaction, number: str, request_id: str) -> None:
 
 
 def _erase_file(tx: Transaction, case: Case, agreed: Erasure, target: FileTarget) -> None:
-    requests = _load_of_other_parts(tx, target)
-    for use in target.others:
-        number = use.case.number
-        if number not in requests:
-            proposal = Erasure(str(uuid.uuid4()), number, target.key, use.place, agreed.reason, "proposed", tx.now)
-            store.save(tx.session, proposal)
-            requests[number] = proposal
+    requests = _propose_to_other_parts(tx, target, agreed.reason)
     if any(request.status != "agreed" for request in requests.values()):
         return
     store.keep_upload_key(tx.session, agreed, target.file.id)
@@ -101,9 +105,20 @@ def _erase_file(tx: Transaction, case: Case, agreed: Erasure, target: FileTarget
         _record_gap(tx, part, request, locking_and_history.as_platform(tx.actor))
 
 
-def _load_of_other_parts(tx: Transaction, target: FileTarget) -> dict[str, Erasure]:
-    requests = store.list_of_cases(tx.session, [use.case.number for use in target.others])
-    return {request.number: request for request in requests if request.target == target.key}
+def _propose_to_other_parts(tx: Transaction, target: FileTarget, reason: str) -> dict[str, Erasure]:
+    """Ask each part that has no request for the file yet. Return the requests of all other parts."""
+    requests = _load_requests(tx, target.other_numbers, target.key)
+    for use in target.others:
+        number = use.case.number
+        if number not in requests:
+            requests[number] = Erasure(str(uuid.uuid4()), number, target.key, use.place, reason, "proposed", tx.now)
+            store.save(tx.session, requests[number])
+    return requests
+
+
+def _load_requests(tx: Transaction, numbers: list[str], key: str) -> dict[str, Erasure]:
+    """Return the requests for one file or text, by case number."""
+    return {request.number: request for request in store.list_of_cases(tx.session, numbers) if request.target == key}
 
 
 def _withdraw_proposals(tx: Transaction, case: Case, key: str) -> None:
@@ -111,7 +126,7 @@ def _withdraw_proposals(tx: Transaction, case: Case, key: str) -> None:
     target = _find_target(tx, case, key)
     if not isinstance(target, FileTarget):
         return
-    requests = _load_of_other_parts(tx, target).values()
+    requests = _load_requests(tx, target.other_numbers, key).values()
     if any(request.status == "agreed" for request in requests):
         return
     for request in requests:
@@ -145,7 +160,7 @@ def _require_request(tx: Transaction, case: Case, request_id: str) -> Erasure:
 
 
 def _find_target(tx: Transaction, case: Case, key: str) -> FileTarget | TextTarget | None:
-    targets: list[FileTarget | TextTarget] = [*list_files(tx, case), *list_texts(tx, case.number)]
+    targets: list[FileTarget | TextTarget] = [*list_files(tx, case), *list_texts(tx, case)]
     return next((target for target in targets if target.key == key), None)
 
 

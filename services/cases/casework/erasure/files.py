@@ -39,15 +39,21 @@ class FileTarget:
     def key(self) -> str:
         return f"file.{self.file.id}"
 
+    @property
+    def other_numbers(self) -> list[str]:
+        return [use.case.number for use in self.others]
+
 
 def list_files(tx: Transaction, case: Case) -> list[FileTarget]:
     if case.joint:
         parts = joint_store.load_parts(tx.session, case.joint)
+        numbers = [part.case.number for part in parts if part.case]
         attached = store.list_of_joint(tx.session, tx.ciphers.files, case.joint)
     else:
         parts = []
+        numbers = [case.number]
         attached = store.list_of_case(tx.session, tx.ciphers.files, case.number)
-    printed = _list_printed(tx, [part.case.number for part in parts if part.case] or [case.number])
+    printed = _list_printed(tx, numbers)
     targets = []
     for file in attached:
         # Only a file that has passed its check has a media type. The check of another may still write to the store.
@@ -83,18 +89,19 @@ def _find_uses(tx: Transaction, file: Attachment, parts: Sequence[Part]) -> dict
 
 
 def _read_code(file: Attachment) -> str:
+    """A file that a correction has set aside has a prefix and a sequence before the code of its document."""
     return file.document.split(".", 2)[2] if file.is_set_aside else file.document
 
 
 def _find_place(tx: Transaction, case: Case, file: Attachment, own_codes: Mapping[str, str]) -> ErasurePlace:
     item = tx.item(case.item, case.item_version)
     place = ErasurePlace(kind="file", at=time_view(file.created_at), is_internal=False)
+    if file.is_answer_photo:
+        return place
     if file.is_of_step:
-        code = step_files.key_of(file)[1]
+        _, code = step_files.key_of(file)
         place["is_internal"] = item.procedure.steps[code].is_staffs
         named = item.description.get("steps", ())
-    elif file.is_answer_photo:
-        return place
     else:
         place["document"] = joint_code(own_codes, _read_code(file))
         code = place["document"].partition("--")[0]

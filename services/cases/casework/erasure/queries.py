@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from chassis.domain.responses.erasures import Erasures, ErasureView, TargetView
@@ -11,7 +11,7 @@ from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.casework.erasure import store
 from services.cases.casework.erasure.access import require_eraser
-from services.cases.casework.erasure.commands import is_available
+from services.cases.casework.erasure.commands import has_lapsed, is_available
 from services.cases.casework.erasure.files import FileTarget, list_files
 from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, list_texts
@@ -23,7 +23,9 @@ from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view
 from services.cases.documents.attachments.domain import CLEAN
 from services.cases.documents.attachments.views import attachment_view
+from services.cases.documents.results import store as results
 from services.cases.rules.case_number import is_case_number
+from services.cases.rules.workflow.case import Case
 
 
 def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasures:
@@ -32,7 +34,7 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     require_eraser(tx.actor, case)
     access_log.log_access(tx, case, access.CASE)
     files = list_files(tx, case)
-    texts = list_texts(tx, number)
+    texts = list_texts(tx, case)
     other_parts = {use.case.number for target in files for use in target.others}
     of_bundle = store.list_of_cases(tx.session, [number, *other_parts])
     own = [erasure for erasure in of_bundle if erasure.number == number]
@@ -40,12 +42,13 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     if name:
         names[tx.actor.hand] = name
     targets = [_describe_file(tx, target, of_bundle) for target in files]
-    targets += [_describe_text(target, texts) for target in texts]
+    in_results = {content.reason for _, content in results.list_of_case(tx.session, tx.ciphers.results, number)}
+    targets += [_describe_text(target, texts, in_results) for target in texts]
     return Erasures(
         case=case_view(case, tx.catalogue),
         is_available=is_available(tx),
         targets=targets,
-        erasures=[_describe_erasure(tx, erasure, names) for erasure in own],
+        erasures=[_describe_erasure(tx, case, erasure, names) for erasure in own],
     )
 
 
@@ -67,11 +70,12 @@ def _describe_file(tx: Transaction, target: FileTarget, erasures: Sequence[Erasu
         texts=[],
         is_printed=target.is_printed,
         is_quoted=False,
+        is_in_result=False,
         awaited=sorted({case.department for case in awaited}),
     )
 
 
-def _describe_text(target: TextTarget, of_case: Sequence[TextTarget]) -> TargetView:
+def _describe_text(target: TextTarget, of_case: Sequence[TextTarget], in_results: Collection[str | None]) -> TargetView:
     return TargetView(
         key=target.key,
         places=[copy.place for copy in target.copies],
@@ -80,11 +84,12 @@ def _describe_text(target: TextTarget, of_case: Sequence[TextTarget]) -> TargetV
         texts=list(target.texts),
         is_printed=False,
         is_quoted=any(other.quotes(target) for other in of_case if other is not target),
+        is_in_result=any(typed in in_results for typed in target.texts),
         awaited=[],
     )
 
 
-def _describe_erasure(tx: Transaction, erasure: Erasure, names: Mapping[str, str]) -> ErasureView:
+def _describe_erasure(tx: Transaction, case: Case, erasure: Erasure, names: Mapping[str, str]) -> ErasureView:
     return ErasureView(
         id=erasure.id,
         target=erasure.target,
@@ -93,5 +98,6 @@ def _describe_erasure(tx: Transaction, erasure: Erasure, names: Mapping[str, str
         status=erasure.status,
         at=time_view(erasure.erased_at or erasure.asked_at),
         is_own=erasure.asked_by == tx.actor.hand,
+        has_lapsed=has_lapsed(tx, case, erasure),
         officers=[names.get(officer) for officer in erasure.officers],
     )

@@ -10,6 +10,7 @@ from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from chassis.domain.text_placeholders import ERASED
 
 _LIST = text(
     "SELECT step_sequence, step, CAST(id AS text) AS id, revision, author, saved_at, content"
@@ -48,3 +49,9 @@ def save(session: Session, cipher: DataCipher, number: str, key: tuple[int, str]
     values = record._asdict()
     content = cipher.encrypt(json.dumps(values.pop("answers")).encode(), record.id.encode())
     session.execute(_SAVE, values | {"number": number, "step_sequence": key[0], "step": key[1], "content": content})
+
+
+def erase_answer(session: Session, cipher: DataCipher, number: str, key: tuple[int, str], name: str) -> None:
+    record = load(session, cipher, number)[key]
+    if record.answers is not None:
+        save(session, cipher, number, key, record._replace(answers=record.answers | {name: ERASED}))

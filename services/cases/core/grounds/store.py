@@ -11,6 +11,8 @@ import json
 from dataclasses import asdict
 from typing import Any, Final
 
+from sqlalchemy import text
+
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
@@ -19,6 +21,7 @@ from services.cases.core.grounds.domain import Check, DocumentProof, Ground, Gro
 _SAVE: Final = Prepared(
     "save_grounds", "INSERT INTO decision_grounds (result, content) VALUES (CAST(:result AS uuid), :content)"
 )
+_UPDATE: Final = text("UPDATE decision_grounds SET content = :content WHERE result = CAST(:result AS uuid)")
 
 
 def bind_to(result: object) -> bytes:
@@ -27,8 +30,16 @@ def bind_to(result: object) -> bytes:
 
 
 def save(session: Session, cipher: DataCipher, result: str, grounds: Grounds) -> None:
-    content = cipher.encrypt(json.dumps(asdict(grounds), ensure_ascii=False).encode(), bind_to(result))
-    _SAVE.execute_with_next(session, {"result": result, "content": content})
+    _SAVE.execute_with_next(session, {"result": result, "content": _encrypt(cipher, result, grounds)})
+
+
+def update(session: Session, cipher: DataCipher, result: str, grounds: Grounds) -> None:
+    """Only an erasure may change the grounds of a decision."""
+    session.execute(_UPDATE, {"result": result, "content": _encrypt(cipher, result, grounds)})
+
+
+def _encrypt(cipher: DataCipher, result: str, grounds: Grounds) -> bytes:
+    return cipher.encrypt(json.dumps(asdict(grounds), ensure_ascii=False).encode(), bind_to(result))
 
 
 def decrypt(cipher: DataCipher, result: str, content: bytes) -> Grounds:

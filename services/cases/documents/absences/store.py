@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.domain.text_placeholders import ERASED
 from services.cases.core.transaction import Transaction
 from services.cases.documents.absences.domain import list_excusable
 
@@ -45,6 +46,8 @@ _MOVE: Final = text(
     RETURNING document
     """
 )
+_FIND: Final = text("SELECT CAST(id AS text) FROM absent_documents WHERE number = :number AND document = :document")
+_UPDATE: Final = text("UPDATE absent_documents SET reason = :reason WHERE id = CAST(:id AS uuid)")
 
 
 def save(tx: Transaction, draft: str, reasons: Mapping[str, str | None]) -> None:
@@ -64,6 +67,12 @@ def move_to_case(tx: Transaction, draft: str | None, applicant: str, item: Mappi
         return set()
     values = {"draft": draft, "applicant": applicant, "item": item["code"], "documents": documents, "number": number}
     return set(tx.session.execute(_MOVE, values).scalars())
+
+
+def erase(tx: Transaction, number: str, document: str) -> None:
+    """Erase the words of a reason. The statement that the applicant lacks the document stays."""
+    row_id = tx.session.execute(_FIND, {"number": number, "document": document}).scalar_one()
+    tx.session.execute(_UPDATE, {"id": row_id, "reason": tx.ciphers.files.encrypt(ERASED.encode(), row_id.encode())})
 
 
 def load_of_draft(tx: Transaction, draft: str, item: Mapping[str, Any]) -> Reasons:

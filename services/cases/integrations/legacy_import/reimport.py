@@ -43,6 +43,8 @@ class Updates:
     assigned: list[ImportedCase] = field(default_factory=list)
     noted: list[ImportedCase] = field(default_factory=list)
     unassigned: list[str] = field(default_factory=list)
+    withheld: list[str] = field(default_factory=list)
+    """The numbers of the cases that get no note, because it may be the one that staff have erased."""
 
 
 def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tuple[str, str]]) -> Updates:
@@ -62,8 +64,8 @@ def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tupl
             continue
         known = {text_loader.read(tx.ciphers.texts, note) for note in row.notes}
         notes = [Note(tx.now, each) for each in list_remarks(legacy) if each not in known]
-        if ERASED in known:
-            # any of them may be the one that staff have erased
+        if notes and ERASED in known:
+            updates.withheld.append(case.number)
             notes = []
         imported = assignees.assign(ImportedCase(legacy, replace(case, assignee=None), {}, notes=notes))
         if notes:

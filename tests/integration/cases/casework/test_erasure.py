@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+import yaml
 
 from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.actors import Actor
@@ -16,7 +17,8 @@ from tests.support.cases.erasures import ask, colleague_of, erase, find_key
 from tests.support.cases.joint import INSURANCE, OFFICERS, REGISTRATION, Birth
 from tests.support.cases.result_drafts import CHINESE, Office, service
 from tests.support.cases.second_officer import Department
-from tests.support.cases.served_case import claims_of
+from tests.support.cases.served_case import FAILED, ServedCase, claims_of
+from tests.support.cases.step_rules import SOURCE
 from tests.support.checks.case_packages import open_package
 from tests.support.factories.sample_files import picture
 from tests.support.gateway.channels import session_of
@@ -231,6 +233,9 @@ def test_an_issued_refusal_keeps_its_reason(desk):
     number = desk.apply("rent")
     desk.act(number, "accept_and_refuse", note=SECRET)
     issued = desk.printed(number)
+    assert (
+        "已出具的办理结果中也有这段文字" in desk.open(f"{number}/erasures?target={find_key(desk, number, SECRET)}").text
+    )
     erase(desk, number, find_key(desk, number, SECRET))
     assert SECRET not in str(desk.history(number))
     assert SECRET in str(issued)
@@ -264,3 +269,67 @@ def test_a_request_to_reopen_loses_its_text_with_its_entry_and_ends_without_one(
     office.call("confirm_erasure", number, request, actor=office.colleague)
     assert office.history(number)[-1]["details"]["erased"]["event"] == "case.reopened"
     assert office.sql("SELECT count(content) FROM case_texts WHERE number = :number", number=number) == [0]
+
+
+def test_the_request_of_an_officer_who_has_left_must_be_made_again(desk):
+    number, file = desk.apply_with_card()
+    gone = replace(desk.officer, subject=f"gone-{number}")
+    request = ask(desk, number, f"file.{file}", gone)
+    desk.sql("INSERT INTO staff_posts (account, roles, changed_at) VALUES (:gone, '{}', now())", gone=gone.subject)
+    with pytest.raises(ActionNotAllowed, match="lapsed"):
+        desk.call("confirm_erasure", number, request, actor=desk.officer)
+    desk.sign_in(desk.officer)
+    page = desk.open(f"{number}/erasures").text
+    assert 'value="confirm"' not in page
+    assert 'value="ask"' in page
+    erase(desk, number, f"file.{file}")
+    assert desk.client.get(f"/documents/{file}").status_code == 404
+
+
+@pytest.fixture
+def inspected(cases_database):
+    """A case whose inspection is recorded as not passed, and is not finished yet."""
+    inspection = yaml.safe_load(SOURCE)["steps"][0] | {"not_passed": {"if": {"passed": False}}}
+    office = ServedCase(cases_database, steps=[inspection, "审批"])
+    office.act("accept")
+    office.record(office.dan).raise_for_status()
+    office.upload(office.dan, "inspect").raise_for_status()
+    return office
+
+
+def test_the_reason_for_overriding_a_warning_leaves_the_case_file_with_its_note(inspected):
+    number = inspected.number
+    inspected.act("finish_step")
+    inspected.act("approve", confirmed=["not-passed", "unverified", "print-reason"], confirmed_reason=SECRET)
+    erase(inspected, number, find_key(inspected, number, SECRET))
+    export = inspected.call("export_case", number, True, actor=inspected.dan)
+    assert export["record"]["results"][0]["grounds"]["reason"] == ERASED
+    assert SECRET not in str(export)
+    assert [gap["place"]["kind"] for gap in export["record"]["erasures"]] == ["approval-reason"]
+    assert "仍予批准的理由" in inspected.page(inspected.dan, "/erasures").text
+
+
+def test_a_finished_record_loses_its_text_and_keeps_its_finding(inspected):
+    number = inspected.number
+    targets = inspected.call("get_erasures", number, actor=inspected.dan)["targets"]
+    assert FAILED["defects"] not in str(targets), "it could change between the request and the confirmation"
+    inspected.act("finish_step")
+    erase(inspected, number, find_key(inspected, number, FAILED["defects"]))
+    (record,) = inspected.api(inspected.dan, "GET", "steps").json()["items"]
+    assert record["form"] == {"passed": False, "defects": ERASED}
+    assert "环节记录" in inspected.page(inspected.dan, "/erasures").text
+    with pytest.raises(InvalidInput, match="confirm"):
+        inspected.act("approve", confirmed=["unverified"])
+
+
+def test_an_erased_document_and_photo_of_an_accepted_case_are_missing_again(cases_database):
+    driver = Driver(cases_database)
+    number = driver.file()
+    card = driver.upload({"number": number}, "identity-card")
+    photo = driver.upload({"number": number}, "photo", name="me.png", media_type="image/png")
+    driver.act(number, "accept")
+    for file in (card, photo):
+        erase(driver, number, f"file.{file}")
+    assert "identity-card" in driver.read_case(number)["documents"]["missing"]
+    with pytest.raises(InvalidInput, match="photo"):
+        driver.act(number, "approve", with_photo=True)

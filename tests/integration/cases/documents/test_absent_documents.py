@@ -5,6 +5,7 @@ import uuid
 
 import pytest
 
+from chassis.domain.text_placeholders import ERASED
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue import cache
@@ -13,6 +14,7 @@ from services.cases.catalogue.document_kinds import shipped_types
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from tests.support.cases.driver import LiveDriver
+from tests.support.cases.erasures import erase
 from tests.support.gateway.item_editing import HEADERS, PageForm, staff_client
 
 ANN = Actor("ann", "web", scopes=("cases",), acr=2)
@@ -78,6 +80,16 @@ def test_a_reason_is_taken_only_from_the_owner_and_where_necessity_was_guessed(c
         with pytest.raises(InvalidInput):
             city.call("save_absent_documents", draft, reasons, actor=ANN)
     assert city.call("get_draft", draft, actor=ANN)["documents"]["missing"] == [document]
+
+
+def test_two_officers_can_erase_a_reason(city):
+    number, _ = city.file_without("fund")
+    (target,) = city.call("get_erasures", number, actor=OFFICER)["targets"]
+    erase(city, number, target["key"], OFFICER)
+    page = staff_client(city.replica, "civil-affairs").get(f"/cases/{number}").text
+    assert "未婚" not in page
+    assert ERASED in page
+    assert city.call("get_erasures", number, actor=OFFICER)["targets"] == []
 
 
 def test_the_officer_reads_the_reason_first_and_can_still_ask(city):

@@ -441,7 +441,9 @@ def test_a_repeated_run_brings_back_nothing_that_was_erased(run, system, number,
     driver.do(attachments.save_checked, file, {"media_type": "image/jpeg", "sha256": "0" * 64}, actor=SYSTEM)
     erase(driver, case, f"file.{file}")
     erase(driver, case, find_key(driver, case, "备注：行动不便"))
-    assert "Files: 1 were here before" in run(system, "--files", str(folder))[2]
+    report = run(system, "--files", str(folder))[2]
+    assert "Files: 1 were here before" in report
+    assert f"{case} gets no note, because staff have erased" in report
     assert "行动不便" not in str(driver.read_case(case)["notes"])
 
 
