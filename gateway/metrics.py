@@ -19,7 +19,7 @@ request_seconds = Histogram(
 
 acts = Counter(
     "onehall_acts",
-    "What people did, such as signing in or filing an application, by outcome",
+    "What people did, such as signing in or filing an application, by outcome (failed: status 5xx, slow: over 8 s)",
     ["act", "channel", "outcome"],
 )
 act_seconds = Histogram(

@@ -86,6 +86,7 @@ _seconds = Histogram(
     buckets=(0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30),
 )
 _timed: set[str] = set()
+# absent until the process first uses the dependency. A standby replica reports only failures
 _up = Gauge("onehall_dependency_up", "1 if a dependency, such as the broker, worked when it was last used", ["part"])
 _blocked = Gauge("onehall_broker_blocked", "1 if the broker was last found to have an alarm and to accept no messages")
 

@@ -17,7 +17,7 @@ _LAG_SECONDS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5, 15, 30, 60, 120,
 
 entrypoints = Counter(
     "onehall_entrypoint",
-    "Calls, events and timers that a service handled, by outcome",
+    "Calls, events and timers that a service handled, by outcome (refused: caller's error, failed: service's error)",
     ["service", "entrypoint", "outcome"],
 )
 entrypoint_seconds = Histogram(
@@ -80,7 +80,7 @@ queue_messages = Gauge(
 )
 queue_in_hand = Gauge(
     "onehall_queue_in_hand",
-    "Events that were delivered to a subscriber and that it has not acknowledged yet",
+    "Events that were delivered to a subscriber and that it has not acknowledged yet; +Inf if the age is unknown",
     ["queue"],
 )
 queue_oldest_seconds = Gauge(
@@ -103,7 +103,10 @@ consumer_lag_seconds = Histogram(
     buckets=_LAG_SECONDS,
 )
 consumer_events = Counter(
-    "onehall_consumer_events", "Events that a service took from a queue, by outcome", ["service", "source", "outcome"]
+    "onehall_consumer_events",
+    "Events that a service took from a queue, by outcome (forged: false sender, dropped; unreadable: not a valid event,"
+    " dropped; conflict: a sequence number was reused after the database lost commits)",
+    ["service", "source", "outcome"],
 )
 counters.show_as(counters.EVENTS, consumer_events, outcome="done")
 inbox_parked = Gauge(
