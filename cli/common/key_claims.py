@@ -75,8 +75,8 @@ def retire(database: Database, key: KeyRef, began: float) -> None:
             raise _still_claimed(key)
         note_change(session, "key", key.id, "retired")
     click.echo(
-        f"{describe([key])} is retired. Remove {variable_of(key.kind, is_other=True)} from the settings, but keep a"
-        " copy as long as any backup from before now"
+        f"{describe([key])} is retired. Keep {variable_of(key.kind, is_other=True)} in the settings until nothing is"
+        " left for this command to do. Then remove it, but keep a copy as long as any backup from before now"
     )
 
 

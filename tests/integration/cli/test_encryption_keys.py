@@ -283,7 +283,9 @@ def test_rotation_backup_and_drill_cover_the_key_of_ratings(city, servers, monke
         with pytest.raises(SystemExit):
             city.start("rating", *held)
 
-    assert f"ONEHALL_RATING_KEY {key_id(KEY)} is retired" in city.key("reseal", **settings)[1]
+    output = city.key("reseal", **settings)[1]
+    assert f"ONEHALL_RATING_KEY {key_id(KEY)} is retired" in output
+    assert "Keep ONEHALL_OTHER_RATING_KEY in the settings until nothing is left" in output
     assert city.start("rating", NEW).encrypts_texts
     assert (list_needed(), city.drill(RATING_KEY=NEW)) == ({key_id(NEW)}, {"texts": 3})
 
