@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -82,33 +82,61 @@ def list_rows(
     """Group documents and answers. First comes each document that proves answers according to the item (`x-shown-by`),
     with these answers beside it. The next row has the other documents and answers. Last come the rows of repeating
     groups that have documents of their own."""
-    differing, can_be_asked = file.get("differs_from_account", ()), correction.fields if correction else {}
     owners = rows_of_documents(file["item"], form.content if form else {})
-    beside: dict[str, list[Answer]] = {}
-    of_rows: dict[str, list[dict[str, Any]]] = {}
-    for each in documents:
-        if each["code"] in owners:
-            of_rows.setdefault(owners[each["code"]].key, []).append(each)
+    answers_by_document: dict[str, list[Answer]] = {}
+    documents_by_row: dict[str, list[dict[str, Any]]] = {}
+    for document in documents:
+        code = document["code"]
+        if code in owners:
+            documents_by_row.setdefault(owners[code].key, []).append(document)
         else:
-            beside[each["code"]] = []
-    cells: dict[tuple[str, str], list[Answer]] = {}
-    others: list[Answer] = []
-    fields = [field for section in form.sections for field in section.fields] if form else []
-    for field in fields:
-        if not (field.is_asked and field.has_answer) and field.name not in unknown:
-            continue
-        value = _describe_value(form, field, unknown) if form else ""
-        origin = _find_origin(file, field.name)
-        answer = Answer(field.name, field.label, value, field.name in differing, can_be_asked.get(field.name), origin)
-        if (document := field.schema.get("x-shown-by", "")) in beside or not field.row_title:
-            beside.get(document, others).append(answer)
-        elif row_of(field.name) in of_rows:
-            cells.setdefault((row_of(field.name), field.row_title), []).append(answer)
-    last = [Row(of_rows[key], answers, title) for (key, title), answers in cells.items()]
-    first = [Row([each], beside[each["code"]]) for each in documents if beside.get(each["code"])]
-    placed = {each["code"] for row in (*first, *last) for each in row.papers}
-    left = [each for each in documents if each["code"] not in placed]
-    return [*first, *([Row(left, others, is_proof=False)] if left or others else []), *last]
+            answers_by_document[code] = []
+
+    answers_by_row: dict[tuple[str, str], list[Answer]] = {}
+    other_answers = []
+    for field, answer in _read_answers(form, file, correction, unknown):
+        shown_by = field.schema.get("x-shown-by", "")
+        if shown_by in answers_by_document:
+            answers_by_document[shown_by].append(answer)
+        elif not field.row_title:
+            other_answers.append(answer)
+        elif row_of(field.name) in documents_by_row:
+            answers_by_row.setdefault((row_of(field.name), field.row_title), []).append(answer)
+
+    group_rows = [Row(documents_by_row[key], answers, title) for (key, title), answers in answers_by_row.items()]
+    in_group_rows = {document["code"] for row in group_rows for document in row.papers}
+    rows = []
+    other_documents = []
+    for document in documents:
+        if proved := answers_by_document.get(document["code"]):
+            rows.append(Row([document], proved))
+        elif document["code"] not in in_group_rows:
+            other_documents.append(document)
+    if other_documents or other_answers:
+        rows.append(Row(other_documents, other_answers, is_proof=False))
+    return rows + group_rows
+
+
+def _read_answers(
+    form: FilledForm | None, file: CaseFile, correction: Correction | None, unknown: Collection[str]
+) -> Iterator[tuple[Field, Answer]]:
+    """Yield the fields that are answered, or whose computed value is unknown."""
+    if form is None:
+        return
+    differing = file.get("differs_from_account", ())
+    checkboxes = correction.fields if correction else {}
+    for section in form.sections:
+        for field in section.fields:
+            if (field.is_asked and field.has_answer) or field.name in unknown:
+                answer = Answer(
+                    key=field.name,
+                    label=field.label,
+                    value=_describe_value(form, field, unknown),
+                    is_different=field.name in differing,
+                    ask=checkboxes.get(field.name),
+                    origin=_find_origin(file, field.name),
+                )
+                yield field, answer
 
 
 def _find_origin(file: CaseFile, name: str) -> str:
