@@ -39,6 +39,7 @@ demand that a template says what a message is really about, so other kinds have 
 _CASE_PREFIXES = {
     **dict.fromkeys(("case.submitted", "case.corrected", "case.supplied"), "received_"),
     **dict.fromkeys(("case.approved", "case.refused", "case.not-accepted", *topics.OF_OUTCOMES), "decided_"),
+    **dict.fromkeys(("case.withdrawn", "case.lapsed"), "decided_"),
     **dict.fromkeys(("collection.announced", "reminder.result-waiting"), "collect_"),
     **dict.fromkeys(("question.asked", "case.photo-requested", *topics.REQUESTS), "question_"),
     **dict.fromkeys(topics.OF_APPOINTMENTS, "appointment_"),

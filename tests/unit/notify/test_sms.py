@@ -81,6 +81,8 @@ def test_a_template_that_an_operator_has_named_is_not_used_abroad(monkeypatch: p
         ("case.answered", "已有结果"),
         ("case.acknowledged", "已有结果"),
         ("case.not-accepted", "已有结果"),
+        ("case.withdrawn", "已有结果"),
+        ("case.lapsed", "已有结果"),
         ("collection.announced", "可以领取"),
         ("question.asked", "需要您答复"),
         ("case.appointment-moved", "新安排"),
