@@ -393,6 +393,8 @@ class Export(TypedDict):
     forms: NotRequired[dict[str, FormPrint]]
     """the confirmed forms by path, if there are any"""
     notices: NotRequired[list[Notice]]
+    collection: NotRequired[str]
+    """`answer` or `receipt`, if the case has ended with one"""
 
 
 class EndedCase(TypedDict):
@@ -406,6 +408,8 @@ class EndedCase(TypedDict):
     """in years; null if the service states none"""
     bytes: int
     """an estimate of the package's size"""
+    collection: NotRequired[str]
+    """`answer` or `receipt`, if the case has ended with one. Its `outcome` is then `approved`"""
 
 
 class EndedCases(TypedDict):

@@ -42,7 +42,7 @@ _APPLICANT_SECTION: Final = "申请人"
 
 
 def describe_pdfs(export: Export, translate: Catalogue, zone: ZoneInfo) -> dict[str, dict[str, Any]]:
-    words = Wording(export["record"], export["service"], translate, zone)
+    words = Wording(export["record"], export["service"], translate.reworded(export.get("collection")), zone)
     by_path = {"case.pdf": _describe_case(words)}
     if export["internal"]:
         by_path["internal/internal.pdf"] = _describe_internal(words, export["internal"])

@@ -14,6 +14,7 @@ from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases
 from gateway.usecases import cases_csv
+from gateway.web.outcome_words import name_outcome
 from onehall.contracts.actors import Actor
 
 COLUMNS: Final = (
@@ -73,7 +74,7 @@ def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
     return [
         row["number"],
         translate.pick(row["item_name"]),
-        translate.office_word("status", row["decision"] or row["status"]),
+        translate.office_word("status", name_outcome(row)),
         _local(row["submitted_at"], zone),
         decided and decided.date(),
         translate.word("due-filter", row["due"]),

@@ -25,14 +25,20 @@ from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.qr_codes import inline_svg
 from onehall.contracts import typed
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
+from onehall.contracts.errors import ANSWER_WITHHELD, ActionNotAllowed, InvalidInput, NotPermitted
 
 router = Router(prefix="/cases")
 
 
 @router.get("/{number:code}/result")
 async def show_result(page: ThisPage, number: str) -> Response:
-    return await _show(page, number)
+    try:
+        return await _show(page, number)
+    except NotPermitted as error:
+        if ANSWER_WITHHELD not in error.args or page.actor.works_on_cases:
+            raise
+        # Lists do not know that an answer is withheld. The case's page says why, and where to collect it.
+        return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
 
 
 async def _show(

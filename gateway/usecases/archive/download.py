@@ -106,7 +106,7 @@ class Download:
         yield self._zip.finish()
 
     def _describe(self, export: Export, bag: Bag) -> list[object]:
-        translate = self._translate
+        translate = self._translate.reworded(export.get("collection"))
         record = export["record"]
         internal = export["internal"]
         return [

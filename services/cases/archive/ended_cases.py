@@ -15,6 +15,7 @@ from chassis.domain.working_days import end_of, start_of
 from chassis.util.pagination import decode, encode
 from chassis.util.timestamps import time_view
 from onehall.contracts import topology
+from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.encounters import tells_opinion
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.archive.access import require_archivist
@@ -48,7 +49,7 @@ _LIST: Final = f"""
     SELECT cases.number, item, coalesce(decision, status) AS outcome, ended.at, {is_unrelated()} AS is_unrelated, (
         SELECT coalesce(sum(length), 0) FROM attachments AS file
         WHERE (file.number = cases.number OR file.joint = cases.joint) AND file.status = 'clean'
-    ) AS bytes
+    ) AS bytes, collection
     FROM cases, LATERAL (
         SELECT max(at) AS at FROM case_history WHERE number = cases.number AND event = ANY (:endings)
     ) AS ended
@@ -116,7 +117,7 @@ def _take_batch(rows: Sequence[Row[Any]]) -> Sequence[Row[Any]]:
 
 def _describe(tx: Transaction, row: Row[Any]) -> EndedCase:
     item = tx.catalogue.get(row.item)
-    return {
+    ended: EndedCase = {
         "number": row.number,
         "item": row.item,
         "item_name": item.name,
@@ -125,6 +126,9 @@ def _describe(tx: Transaction, row: Row[Any]) -> EndedCase:
         "retention": item.description.get("retention"),
         "bytes": int(row.bytes) + _PDF_BYTES,
     }
+    if row.collection in OUTCOMES:
+        ended["collection"] = row.collection
+    return ended
 
 
 def _parse_day(value: str | None, pointer: str) -> date | None:

@@ -12,6 +12,7 @@ from chassis.domain.responses.notices import Notice
 from chassis.domain.text_placeholders import UNREADABLE
 from chassis.util.timestamps import time_view
 from onehall.contracts import access
+from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.errors import NotFound
 from onehall.contracts.questions import held_licence
 from services.cases.archive.access import require_exportable
@@ -81,6 +82,8 @@ def export_case(tx: Transaction, number: str, with_internal: bool = False) -> Ex
         export["forms"] = forms
     if found.notices:
         export["notices"] = _collect_notices(tx, found, inventory)
+    if case.collection and case.collection in OUTCOMES:
+        export["collection"] = case.collection
     return export
 
 

@@ -104,8 +104,11 @@ def _order(list_filters: Filters, key: str) -> tuple[int, str]:
 def _row(case: Case, catalogue: Catalogue, decided_at: datetime | None) -> dict[str, Any]:
     view = case_view(case, catalogue)
     due = view["due"]
-    return (
+    row = (
         {name: view[name] for name in COLUMNS}
         | {"item_name": view["item_name"], "decided_at": decided_at and time_view(decided_at)}
         | {"due": due["state"], "due_on": due["on"], "statutory_due_on": due["statutory_on"]}
     )
+    if case.collection:
+        row["collection"] = case.collection
+    return row

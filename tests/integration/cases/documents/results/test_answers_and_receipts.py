@@ -1,7 +1,10 @@
 """An enquiry ends with an answer that only the person reads, and a report with a receipt. Neither is "approved"."""
 
+import io
 import re
 from dataclasses import replace
+from datetime import UTC, datetime
+from zipfile import ZipFile
 
 import pytest
 
@@ -12,6 +15,7 @@ from services.cases.catalogue.validation.automatic_rules import list_obstacles
 from tests.support.cases.driver import CLERK
 from tests.support.cases.result_drafts import CHINESE, Office, service, translate
 from tests.support.cases.served_case import claims_of
+from tests.support.checks.case_packages import open_package
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import PDF
 from tests.support.gateway.channels import session_of
@@ -125,7 +129,7 @@ def test_every_door_is_closed_to_other_readers_of_the_case(office):
     for reader, is_linked in ((own, True), (lower, False)):
         [exported] = office.call("list_own_cases", None, None, actor=reader)["items"]
         assert bool(exported["downloads"]["result"]) == is_linked
-    assert translate("problem.answer-withheld.detail") in browse(office, lower, f"/cases/{number}/result").text
+    assert translate("problem.answer-withheld.detail") in browse(office, lower, f"/cases/{number}/result.pdf").text
 
 
 @pytest.mark.parametrize("channel", ["web", "kiosk"])
@@ -140,6 +144,8 @@ def test_a_withheld_answer_has_its_reason_in_place_of_a_link(office, channel):
         page = office.client.get(f"{base}/cases/{number}", headers=CHINESE).raise_for_status().text
         assert translate("answer-withheld.level") in page
         assert f"/cases/{number}/result" not in page
+        from_list = office.client.get(f"{base}/cases/{number}/result")
+        assert (from_list.status_code, from_list.headers.get("location")) == (303, f"{base}/cases/{number}")
 
 
 def test_the_officer_is_told_if_the_filer_cannot_read_the_answer(office):
@@ -198,3 +204,34 @@ def test_no_page_and_no_document_speaks_of_an_approval(office, item, status):
         texts.append(browse(office, office.citizen, path).raise_for_status().text)
     assert status in texts[-1]
     assert [found for text in texts for found in find_approvals(text)] == []
+
+
+def test_the_sheet_of_cases_calls_an_answer_answered(office):
+    answer(office)
+    workbook = ZipFile(io.BytesIO(office.client.get("/cases/export.xlsx", headers=CHINESE).content))
+    cells = "".join(workbook.read(name).decode() for name in workbook.namelist())
+    assert "已答复" in cells
+
+
+def test_the_counters_receipt_names_no_approval_for_an_answer(office):
+    number = office.apply("archive", situation="look")
+    assert office.press(number, TYPED).status_code == 303
+    office.act(number, "deliver", way="counter")
+    [path] = set(re.findall(r"/cases/\d+/receipts/\d+", office.open(number).text))
+    assert find_approvals(office.client.get(path, headers=CHINESE).raise_for_status().text) == []
+
+
+def test_the_archive_records_a_receipt_and_no_approval(office):
+    # the other tests' cases end on earlier days
+    office.now = datetime(2026, 9, 15, 2, tzinfo=UTC)
+    office.apply("filing")
+    supervisor = replace(office.officer, roles=("officer", "supervisor"))
+    page = browse(office, supervisor, "/department/archive?ended_from=2026-09-15&ended_until=2026-09-15").text
+    query = dict(re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page))
+    batch = office.client.get("/department/archive/batch", params=query, headers=CHINESE)
+    package = open_package(batch)
+    transfer_list = ZipFile(io.BytesIO(batch.content)).read("transfer-list.csv").decode()
+    assert package.record["outcome"] == "approved"
+    for text in (package.text, transfer_list, page.partition("<table")[2]):
+        assert find_approvals(text) == []
+        assert "已出具回执" in text
