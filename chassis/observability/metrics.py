@@ -80,12 +80,12 @@ queue_messages = Gauge(
 )
 queue_in_hand = Gauge(
     "onehall_queue_in_hand",
-    "Events that were delivered to a subscriber and that it has not acknowledged yet; +Inf if the age is unknown",
+    "Events that were delivered to a subscriber and that it has not acknowledged yet",
     ["queue"],
 )
 queue_oldest_seconds = Gauge(
     "onehall_queue_oldest_seconds",
-    "Age of the oldest event that the queue's subscriber has not acknowledged yet",
+    "Age of the oldest event that the queue's subscriber has not acknowledged yet; +Inf if it is unknown",
     ["queue"],
 )
 dead_letters = Gauge(
