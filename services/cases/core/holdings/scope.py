@@ -49,6 +49,7 @@ def find_scope(catalogue: Catalogue, code: str) -> Scope:
         service = _list_same_service(catalogue, [catalogue.get(code)])
         types = dict.fromkeys(item.result.code for item in service if item.result)
         family = [member for document_type in types for member in catalogue.family_of(document_type)]
+        family += _list_same_death_benefit(catalogue, service)
         items = tuple(dict.fromkeys([*service, *_list_same_service(catalogue, family)]))
         stakes = {find_stake(item) for item in items}
         is_listed = any(item.automatic and item.automatic.is_listed for item in items)
@@ -86,6 +87,23 @@ def _list_same_service(catalogue: Catalogue, items: Iterable[ServiceItem]) -> li
         if (item.name["zh-Hans"], item.department) in names or catalogue.successor_of(item) in found
     ]
     return list(found | dict.fromkeys(predecessors))
+
+
+def _list_same_death_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:
+    """Lists have one benefit under several names, such as 遗属待遇申领 and 丧葬补助金和抚恤金申领. Departments show
+    that it is the same by giving these services the same result, as a ready-made form does."""
+    results = {_name_death_benefit(item) for item in items} - {None}
+    if not results:
+        return []
+    return [other for other in [*catalogue.all(), *catalogue.withdrawn] if _name_death_benefit(other) in results]
+
+
+def _name_death_benefit(item: ServiceItem) -> str | None:
+    """Return the name of the result if the service pays only for a death."""
+    if item.relations != {"deceased"} or find_stake(item) is not Stake.PAYS:
+        return None
+    result = item.description.get("result", {})
+    return str(result["name"]["zh-Hans"]) if result.get("name_is_title") else None
 
 
 def _list_namesakes(catalogue: Catalogue, item: ServiceItem) -> list[ServiceItem]:

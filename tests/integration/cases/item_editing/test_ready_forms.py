@@ -40,6 +40,7 @@ def office(cases_database):
     for code, entry in load_library().items():
         name = (entry.specific_names or entry.names)[0]
         guides.append(guide(f"ready-{code}", name) | {"audience": "individual"})
+    guides.append(guide("funeral-grant", "丧葬补助金和抚恤金申领") | {"audience": "individual"})
     return Department(cases_database, guides)
 
 
@@ -112,3 +113,20 @@ def test_the_officer_is_warned_if_both_parents_claim_a_childs_costs(office):
     first = claim()
     with pytest.raises(InvalidInput, match=f"granted-before:{first}"):
         claim()
+
+
+def test_the_officer_is_warned_if_a_death_was_paid_for_under_another_name_of_the_benefit(office):
+    def claim(code, deceased):
+        answers = office.example(code, **office.become_citizen())
+        number = office.apply_for(code, answers, for_whom={"relation": "deceased", "person": {"name": deceased}})
+        digest = office.call("get_result_draft", number, actor=office.officer)["digest"]
+        result = {"digest": digest, "checked": True, "payment": {"amount": "800", "period": "once"}}
+        office.act(number, "accept_and_approve", note=None, granted={}, result=result, confirmed=["other-person"])
+        return number
+
+    office.confirm("ready-survivor-benefit")
+    office.confirm("funeral-grant")
+    first = claim("ready-survivor-benefit", "王德福")
+    claim("funeral-grant", "李长顺")
+    with pytest.raises(InvalidInput, match=f"granted-before:{first}"):
+        claim("funeral-grant", "王德福")
