@@ -282,7 +282,9 @@ def _describe_document(words: Wording, document: Document) -> Row:
     erasures = [
         erased for erased in words.record.get("erasures", ()) if erased["place"].get("document") == document["code"]
     ]
-    lines += [t("archive.erased", at=words.moment(erased["at"])) for erased in erasures]
+    for erased in erasures:
+        handed_in = words.moment(erased["place"]["at"])
+        lines.append(t("archive.erased-file", handed_in=handed_in, at=words.moment(erased["at"])))
     if not lines:
         lines.append(t("archive.required-lacking" if document["is_required"] else "archive.optional-lacking"))
     elif document["is_required"] and not erasures and _is_outdated(document, files):

@@ -95,6 +95,7 @@ def test_a_file_of_an_ended_case_is_erased_on_the_pages_and_leaves_a_gap(desk):
     (gap,) = package.record["erasures"]
     assert (gap["asked_by"]["account"], gap["confirmed_by"]["account"]) == (desk.officer.subject, colleague.subject)
     assert "含有他人的个人信息" in package.text
+    assert "提交的一个文件已于" in package.text
     assert "王五" not in package.text + str(package.record)
 
 
