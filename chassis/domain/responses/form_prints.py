@@ -1,8 +1,9 @@
 """What the gateway needs to print a form that is filled in online."""
 
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from chassis.domain.responses.confirmations import ConfirmationView
+from chassis.domain.responses.for_whom import ForWhomView
 
 
 class FormPrint(TypedDict):
@@ -19,3 +20,5 @@ class FormPrint(TypedDict):
     """of exactly these answers"""
     is_confirmed_by_applicant: bool
     """whether the person who has confirmed is the one whom the form is about"""
+    for_whom: NotRequired[ForWhomView]
+    """only if the form is the application itself, and concerns somebody whom its questions do not name"""

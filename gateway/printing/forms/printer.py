@@ -19,7 +19,7 @@ from gateway.files.download_names import attachment, build_file_name
 from gateway.http.head_requests import is_head, only_headers
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.printing import pdf, templates
-from gateway.printing.forms.answers import PrintedAnswer
+from gateway.printing.forms.answers import AnswerKey, PrintedAnswer
 from gateway.printing.forms.template_context import PrintedConfirmation, Printout, template_data
 from gateway.printing.printer import HEADERS
 from onehall.contracts.questions.form import Document, Form
@@ -64,7 +64,7 @@ class FormPrinter:
         document = get_document(form)
         layout = Layout.model_validate(form["layout"]) if form["layout"] else None
         foreign = _list_foreign_questions(form, layout)
-        answers = self.list_answers(form["item"], form["answers"], t)
+        answers = _list_concerned_person(form, t) + self.list_answers(form["item"], form["answers"], t)
         footer = [t.pick(document.name), form["number"], t("online-form.check-code", code=form["check_code"])]
         if confirmation := form["confirmation"]:
             at = datetime.fromisoformat(confirmation["at"])
@@ -108,6 +108,15 @@ class FormPrinter:
 
 def get_document(form: FormPrint) -> Document:
     return next(document for document in Form.of(form["item"]).documents if document.code == form["document"])
+
+
+def _list_concerned_person(form: FormPrint, t: Catalogue) -> list[PrintedAnswer]:
+    if "for_whom" not in form:
+        return []
+    person = form["for_whom"]["person"]
+    relation = t.word("for-whom.relation", form["for_whom"]["relation"])
+    text = " ".join(filter(None, [person["name"], person.get("id_number")]))
+    return [PrintedAnswer(AnswerKey(":for_whom"), t("for-whom.label"), relation, text)]
 
 
 def _list_foreign_questions(form: FormPrint, layout: Layout | None) -> set[str]:

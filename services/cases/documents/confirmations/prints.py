@@ -15,11 +15,16 @@ from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.paper_forms.layout_store import load_layout
 from services.cases.core import access_log, handler_id_masking
 from services.cases.core import store as cases
+from services.cases.core.for_whom import store as for_whom_store
+from services.cases.core.for_whom.domain import ForWhom
 from services.cases.core.transaction import Transaction
 from services.cases.documents.confirmations import store
 from services.cases.documents.confirmations.record import Confirmation, find_confirmation, hash_answers, make_check_code
+from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.rules.case_number import is_case_number
+from services.cases.rules.online_forms import list_added
 from services.cases.rules.workflow import roles
+from services.cases.rules.workflow.answer_changes import FOR_WHOM_CHANGED
 from services.cases.rules.workflow.case import Case
 from services.cases.rules.workflow.correction_history import documents_demanded
 
@@ -50,7 +55,31 @@ def describe_case_print(
     if confirmation and confirmation.digest == hash_answers(case, answers):
         printed["confirmation"] = confirmation.view()
         printed["is_confirmed_by_applicant"] = _is_by_applicant(item, answers, confirmation)
+    if is_application(item, document):
+        # a confirmation must not stand below a person who was entered after it
+        is_outdated = confirmation and printed["confirmation"] and _has_changed_for_whom(tx, case, confirmation)
+        if not is_outdated:
+            add_person(tx, printed, for_whom_store.load(tx.session, tx.ciphers.for_whom, case.number))
     return printed
+
+
+def is_application(item: ServiceItem, document: str) -> bool:
+    """An application that replaces a paper form has no layout, and only questions that the department has added."""
+    form = next(form for form in item.form.documents if form.code == document)
+    return not form.layout and list_added(item.form).issuperset(form.questions)
+
+
+def add_person(tx: Transaction, printed: FormPrint, for_whom: ForWhom) -> None:
+    if for_whom.person:
+        stated = ForWhom(for_whom.relation, for_whom.person)
+        shown = for_whom_answer.mask(tx, stated)
+        printed["for_whom"] = for_whom_answer.describe(shown)
+        printed["is_masked"] |= shown != stated
+
+
+def _has_changed_for_whom(tx: Transaction, case: Case, since: Confirmation) -> bool:
+    later = [entry for entry in cases.load_history(tx, case.number) if entry.sequence > since.sequence]
+    return any(FOR_WHOM_CHANGED in (entry.details or {}) for entry in later)
 
 
 def describe_print(

@@ -23,6 +23,12 @@ ID_NUMBER = "11010519491231002X"
 OTHER_NUMBER = "440524188001010014"
 
 
+def make_application():
+    item = make_item("application", {"questions": ["reason"]})
+    item.description["form"]["properties"]["reason"]["x-added"] = True
+    return item
+
+
 class PrintDriver(FormDriver, Archive):
     catalogue = Catalogue(
         [
@@ -30,6 +36,7 @@ class PrintDriver(FormDriver, Archive):
             make_item("signed", REDRAWN | {"signed_on_paper": True}),
             make_item("company", REDRAWN, audience="organisation"),
             make_item("plain"),
+            make_application(),
             make_item("anybody", REDRAWN, audience="any"),
         ]
     )
@@ -61,6 +68,17 @@ def test_page_and_api_give_the_form_with_the_confirmation_only_at_the_applicants
 def test_without_a_layout_the_answers_are_listed_above_the_statement(city):
     number = city.file_confirmed("plain", full_name="王芳", reason="裁员")
     assert f"失业原因裁员{STATEMENT}在线确认：王芳" in city.print_case(number)
+
+
+def test_an_application_names_the_deceased_but_not_above_a_confirmation_for_another_one(city):
+    answers = city.example("application")
+    father = {"relation": "deceased", "person": {"name": "王德福", "id_number": OTHER_NUMBER}}
+    number = city.call("submit_case", "application", answers, confirmations=[FORM], for_whom=father)["number"]
+    assert f"已去世的人王德福{OTHER_NUMBER}" in city.print_case(number)
+
+    city.request_answer(number)
+    city.correct(number, answers, for_whom={"relation": "deceased", "person": {"name": "李长顺"}})
+    assert "李长顺" not in city.print_case(number)
 
 
 @pytest.mark.parametrize(
