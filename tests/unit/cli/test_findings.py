@@ -22,6 +22,7 @@ FOUND_BY = [
     ROOT / "cli/commands/queues.py",
     *find_files("services/cases/diagnostics", "*.py"),
     *find_files("services/identity/diagnostics", "*.py"),
+    ROOT / "services/rating/diagnostics.py",
     *(ROOT / f"gateway/pages/platform/monitoring/{name}.py" for name in ("poller", "service_findings", "snapshot")),
 ]
 SOURCES = [path.read_text() for path in FOUND_BY]
