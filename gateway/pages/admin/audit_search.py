@@ -10,6 +10,7 @@ from fastapi import Query
 from starlette.responses import Response
 
 from chassis.domain.responses.audit import LogEntry, LogFilters
+from chassis.util import clock
 from gateway import city
 from gateway.http.lazy_routes import Router
 from gateway.i18n import Catalogue
@@ -53,7 +54,7 @@ class _Form:
 
 @router.get("")
 async def show_log(page: ThisPage, what: Annotated[str, Query(max_length=_MAX_LENGTH)] = "") -> Response:
-    since = datetime.now(page.state.zone).date() - _DEFAULT_PERIOD
+    since = clock.now().astimezone(page.state.zone).date() - _DEFAULT_PERIOD
     return await _show(page, _Form(what=what, since=since.isoformat()), None)
 
 
