@@ -34,21 +34,17 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     require_eraser(tx.actor, case)
     access_log.log_access(tx, case, access.CASE)
     files = list_files(tx, case)
-    texts = list_texts(tx, case)
-    other_parts = {use.case.number for target in files for use in target.others}
-    of_bundle = store.list_of_cases(tx.session, [number, *other_parts])
+    numbers = {number}
+    for target in files:
+        numbers.update(target.other_numbers)
+    of_bundle = store.list_of_cases(tx.session, numbers)
     own = [erasure for erasure in of_bundle if erasure.number == number]
-    names = assignable_officers.names_of(tx, [officer for erasure in own for officer in erasure.officers])
-    if name:
-        names[tx.actor.hand] = name
-    targets = [_describe_file(tx, target, of_bundle) for target in files]
-    in_results = {content.reason for _, content in results.list_of_case(tx.session, tx.ciphers.results, number)}
-    targets += [_describe_text(target, texts, in_results) for target in texts]
+    file_targets = [_describe_file(tx, target, of_bundle) for target in files]
     return Erasures(
         case=case_view(case, tx.catalogue),
         is_available=is_available(tx),
-        targets=targets,
-        erasures=[_describe_erasure(tx, case, erasure, names) for erasure in own],
+        targets=file_targets + _describe_texts(tx, case),
+        erasures=_describe_erasures(tx, case, own, name),
     )
 
 
@@ -75,6 +71,13 @@ def _describe_file(tx: Transaction, target: FileTarget, erasures: Sequence[Erasu
     )
 
 
+def _describe_texts(tx: Transaction, case: Case) -> list[TargetView]:
+    texts = list_texts(tx, case)
+    issued = results.list_of_case(tx.session, tx.ciphers.results, case.number)
+    in_results = {content.reason for _, content in issued}
+    return [_describe_text(target, texts, in_results) for target in texts]
+
+
 def _describe_text(target: TextTarget, of_case: Sequence[TextTarget], in_results: Collection[str | None]) -> TargetView:
     return TargetView(
         key=target.key,
@@ -87,6 +90,18 @@ def _describe_text(target: TextTarget, of_case: Sequence[TextTarget], in_results
         is_in_result=any(typed in in_results for typed in target.texts),
         awaited=[],
     )
+
+
+def _describe_erasures(
+    tx: Transaction, case: Case, erasures: Sequence[Erasure], reader_name: str | None
+) -> list[ErasureView]:
+    officers: list[str] = []
+    for erasure in erasures:
+        officers += erasure.officers
+    names = assignable_officers.names_of(tx, officers)
+    if reader_name:
+        names[tx.actor.hand] = reader_name
+    return [_describe_erasure(tx, case, erasure, names) for erasure in erasures]
 
 
 def _describe_erasure(tx: Transaction, case: Case, erasure: Erasure, names: Mapping[str, str]) -> ErasureView:
