@@ -16,6 +16,13 @@ from tests.support.factories.encryption_keys import KEY
 
 CIPHERS = ciphers_of(KEY)
 
+_REQUIRED = {
+    "environment": "local",
+    "base_url": "https://hall.example",
+    "amqp_uri": SecretStr("amqp://broker.invalid/"),
+    "rpc_secret": SecretStr("secret-of-tests"),
+}
+
 
 def rating_transaction(
     session: Session,
@@ -29,7 +36,7 @@ def rating_transaction(
 ) -> Transaction:
     """Return the object with which commands and queries of `rating` are called. Without `calendars`, every weekday is a
     working day. `settings` are those that differ from the defaults."""
-    chosen = RatingSettings.model_construct(**{"rpc_secret": SecretStr("secret-of-tests")} | settings)
+    chosen = RatingSettings.model_construct(**_REQUIRED | settings)
     return Transaction(
         session, actor, now or datetime.now(UTC), calendars, chosen, ciphers=ciphers, encrypts_texts=encrypts_texts
     )
