@@ -91,7 +91,19 @@ def measure_pages(version: Version) -> Measured:
         if quantity == WORKLIST and version.name in _FILLED:
             continue
         page_path = path.format(number=number)
-        yield quantity, asyncio.run(citizen_pages.read(version.port, page_path, cookies[reader], READS))
+        sent = cookies[reader]
+        if number in page_path:
+            sent = _open_case(version.base + page_path, sent)
+        yield quantity, asyncio.run(citizen_pages.read(version.port, page_path, sent, READS))
+
+
+def _open_case(url: str, cookies: str) -> str:
+    """Open a case once, and return the cookies that a browser has then. So the views that are measured have no news.
+    The first view after a change costs one more RPC, which marks the news as read."""
+    response = httpx2.get(url, headers={"Accept": "text/html", "Cookie": cookies}, timeout=60).raise_for_status()
+    kept = dict(cookie.split("=", 1) for cookie in cookies.split("; "))
+    kept.update(response.cookies)
+    return "; ".join(f"{name}={value}" for name, value in kept.items())
 
 
 def measure_logins(version: Version) -> Measured:

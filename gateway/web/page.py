@@ -107,6 +107,7 @@ class Page:
         self.translate = CATALOGUES[self._language()]
         UNTRANSLATED.set(set())
         self._seen_cases: dict[str, float] = {}
+        self._has_seen_news = False
         self.unread: int | None = None
         """How many entries of the inbox have unread messages, or `None` if this page has not asked for the number
         (`gateway.web.layout.unread_badge`)."""
@@ -198,14 +199,17 @@ class Page:
         if self.visitor is not None and self.channel in (WEB_CHANNEL, APP_CHANNEL):
             self.unread = await unread_badge.count(self.cookies, self.request, self.signed_in)
 
-    def note_case_seen(self, number: str, seen_at: float) -> None:
+    def note_case_seen(self, number: str, seen_at: float, changed_at: float) -> None:
         """The next count marks the visitor's own messages about the case as read. What an agent or a clerk reads is
         still news to the applicant."""
         if self.channel in (WEB_CHANNEL, APP_CHANNEL):
             self._seen_cases[number] = seen_at
+            self._has_seen_news = unread_badge.may_have_news(
+                self.cookies, self.request, self.signed_in, number, changed_at
+            )
 
     async def mark_seen_cases_read(self) -> None:
-        if self._seen_cases:
+        if self._has_seen_news:
             self.unread = await unread_badge.recount(self.cookies, self.request, self.signed_in, self._seen_cases)
 
     async def form(self) -> FormData:
@@ -342,7 +346,9 @@ class Page:
             self.cookies.set(response, LANGUAGE, self.translate.language, LANGUAGE_SECONDS)
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
-        unread_badge.remember(self.cookies, self.request, response, self.visitor, self.unread, self._seen_cases)
+        unread_badge.remember(
+            self.cookies, self.request, response, self.visitor, self.unread, self._seen_cases, self._has_seen_news
+        )
         self._remember_work_counts(response)
         self.district.remember(response)
         if size := requested_size(self.request):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
 from functools import partial
 from types import MappingProxyType
 from typing import Any, Final
@@ -60,11 +61,16 @@ async def show_case(page: ThisPage, number: str) -> Response:
     seen_at = clock.timestamp()
     file = await read_file(page, number)
     if _is_mine(page, file["case"]):
-        page.note_case_seen(number, seen_at)
+        page.note_case_seen(number, seen_at, _find_last_change(file))
         # A closed case needs its second RPC for the rating.
         if file["case"]["status"] != "closed":
             await page.mark_seen_cases_read()
     return await show_page(page, number, file=file)
+
+
+def _find_last_change(file: CaseFile) -> float:
+    times = [datetime.fromisoformat(entry["at"]).timestamp() for entry in file["history"]]
+    return max(times, default=clock.timestamp())
 
 
 async def read_file(page: Page, number: str) -> CaseFile:

@@ -6,7 +6,7 @@ for all others.
 
 The cookie also lists the cases whose pages were opened, and the next count or the inbox marks their news as read. A
 closed case's page has no RPC to spare for that, and the page after a filing often opens before `notify` has the message
-about it.
+about it. The page of a case without news does not call `notify` either (`may_have_news`).
 """
 
 from __future__ import annotations
@@ -64,6 +64,14 @@ async def recount(cookies: Cookies, request: Request, visitor: Visitor, seen: Se
         return None
 
 
+def may_have_news(cookies: Cookies, request: Request, visitor: Visitor, number: str, changed_at: float) -> bool:
+    """Return False if a count since the case's last change has found nothing unread, or has marked this case."""
+    unread, counted_at = _remembered(cookies, request, visitor)
+    if counted_at <= changed_at:
+        return True
+    return unread > 0 and number not in read_seen_cases(cookies, request, visitor)
+
+
 def known(cookies: Cookies, request: Request, visitor: Visitor | None, counted: int | None) -> int:
     """Return the number of unread threads for the navigation. It is the one that this page has `counted`, or else the
     one that the browser remembers."""
@@ -98,14 +106,16 @@ def remember(
     visitor: Visitor | None,
     counted: int | None,
     seen: SeenCases,
+    has_seen_news: bool,
 ) -> None:
     if visitor is None or (counted is None and not seen):
         return
     counted_at = int(clock.timestamp())
     if counted is None:
-        # Nothing was marked yet, so the old number expires, and the earlier cases stay in the list.
-        counted, _ = _remembered(cookies, request, visitor)
-        counted_at = 0
+        # Nothing was marked yet, so the earlier cases stay in the list. News that was seen expires the old number.
+        counted, counted_at = _remembered(cookies, request, visitor)
+        if has_seen_news:
+            counted_at = 0
         seen = {**read_seen_cases(cookies, request, visitor), **seen}
     value = f"{visitor.account[:_ACCOUNT_PREFIX_LENGTH]}-{counted}-{counted_at}"
     for number, at in seen.items():

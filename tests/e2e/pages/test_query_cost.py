@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+import time
 import uuid
 from collections import defaultdict
 from collections.abc import Iterator
@@ -38,7 +39,7 @@ pytestmark = pytest.mark.slow
 COSTS = {
     ("citizen", "/"): (1, 1),
     ("citizen", "/cases"): (1, 1),
-    ("citizen", "/cases/{open}"): (2, 4),
+    ("citizen", "/cases/{open}"): (1, 2),
     ("citizen", "/items/{item}"): (0, 0),
     ("citizen", "{form}"): (1, 2),
     ("citizen", "/cases/{closed}/rating"): (2, 5),
@@ -106,10 +107,13 @@ def test_the_most_visited_pages_keep_their_rpc_and_sql_statement_counts(
     # other tests have left cases of the example's person, which the officer's page would load
     form = people.example(ITEM) | {"id_number": new_id_number()}
     cases = {name: people.file(citizen, form=form).json()["number"] for name in ("open", "closed")}
+    filed_at = time.time()
     people.act("clerk", cases["closed"], "accept").raise_for_status()
     people.act("officer", cases["closed"], "approve").raise_for_status()
     rating = f"/api/v1/cases/{cases['closed']}/encounters"
     wait_until("it can be rated", lambda: people.sign_in(citizen).get(rating).json()["items"])
+    # the cookie of the unread badge has whole seconds
+    wait_until("the second of the filing is over", lambda: int(time.time()) > filed_at)
     assert asyncio.run(measure(platform, settings, cases, citizen)) == COSTS
 
 
@@ -128,7 +132,7 @@ async def measure(
     known = cases | {"form": form.url.path, "item": ITEM}
     costs = {}
     for who, path in COSTS:
-        # the first request also prepares the statements
+        # the first request also prepares the statements, and marks a case's news as read
         for _ in range(2):
             response = await visitors[who].client.get(path.format_map(known))
         assert response.status_code == httpx2.codes.OK, path

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import re
+from datetime import timedelta
 from typing import Any
 from urllib.parse import quote
 
 import pytest
 
+from chassis.util import clock
 from gateway.i18n import CATALOGUES
 from gateway.pages.forms.fields import value_of
 from gateway.rpc.calls import Call
@@ -488,7 +490,35 @@ def test_a_case_s_page_marks_its_news_also_if_the_message_comes_late(monkeypatch
     (seen,), (repeated,) = rpc.of("notify.mark_cases_read")
     assert repeated == {"214": round(seen["214"], 6)}
     rpc.answers["notify.mark_cases_read"] = ServiceUnavailable("notify")
+    client.cookies.delete("onehall_unread")
     assert client.get("/cases/214").status_code == 200
+
+
+def file_changed(seconds_ago: int) -> dict[str, Any]:
+    at = clock.now() - timedelta(seconds=seconds_ago)
+    return {**FILE, "history": [{**FILE["history"][0], "at": at.isoformat()}]}
+
+
+@pytest.mark.parametrize(("unread", "calls"), [(0, 0), (3, 1)])
+def test_a_case_s_page_calls_notify_only_if_it_may_have_news(unread: int, calls: int) -> None:
+    rpc, client = signed_in(
+        {"notify.get_unread": unread, "notify.mark_cases_read": 2, "cases.get_case_file": file_changed(seconds_ago=60)}
+    )
+    for path in ("/", "/cases/214", "/cases/214", "/cases/214", "/"):
+        client.get(path).raise_for_status()
+    assert len(rpc.of("notify.mark_cases_read")) == calls
+    rpc.answers["cases.get_case_file"] = file_changed(seconds_ago=0)
+    client.get("/cases/214").raise_for_status()
+    assert len(rpc.of("notify.mark_cases_read")) == calls + 1
+
+
+def test_news_that_could_not_be_marked_is_marked_at_the_next_view() -> None:
+    rpc, client = signed_in({"notify.get_unread": 8, "cases.get_case_file": file_changed(seconds_ago=60)})
+    client.get("/")
+    rpc.answers["notify.mark_cases_read"] = ServiceUnavailable("notify")
+    client.get("/cases/214").raise_for_status()
+    rpc.answers["notify.mark_cases_read"] = 7
+    assert 'aria-hidden="true">7<' in client.get("/cases/214").text
 
 
 def test_the_inbox_sends_the_seen_cases_once() -> None:
