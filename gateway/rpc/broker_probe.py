@@ -20,7 +20,8 @@ POLL_SECONDS = 0.25
 """How many seconds may pass until an alarm is noticed that blocks messages on their way."""
 
 FRESH_SECONDS = 0.1
-"""For how many seconds the broker surely accepts messages after it has accepted one."""
+"""For how many seconds after an accepted message no probe is sent, so that a busy gateway sends none. The cost: a call
+that is not idempotent may fail with 503 for this long after an alarm begins, like one that is already in flight."""
 
 _NOBODY = "nobody"
 

@@ -16,6 +16,7 @@ import pytest
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
 from cli.local import health_check
+from gateway.rpc.broker_probe import FRESH_SECONDS
 from onehall.contracts import filters, topology
 from onehall.contracts.envelope import CONTENT_TYPE, Envelope
 from onehall.contracts.events import CaseSubmitted
@@ -73,6 +74,8 @@ def test_people_sign_in_and_file_during_an_alarm_of_the_broker(platform, people,
     people.file_until_answered()
     before = pids(platform)
     with memory_alarm(platform):
+        # The broker may have accepted a background call just before the alarm. Outlast the time without probes.
+        hold_for(2 * FRESH_SECONDS)
         base = platform.environment["ONEHALL_BASE_URL"]
         for _ in range(5):
             sign_in(base, APP, "citizen", PASSWORD).close()
