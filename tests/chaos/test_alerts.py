@@ -174,9 +174,15 @@ def test_every_printed_link_opens(platform, demo_output):
 # Names. The demo has used most metrics by now
 
 
-ONLY_IN_THEIR_FAULT = {"onehall_texts_refused", "onehall_unstaffed_services", "onehall_office_reads_total"}
-"""These have no series before a provider refuses a text, an office lacks officers, or an office's staff is read. Their
-process must still declare them, and `make check` compares their labels with the declaration."""
+ONLY_IN_THEIR_FAULT = {
+    "onehall_texts_refused",
+    "onehall_unstaffed_services",
+    "onehall_office_reads_total",
+    "onehall_backup_age_seconds",
+}
+"""These have no series before a provider refuses a text, an office lacks officers, an office's staff is read, or a
+backup is reported outside the demo. Their process must still declare them, and `make check` compares their labels with
+the declaration."""
 
 
 @pytest.mark.usefixtures("demo_output")
