@@ -1,11 +1,12 @@
-"""Does what `docker compose` does, on a machine without Docker. It can run `up --wait`, `run --rm` and `exec` for our
-own file."""
+"""Does what `docker compose` does, on a machine without Docker. It can run `up --wait`, `down`, `run --rm` and `exec`
+for our own file."""
 
 from __future__ import annotations
 
 import asyncio
 import os
 import pty
+import subprocess
 import threading
 import time
 from collections.abc import Sequence
@@ -48,9 +49,9 @@ class Composed:
         for name in members:
             (folder / "hosts" / name).write_text(self.networks.hosts_of(name))
 
-    def up(self, variables: dict[str, str]) -> None:
+    def up(self, variables: dict[str, str], only: Sequence[str] = ()) -> None:
         """Start the services of `docker-compose.yml`, and restart those whose description has changed. Return when all
-        are healthy."""
+        are healthy. `only` must also name the services that those in it depend on."""
         desired = {
             name: service
             for name, service in project.read(CHECKOUT, variables).items()
@@ -60,31 +61,45 @@ class Composed:
             self._stop(name)
         self._described = desired
         deadline = time.monotonic() + MAX_SECONDS
-        while waiting := [name for name in desired if name not in self._healthy]:
+        while waiting := [name for name in only or desired if name not in self._healthy]:
             if time.monotonic() > deadline:
                 raise Failed(f"not healthy within {MAX_SECONDS} s: {', '.join(waiting)}\n{self.log_of(waiting[0])}")
             for name in waiting:
                 self._advance(desired[name])
             time.sleep(0.2)  # Compose, too, waits a little before it polls again
 
+    def down(self) -> None:
+        """Stop each service before those that it depends on. The volumes stay."""
+        for name in reversed(list(self._running)):
+            self._stop(name)
+
     def run(self, name: str, *arguments: str, variables: dict[str, str], typed: Sequence[str] = ()) -> str:
         """Run a service once, as `docker compose run --rm` does, and return what it prints. Each line of `typed`
         answers a question at its terminal."""
-        made = container_of(project.read(CHECKOUT, variables)[name], self.folder / "volumes")
-        made = replace(made, command=[*made.command, *arguments])
+        command = self.run_command(name, arguments, variables)
         person, terminal = pty.openpty()
         log = self.folder / "logs" / f"{name}.run"
         with log.open("wb") as output, os.fdopen(terminal, "rb") as screen:
-            started = containers.start(made, self._image, self.folder / "hosts" / name, output, stdin=screen)
+            started = subprocess.Popen(command, stdin=screen, stdout=output, stderr=output)
         for count, line in enumerate(typed, start=1):
             wait_until("it asks", lambda count=count: log.read_text().count(": ") >= count)
             os.write(person, f"{line}\n".encode())
-        assert started.process
-        code = started.process.wait(MAX_SECONDS)
+        code = started.wait(MAX_SECONDS)
         os.close(person)
         if code:
             raise Failed(f"{name} {' '.join(arguments)}: {log.read_text()}")
         return log.read_text()
+
+    def run_command(
+        self, name: str, arguments: Sequence[str], variables: dict[str, str], entrypoint: str = ""
+    ) -> list[str]:
+        made = container_of(project.read(CHECKOUT, variables)[name], self.folder / "volumes")
+        program = [entrypoint] if entrypoint else made.command
+        made = replace(made, command=[*program, *arguments])
+        return containers.start_command(made, self._image, self.folder / "hosts" / name)
+
+    def exec_command(self, name: str, command: Sequence[str]) -> list[str]:
+        return containers.enter_command(self._running[name], command)
 
     def exec(self, name: str, *command: str) -> str:
         done = containers.enter(self._running[name], command)

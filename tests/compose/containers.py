@@ -106,6 +106,11 @@ class Image:
 def start(container: Container, image: Image, hosts: Path, log: IO[bytes] | int, **more: IO[bytes] | int) -> Container:
     """Start a container in the network namespace that has its name. Return it with its `process`, which is the service
     itself and not a shell around it."""
+    streams = {"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log} | more
+    return replace(container, process=subprocess.Popen(start_command(container, image, hosts), **streams))
+
+
+def start_command(container: Container, image: Image, hosts: Path) -> list[str]:
     mounts = [Mount(hosts, "/etc/hosts", is_read_only=True), *container.mounts]
     steps = [
         "set -e",
@@ -118,18 +123,23 @@ def start(container: Container, image: Image, hosts: Path, log: IO[bytes] | int,
     ]
     own = ["nsenter", f"--net=/run/netns/{container.name}", "unshare", "--mount", "--uts"]
     command = [*own, "sh", "-c", "\n".join(steps), "sh", *_as_user(container.user), *container.command]
-    process = subprocess.Popen(
-        command, env=_environment(container), **{"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log} | more
-    )
-    return replace(container, process=process)
+    return _with_environment(container, command)
 
 
 def enter(container: Container, command: Sequence[str]) -> subprocess.CompletedProcess[str]:
     """Run a command in a running container, as `docker exec` does."""
+    return subprocess.run(enter_command(container, command), capture_output=True, text=True, check=False)
+
+
+def enter_command(container: Container, command: Sequence[str]) -> list[str]:
     assert container.process
     inside = ["nsenter", "--target", str(container.process.pid), "--mount", "--net", "--uts", "--root"]
-    whole = [*inside, *_as_user(container.user), *command]
-    return subprocess.run(whole, env=_environment(container), capture_output=True, text=True, check=False)
+    return _with_environment(container, [*inside, *_as_user(container.user), *command])
+
+
+def _with_environment(container: Container, command: Sequence[str]) -> list[str]:
+    variables = [f"{name}={value}" for name, value in _environment(container).items()]
+    return ["env", "--ignore-environment", *variables, *command]
 
 
 def _as_user(user: int) -> list[str]:

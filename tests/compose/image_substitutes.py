@@ -61,6 +61,7 @@ def _rabbitmq(service: Service) -> tuple[list[str], dict[str, str]]:
 
 def _postgres(service: Service) -> tuple[list[str], dict[str, str]]:
     own = {"PGDATA": "/var/lib/postgresql/data", "PATH": f"{database.binary('postgres').parent}:{PATH}"}
+    own["PGHOST"] = "/tmp"  # noqa: S108 where the entrypoint's substitute puts the socket
     *script, entrypoint = service.described["entrypoint"]
     return [*script, f"/{entrypoint}", *service.arguments], own
 

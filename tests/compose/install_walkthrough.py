@@ -1,4 +1,4 @@
-"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md describes it.
+"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md and run/backup.md describe it.
 
 Runs inside `containers.in_a_machine`.
 """
@@ -10,10 +10,12 @@ import json
 import os
 import re
 import secrets
+import subprocess
 import sys
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -21,13 +23,18 @@ from urllib.parse import quote
 import httpx2
 import pyotp
 import trustme
+from playwright.sync_api import Page
 
+from cli.offline import compose_images
 from deploy.check import prometheus
 from onehall.contracts import topology
-from tests.compose import project
+from tests.compose import docker_command, first_case, project
 from tests.compose.compose_emulator import Composed
-from tests.compose.containers import CHECKOUT, OTHERS, run
+from tests.compose.containers import CHECKOUT, OTHERS, PATH, run
 from tests.compose.image_substitutes import LEFT_OUT
+from tests.support.browsers.shared_browser import SHARED
+from tests.support.e2e.filing import photo_of
+from tests.support.e2e.pages import follow, sign_in, visiting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.servers.processes import running, wait_until
 
@@ -35,22 +42,15 @@ BASE = "http://127.0.0.1:8000"
 PASSWORD = f"{secrets.token_hex(6)} {secrets.token_hex(4)}"
 CITIZEN = f"{secrets.token_hex(6)}@example.org"
 ITEM = "residence-permit-330102"
+ID_NUMBER = new_id_number()
+NOTE = "已电话核实住址"
 
 
-def filled_in() -> dict[str, str]:
-    """Return `.env.example` as filled in by somebody who tries the platform on their own machine."""
-    variables = project.read_variables(CHECKOUT / ".env.example")
-    needed = set(re.findall(r"\$\{(\w+):\?", (CHECKOUT / "docker-compose.yml").read_text()))
-    for name in needed | {"ONEHALL_HALL_CLIENT_SECRET", "ONEHALL_FILES_KEY", "ONEHALL_RATING_KEY"}:
-        if not variables[name]:
-            variables[name] = new_key() if name.endswith("_KEY") else secrets.token_hex(32)
-    return variables | {
-        "ONEHALL_BASE_URL": BASE,
-        "AUTHLIB_INSECURE_TRANSPORT": "1",
-        "ONEHALL_MAIL_FROM": "hall@hall.example",
-        "ONEHALL_ALERTS_TO": "duty@hall.example",
-        "COMPOSE_FILE": "docker-compose.yml:deploy/compose/departments.yml",
-    }
+def copy_installation(folder: Path) -> None:
+    """Give the operator a copy of Compose's files, so that the checkout gets no `.env`. Containers mount the copy."""
+    compose_images._copy_files(CHECKOUT, folder, (CHECKOUT / "docker-compose.yml").read_text())
+    for mounted in ("deploy/compose", "deploy/prometheus"):
+        run("mount", "--bind", folder / mounted, CHECKOUT / mounted)
 
 
 def give_certificate(folder: Path) -> trustme.CA:
@@ -58,8 +58,6 @@ def give_certificate(folder: Path) -> trustme.CA:
     it. Like a bought certificate, it is signed by an intermediate CA."""
     authority = trustme.CA()
     made = authority.create_child_ca().issue_cert("127.0.0.1")
-    folder.mkdir()
-    run("mount", "--bind", folder, CHECKOUT / "deploy/compose/own")
     for part in made.cert_chain_pems:
         part.write_to_path(folder / "broker.crt", append=True)
     made.private_key_pem.write_to_path(folder / "broker.key")
@@ -75,22 +73,38 @@ def new_key() -> str:
 
 class FirstHour:
     def __init__(self, folder: Path) -> None:
-        self.variables = filled_in()
+        self.folder = folder
+        self.installation = folder / "installation"
+        self.env_file = self.installation / ".env"
+        copy_installation(self.installation)
+        self._shell("sh deploy/compose/settings.sh >.env")
+        self.variables = project.read_variables(self.env_file)
+        self._set(
+            ONEHALL_HALL_CLIENT_SECRET=secrets.token_hex(32),
+            ONEHALL_ALERTS_TO="duty@hall.example",
+            COMPOSE_FILE="docker-compose.yml:deploy/compose/departments.yml",
+        )
         self.authorities = folder / "authorities.pem"
-        give_certificate(folder / "own").cert_pem.write_to_path(self.authorities)
+        give_certificate(self.installation / "deploy/compose/own").cert_pem.write_to_path(self.authorities)
         self.composed = Composed(folder, self.variables)
+        docker_command.install(folder / "bin", self.composed, self.env_file)
         self.citizen = httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30)
         self.operator_cookies = httpx2.Cookies()
         self.link = ""
+        self.officer_secret = ""
+        self.used_code = ""
+        self.case = ""
+        self.approved: first_case.Contents | None = None
 
     def start(self) -> None:
-        self.composed.up(self.variables)
+        self._shell("sh deploy/compose/permissions.sh")
+        self._shell("docker compose up --build --wait")
+        self.link = _found(r"(http\S+/first-operator/\S+)", self._shell("docker compose run --rm onehall init"))
 
-    def make_clients_and_a_link(self) -> None:
+    def update_the_clients(self) -> None:
         made = self._onehall("client", "platform")
         assert "notify, web, kiosk, hall" in made, made
         assert self._onehall("client", "platform") == made, "the command can be repeated"
-        self.link = _found(r"(http\S+/first-operator/\S+)", self._onehall("init"))
 
     def sign_the_operator_in(self) -> None:
         with httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30) as browser:
@@ -131,13 +145,15 @@ class FirstHour:
         _post(self.citizen, "/register", email=CITIZEN)
         code = wait_until("the mail is there", self._code_in_mail)
         _post(self.citizen, "/register/codes?by=email", email=code)
-        details = {"name": "陈晓明", "id_number": new_id_number(), "password": PASSWORD}
+        details = {"name": "陈晓明", "id_number": ID_NUMBER, "password": PASSWORD}
         _post(self.citizen, "/register/details", **details)
 
     def _code_in_mail(self) -> str | None:
-        mails = self.composed.exec("mail-sink", "onehall", "demo", "mails", "/tmp/mail")  # noqa: S108 in the container
-        found = re.search(rf"^To: {CITIZEN}\nSubject: .*?([0-9]{{6}})$", mails, re.MULTILINE)
+        found = re.search(rf"^To: {CITIZEN}\nSubject: .*?([0-9]{{6}})$", self._mails(), re.MULTILINE)
         return found and found[1]
+
+    def _mails(self) -> str:
+        return self._shell("docker compose exec mail-sink onehall demo mails /tmp/mail")
 
     def rotate_a_key(self) -> None:
         """Rotate a key in the four steps of docs/operate/run/keys.md, and check after each step that data that was
@@ -154,6 +170,37 @@ class FirstHour:
 
     def _can_read(self, draft: str) -> bool:
         return "用旧密钥保存" in self.citizen.get(f"{draft}/check").raise_for_status().text
+
+    def approve_a_case(self) -> None:
+        with self._signed_in() as (citizen, officer):
+            self.case = first_case.apply(citizen, ITEM, ID_NUMBER, photo_of(self.folder, "photo"))
+            first_case.add_note(officer, self.case, NOTE)
+            first_case.approve(officer, self.case)
+            wait_until("the citizen is told", lambda: "已经批准" in self._mails())
+            self.approved = first_case.read(citizen, officer, self.case)
+        assert self.approved.history
+        assert self.approved.notes == [NOTE]
+        assert len(self.approved.upload_digests) == len(first_case.DOCUMENTS)
+        assert first_case.ADDRESS in self.approved.certificate
+
+    @contextmanager
+    def _signed_in(self) -> Iterator[tuple[Page, Page]]:
+        """Yield new sessions of the citizen and the officer, who sets up a second factor the first time."""
+        with (
+            SHARED.using() as browser,
+            visiting(browser, BASE, "zh-Hans") as citizen,
+            visiting(browser, BASE, "zh-Hans") as officer,
+        ):
+            for page, username in ((citizen, CITIZEN), (officer, "li")):
+                page.goto("/login/start")
+                sign_in(page, username, PASSWORD)
+            self.officer_secret = self.officer_secret or officer.locator(".oh-secret").inner_text()
+            authenticator = pyotp.TOTP(self.officer_secret)
+            wait_until("there is an unused code", lambda: authenticator.now() != self.used_code)
+            self.used_code = authenticator.now()
+            officer.locator("#code").fill(self.used_code)
+            follow(officer.locator("form:has(#code) button").first)
+            yield citizen, officer
 
     def let_a_department_in(self) -> None:
         """Check that a department's subscriber on another machine can read events from the broker. It signs in with a
@@ -201,9 +248,55 @@ class FirstHour:
         assert "All is well." in output, output
         assert all(process.name in output for process in topology.processes() if not process.is_optional)
 
+    def back_up(self) -> None:
+        output = self._shell("sh deploy/compose/backup.sh ../backup --keys ../keys")
+        assert len(output.splitlines()) == 2, f"it names the backup and the keys, and warns of nothing: {output}"
+        (copy,) = (self.folder / "keys").iterdir()
+        self._shell(f"docker compose run --rm -T onehall key verify - <{copy}")
+
+    def run_a_drill(self) -> None:
+        output = self._shell("sh deploy/compose/restore.sh ../backup --drill")
+        assert re.search(r"Texts decrypted: [1-9]", output), output
+        assert "Cases: 1. Forms decrypted: 1. Files read: 3 " in output, output
+
+    def change_and_lose_data(self) -> None:
+        """The uploads are deleted, because a restore that left the files alone would otherwise pass."""
+        with self._signed_in() as (citizen, officer):
+            assert first_case.read(citizen, officer, self.case) == self.approved, "the drill has changed nothing"
+            first_case.add_note(officer, self.case, "备份之后写的")
+        self.composed.exec("gateway", "sh", "-c", "rm -r /files/*")
+
+    def restore(self) -> None:
+        output = self._shell("sh deploy/compose/restore.sh ../backup")
+        assert "The previous data is kept" in output, output
+        with self._signed_in() as (citizen, officer):
+            restored = first_case.read(citizen, officer, self.case)
+            assert restored == self.approved, f"{restored} is not {self.approved}"
+            first_case.add_note(officer, self.case, "恢复之后写的")
+        wait_until("the department has its queue again", lambda: self._consumers_of("dept.civil-affairs.all"))
+
     def _change(self, **variables: str) -> None:
-        self.variables |= variables
+        self._set(**variables)
         self.composed.up(self.variables)
+
+    def _set(self, **variables: str) -> None:
+        self.variables |= variables
+        self.env_file.write_text("".join(f"{name}={value}\n" for name, value in self.variables.items()))
+
+    def _shell(self, line: str) -> str:
+        """Run a line of the manual in the installation's folder, and return what it prints."""
+        done = subprocess.run(
+            ["sh", "-c", line],
+            cwd=self.installation,
+            env={"PATH": f"{self.folder / 'bin'}:{PATH}"},
+            input="",
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        output = done.stdout + done.stderr
+        assert done.returncode == 0, f"{line}: {output}"
+        return output
 
     def _onehall(self, *arguments: str, typed: list[str] | None = None) -> str:
         return self.composed.run("onehall", *arguments, variables=self.variables, typed=typed or [])
@@ -228,20 +321,27 @@ def main(folder: Path) -> None:
     hour = FirstHour(folder)
     steps: list[Callable[[], None]] = [
         hour.start,
-        hour.make_clients_and_a_link,
         hour.sign_the_operator_in,
+        hour.update_the_clients,
         hour.copy_a_template,
         hour.appoint_an_officer,
         hour.register_a_citizen,
         hour.open_the_platform_page,
         hour.rotate_a_key,
+        hour.approve_a_case,
         hour.let_a_department_in,
         hour.check_metrics,
+        hour.run_doctor,
+        hour.back_up,
+        hour.run_a_drill,
+        hour.change_and_lose_data,
+        hour.restore,
         hour.run_doctor,
     ]
     for step in steps:
         print(f"[{time.monotonic() - begun:4.0f} s] {step.__name__}", flush=True)
         step()
+    SHARED.close()
     print(f"[{time.monotonic() - begun:4.0f} s] done", flush=True)
 
 

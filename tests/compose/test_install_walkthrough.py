@@ -1,4 +1,4 @@
-"""`docker-compose.yml` as written, and an operator's way from `.env.example` to a platform that people use."""
+"""`docker-compose.yml` as written, and an operator's way from `.env.example` to an approved case and its restore."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from cli.local import broker
 from cli.local.console import Failure
 from tests.compose.containers import CHECKOUT, in_a_machine, skip_reason
 
-MAX_SECONDS = 900
+MAX_SECONDS = 1_500
 
 
 @pytest.mark.long
