@@ -20,13 +20,18 @@ def pasteable(step: str) -> str:
     """Return a command in the form that works in this shell. If it begins with `onehall`, that may have to become a
     path or `docker compose run --rm onehall`."""
     name, space, arguments = step.partition(" ")
-    return f"{_own_name()}{space}{arguments}" if name == "onehall" else step
+    return f"{_own_name(arguments)}{space}{arguments}" if name == "onehall" else step
 
 
-def _own_name() -> str:
+def _own_name(arguments: str) -> str:
     if _is_local():
         return command_here("onehall")
-    return "onehall" if is_kubernetes() else "docker compose run --rm onehall"
+    if is_kubernetes():
+        return "onehall"
+    if " <" in arguments:
+        # without -T, Compose refuses redirected input: "the input device is not a TTY"
+        return "docker compose run --rm -T onehall"
+    return "docker compose run --rm onehall"
 
 
 def command_here(name: str) -> str:

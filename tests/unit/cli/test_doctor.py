@@ -320,6 +320,12 @@ def test_the_next_command_can_be_pasted(monkeypatch, where, named):
     assert next_steps.pasteable("tail -n 30 onehall.log") == "tail -n 30 onehall.log"
 
 
+def test_a_compose_command_that_reads_a_file_asks_for_no_terminal(monkeypatch):
+    monkeypatch.setenv("ONEHALL_ENVIRONMENT", "production")
+    monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+    assert next_steps.pasteable("onehall key verify - <COPY") == "docker compose run --rm -T onehall key verify - <COPY"
+
+
 @pytest.mark.parametrize(("days", "state"), [(91, None), (80, State.NOTE), (-1, State.WRONG)])
 def test_calendar_that_ends_soon_is_reported_once(days, state):
     until = (NOW + timedelta(days=days)).date()
