@@ -114,6 +114,20 @@ def test_the_shortcut_leads_through_a_long_draft(browser):  # noqa: F811
         assert len(rpc.of("cases.act_on_case")) == 1
 
 
+@pytest.mark.parametrize("language", ["zh-Hans", long("en")])
+def test_the_months_of_a_payment_are_not_cut_off(browser, language):  # noqa: F811
+    asks = RESULT_DRAFT["asks"] | {"granted_line": "folded", "concerned": "required", "payment": "required"}
+    draft = RESULT_DRAFT | {"asks": asks}
+    _, gateway = staff(file=case_of_imported_guide(BY_PERSON, 0) | {"result_draft": draft})
+    with showing(browser, gateway, f"{PAGE}?lang={language}", 1366, 650) as page:
+        for name in ("first_month", "last_month"):
+            field = page.locator(f"[name='result.payment.{name}']")
+            expect(field).to_be_in_viewport(ratio=1)
+            width = field.bounding_box()["width"]
+            field.evaluate("field => Object.assign(field.style, {width: 'auto', flex: 'none'})")
+            assert width >= field.bounding_box()["width"], name
+
+
 COMPANY = "广安市广安区思源现代农业综合开发有限责任公司"
 VERIFIED = {"name": "陈晓明", "verification": {"method": "registry", "at": "2026-01-05T02:00:00+00:00"}}
 BY_PERSON = {
