@@ -29,12 +29,15 @@ def test_a_rollback_under_load_loses_and_duplicates_nothing():
         old.run("chassis.migrate")
         old.run("cli", "demo", "seed")
         new = today(platform)
-        platform.migrate()
         processes = Rolling(platform, replicas=1)
         stack.enter_context(processes.open())
-        processes.start(new, new.programs)
+        processes.start(old, old.programs)
         people, ledger = People(platform), Ledger(platform, {})
         stack.callback(people.leave)
+        # The previous release must publish its items, because today's versions may wait for `upgrade finish`.
+        earlier_case = people.file_until_answered()
+        platform.migrate()
+        upgrade(processes, new)
         pass_migration(old, ledger)
         with under_load(people, concurrency=2) as load:
             for name in ("gateway", *(name for name in old.programs if name != "gateway")):
@@ -47,11 +50,15 @@ def test_a_rollback_under_load_loses_and_duplicates_nothing():
         assert not {line.split("\t")[2] for line in dead} & {*old.events}, "it could not read what it knew"
 
         # what the previous release did not know has its effect after the next upgrade
-        for names in (new.programs.keys() - {"gateway"}, ["gateway"]):
-            processes.roll(new, names, lambda: None)
+        upgrade(processes, new)
         run_command(platform.environment, "events", "redrive", "--all")
-        ledger.require_one_effect_each(load.cases)
+        ledger.require_one_effect_each({earlier_case, *load.cases})
     gc.collect()
+
+
+def upgrade(processes, release):
+    for names in (release.programs.keys() - {"gateway"}, ["gateway"]):
+        processes.roll(release, names, lambda: None)
 
 
 def pass_migration(old, ledger):
