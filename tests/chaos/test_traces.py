@@ -10,6 +10,7 @@ import httpx2
 import pytest
 
 from cli.local.platform import Platform
+from services.identity.demo import PARTICULARS
 from tests.chaos.support.faults import await_all, programs_of, stopped
 from tests.chaos.support.ports import OWN_PORT
 from tests.conftest import STATE
@@ -115,7 +116,7 @@ def test_no_span_has_a_code_or_personal_data(platform: Platform, collector: Coll
 
 def test_a_text_message_is_in_the_trace_of_its_request(platform: Platform, collector: Collector) -> None:
     base = platform.environment["ONEHALL_BASE_URL"]
-    asked = httpx2.post(f"{base}/recover", data={"name": "citizen", "way": "sms"}, headers={"Origin": base})
+    asked = httpx2.post(f"{base}/recover", data={"name": PARTICULARS["citizen"].phone}, headers={"Origin": base})
     await_trace(collector, asked, ("relay-identity", "publish code.issued"), ("sender-notify", "send sms"))
 
 
