@@ -37,9 +37,11 @@ def test_an_installed_platform_starts_with_styled_pages_and_plays_its_story(envi
     try:
         assert BASE in onehall("up")
         page = httpx2.get(f"{BASE}/").raise_for_status().text
-        style, tour_style = re.findall(r'<link rel="stylesheet" href="([^"]+)"', page)
-        assert len(httpx2.get(f"{BASE}{style}").raise_for_status().text) > 10_000
-        assert ".oh-tour" in httpx2.get(f"{BASE}{tour_style}").raise_for_status().text
+        paths = re.findall(r'<link rel="stylesheet" href="([^"]+)"', page)
+        shared, *of_page = [httpx2.get(f"{BASE}{path}").raise_for_status().text for path in paths]
+        assert len(shared) > 10_000
+        assert all(".oh-" in style for style in of_page)
+        assert any(".oh-tour" in style for style in of_page)
         assert "NOT HEALTHY" not in onehall("status")
         # the story has certificates, which are documents that need fonts
         assert "case.closed" in onehall("demo", "play")
