@@ -34,6 +34,8 @@ class SecondAttemptStart(TypedDict):
     ending: Ending | None
     documents: list[ReusableDocument]
     is_preselected: bool
+    had_bank_account: bool
+    """A bank account is never copied, so the applicant may have to enter it again."""
     has_draft: bool
     filed_as: str | None
 

@@ -51,6 +51,7 @@ def get_second_attempt(tx: Transaction, number: str) -> SecondAttemptStart:
         ending=second_attempts.describe_ending(tx, case, first.history),
         documents=list(documents.values()),
         is_preselected=is_unchallenged and draft is None,
+        had_bank_account=first.subject.account is not None,
         has_draft=draft is not None,
         filed_as=_find_filed(tx, case),
     )

@@ -166,6 +166,13 @@ def test_only_ordinary_prefilling_supplies_a_bank_account(person):
     assert BANK.items() <= person.form(person.again(refused)).items()
 
 
+def test_the_start_says_whether_a_bank_account_stays_behind(person):
+    with_account = person.withdraw(person.apply("refund", **BANK))
+    without_account = person.withdraw(person.apply())
+    assert person.call("get_second_attempt", with_account)["had_bank_account"]
+    assert not person.call("get_second_attempt", without_account)["had_bank_account"]
+
+
 def test_a_child_s_application_stays_the_child_s_until_the_choice_changes(person):
     first = person.decide(person.apply(forWhom="child", **CHILD))
     draft = person.again(first)

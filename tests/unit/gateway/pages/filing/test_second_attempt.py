@@ -13,6 +13,7 @@ START = {
     "ending": {"outcome": "lapsed", "reason": "<b>blurred", "requested": [{"name": None, "text": "A photo"}]},
     "documents": [{"code": "lease", "name": NAME, "files": [SCAN]}],
     "is_preselected": False,
+    "had_bank_account": False,
     "has_draft": False,
     "filed_as": None,
 }
@@ -55,6 +56,13 @@ def test_withdrawing_a_timely_renewal_says_what_is_lost():
     page = open_case("/actions?action=withdraw", actions=["withdraw"], renewal=renewal, may_apply_again=True)
     assert "you lose this protection" in page
     assert "its time limit start again" in page
+
+
+@pytest.mark.parametrize("had_account", [True, False])
+def test_the_applicant_is_told_that_the_bank_account_is_not_copied(had_account):
+    _, client = signed_in({"cases.get_second_attempt": START | {"had_bank_account": had_account}})
+    page = client.get("/cases/OH-1/again", headers=HEADERS).text
+    assert ("we do not copy the bank account" in page) == had_account
 
 
 def test_a_file_that_is_there_already_is_not_copied_twice():
