@@ -170,10 +170,12 @@ class ServiceGuide:
         return [self.translate(key) for key in keys]
 
     def describe_no_documents(self, lists: DocumentLists) -> str:
-        """Say what an empty list means. A guide that is not open may only have left its documents out."""
+        """Say what an empty list means. An imported guide may only have left its documents out, also if it is open."""
         if quote := self.texts.get("no_documents"):
             return self.translate("item.nothing-needed-quote", quote=self.translate.pick(quote).rstrip("。."))
-        return self.translate("item.nothing-needed" if lists.fetched or self.is_online else "item.documents-unknown")
+        if lists.fetched:
+            return self.translate("item.nothing-needed")
+        return self.translate("item.nothing-asked" if self.is_online else "item.documents-unknown")
 
     def _describe_limit(self, key: str) -> str:
         days = self.item.get(key)

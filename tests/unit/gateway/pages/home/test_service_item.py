@@ -154,6 +154,14 @@ def test_an_open_guide_claims_only_what_its_list_has_said() -> None:
     assert "/items/dog/apply" in read("/hall/visit", handling="counter")
 
 
+def test_an_open_guide_says_that_no_document_is_needed_only_if_its_list_says_so() -> None:
+    silent = english_text_of(guide() | {"online": True})
+    assert "The online application asks for no documents" in silent
+    assert "You do not need any documents" not in silent
+    stated = english_text_of(guide(guide={"no_documents": "无需材料"}) | {"online": True})
+    assert "You do not need any documents" in stated
+
+
 def test_without_a_place_in_the_guide_the_directory_says_where_to_go() -> None:
     office = {"address": "思源大道1号", "phone": "0826-5550100", "hours": "周一至周五"}
     item = guide() | {"contacts": {"office": office, "halls": [office | {"code": "centre", "name": "市民中心"}]}}
