@@ -39,6 +39,9 @@ class Confirmation:
     `keep` and leads back to `page`. Without a `page`, it posts the `fields`, too: they have what somebody has typed, so
     that the form can be shown again with it.
 
+    The buttons for another language or text size post the `fields` again, so these must never count as a confirmation.
+    Put a field that does into `confirming_fields`, which those buttons do not post.
+
     If there is a `reason`, it is shown as other people will read it, and `readers` says who they are. `before` says
     what has to happen first. `instead` is the name and the text of a button for a milder action.
     """
@@ -56,6 +59,7 @@ class Confirmation:
     before: str = ""
     instead: tuple[str, str] | None = None
     reason_field: ReasonField | None = None
+    confirming_fields: Sequence[tuple[str, str]] = ()
 
 
 def render_confirmation(page: Page, question: Confirmation, status: int = 200) -> Response:

@@ -139,7 +139,7 @@ async def ask_to_confirm(
         title = _IDENTITY_TITLES[warnings[0]]
         sentences.append(translate("filed-by.confirm-kept"))
     fields = fields_of(posted)
-    fields += [(_FIELD, warning) for warning in warnings if warning not in _list_confirmed(posted)]
+    confirming = [(_FIELD, warning) for warning in warnings if warning not in _list_confirmed(posted)]
     reason = None
     if NEED_REASON.intersection(warnings):
         if NOT_PASSED in warnings and (_FIELD, PRINT_REASON) not in fields:
@@ -154,6 +154,7 @@ async def ask_to_confirm(
         keep=translate("filed-by.confirm-back"),
         action_url=f"{page.channel.base}/cases/{number}/actions",
         fields=fields,
+        confirming_fields=confirming,
         reason_field=reason,
     )
     return render_confirmation(page, question, 422 if reason and reason.error else 200)

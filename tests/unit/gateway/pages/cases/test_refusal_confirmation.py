@@ -118,6 +118,24 @@ def test_an_approval_waits_until_each_warning_is_confirmed() -> None:
     assert gateway.post(SENT_TO, data=typed(action="approve") | {"_confirmed": shown}).status_code == 303
 
 
+@pytest.mark.parametrize("query", ["lang=zh-Hant", "text-size=large"])
+def test_another_language_or_text_size_confirms_no_warning(query: str) -> None:
+    warning = "granted-before:202603020000017"
+
+    def act(_number, _action, _note, _form, details, _version):
+        if warning not in details["confirmed"]:
+            raise InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": warning}])
+
+    rpc, gateway = officer()
+    rpc.answers["cases.act_on_case"] = act
+    question = gateway.post(SENT_TO, data=typed(action="approve"), headers=ENGLISH).text
+    (form,) = [form for form in re.findall(r"<form.*?</form>", question, re.DOTALL) if f'?{query}"' in form]
+    hidden = {name: unescape(value) for name, value in re.findall(r'name="([^"]+)" value="([^"]*)"', form)}
+    response = gateway.post(f"{SENT_TO}?{query}", data=hidden)
+    assert response.status_code == 200
+    assert f'name="_confirmed" value="{warning}"' in response.text
+
+
 @pytest.mark.parametrize(
     ("warning", "title"),
     [("employee", "Approve for this employee?"), ("other-person", "Approve for another person or payee?")],
