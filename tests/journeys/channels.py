@@ -144,7 +144,12 @@ class Pages(Channel):
             if filed := _FILED.search(page.path):
                 is_decided = translate("automatic.decided") in page.text and "/result" in page.html
                 journey = application.journey
-                journey.record("next-step.at-once", is_decided == journey.combination.is_approved_at_once, page)
+                # an agent proves no identity, but the principal does who applies again after the agent has left
+                is_taken_over = journey.leaver is not None and not application.agent.grant
+                is_expected = journey.combination.is_approved_at_once or (
+                    is_taken_over and journey.combination.service.is_automatic
+                )
+                journey.record("next-step.at-once", is_decided == is_expected, page)
                 return filed[1]
             page = self.turn_page(application, page)
         raise DeadEnd(f"the application is not filed: {page}")
@@ -175,7 +180,9 @@ class Pages(Channel):
             application.uploaded.add(name)
         typed |= {name: reason for name, reason in application.reasons.items() if name in form.fields}
         if "seen" in form.fields:
-            typed["seen"] = form.fields["seen"]
+            # a tick would overrule a saved statement that the applicant lacks the document
+            absent = {value for name, value, _ in form.buttons if name == "_remove_absence"}
+            typed["seen"] = [document for document in form.fields["seen"] if document not in absent]
         url, pressed = _choose_button(application.journey, page, form)
         return browser.post(url, form.values | typed | _tick_statements(form) | pressed, files)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from tests.journeys.browser import DeadEnd, translate
+from tests.journeys.browser import DeadEnd, Page, translate
 from tests.journeys.catalogue import INSPECTED_PREMISES, INSPECTION, OTHER_PREMISES, VISIT_PLACE, Item
 from tests.journeys.channels import file_copy
 from tests.journeys.model import CORRECTION, QUESTION, Agent, Journey, Person
@@ -122,6 +122,16 @@ def _complete_draft(journey: Journey) -> dict[str, list[str]]:
     return shown | {name: ["1"] for name in ticks if name in form.fields}
 
 
+def _confirm_warnings(journey: Journey, page: Page) -> None:
+    """Some warnings, such as that of a deregistered company, also need a reason."""
+    # the header's buttons for languages have a form that posts to the same URL
+    form = next((form for form in page.forms if ("sure", "yes", "") in form.buttons), None)
+    if form is None:
+        raise DeadEnd(f"the page asks for no confirmation: {page}")
+    reason = {"confirmed_reason": "已核实。"} if "confirmed_reason" in form.fields else {}
+    journey.city.desk.submit(form, reason | {"sure": "yes"}).require_ok()
+
+
 def _approve_on_page(journey: Journey) -> None:
     """One press approves, unless the applicant is in doubt. API clients are not asked to confirm that."""
     staff = journey.city.staff_api
@@ -131,20 +141,19 @@ def _approve_on_page(journey: Journey) -> None:
     is_approved = staff.read(url)["status"] == "closed"
     if journey.foreign_case:
         journey.record("grounds.warned", not is_approved and journey.foreign_case in page.text, page)
-        journey.city.desk.submit(page.form("/actions")).require_ok()
+        _confirm_warnings(journey, page)
         _require_status(journey, "closed")
         return
     if len(journey.forms) > 1 and journey.forms[-1].confirmer is None:
         # nobody has signed the corrected answers
         is_warned = translate("approval-warning.form-missing") in page.text
         journey.record("print.unsigned", is_warned and not is_approved, page)
-        reason = {"confirmed_reason": "已核实。"} if journey.doubt == "deregistered" else {}
-        journey.city.desk.submit(page.form("/actions"), reason).require_ok()
+        _confirm_warnings(journey, page)
         _require_status(journey, "closed")
         return
     if journey.child and not is_approved:
         # nobody has verified the child, so the officer may have to confirm the name
-        journey.city.desk.submit(page.form("/actions")).require_ok()
+        _confirm_warnings(journey, page)
         _require_status(journey, "closed")
         return
     if journey.doubt:
@@ -153,9 +162,7 @@ def _approve_on_page(journey: Journey) -> None:
         raise DeadEnd(f"one press does not approve: {page}")
     if not is_approved and journey.combination.service.name == "enquiry":
         # No client answers without confirming the doubt.
-        form = page.form("/actions")
-        reason = {"confirmed_reason": "已核实。"} if "confirmed_reason" in form.fields else {}
-        journey.city.desk.submit(form, reason).require_ok()
+        _confirm_warnings(journey, page)
     elif not is_approved:
         staff.act(journey.number, "approve")
         # An API client has not seen the page's entries, so it must not issue them.

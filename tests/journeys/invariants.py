@@ -308,7 +308,9 @@ def an_answer_reaches_only_whom_it_concerns(journey: Journey) -> None:
         is_entitled = bool(agent.company or is_in_person) and not journey.child
         page = WEB.browser(journey, agent).get(path)
         journey.record("access.answer", (journey.granted_line in page.text) == is_entitled, page)
-    if not journey.company and journey.filer.principal is journey.filer.person and journey.filer.person.is_verified:
+    person = journey.filer.person
+    # A closed account has no ID number, so the card no longer leads to its cases. People are warned of that.
+    if not journey.company and journey.filer.principal is person and person.is_verified and not person.is_closed:
         page = COUNTER.browser(journey, journey.filer).get(COUNTER.base + path)
         journey.record("next-step.answer", journey.granted_line in page.text, page)
 
