@@ -65,5 +65,6 @@ def _describe(tx: Transaction, other: Case, found: Match) -> EarlierCase:
             "at": time_view(found.holding.granted_at or other.submitted_at),
             "is_by_id_number": found.holding.is_by_id_number,
             "is_by_name": found.holding.is_by_name,
+            "is_by_concerned": found.holding.is_by_concerned,
         }
     return described

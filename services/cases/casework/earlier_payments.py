@@ -109,10 +109,12 @@ class Match:
 
     @property
     def distance(self) -> int:
-        """The same ID number says more than the same name, and that more than the same applicant."""
-        if self.holding.is_by_id_number:
+        """The ID number of the person concerned says most, then any other ID number, then a name, then the account."""
+        if self.holding.is_by_concerned:
             return 0
-        return 1 if self.holding.is_by_name else 2
+        if self.holding.is_by_id_number:
+            return 1
+        return 2 if self.holding.is_by_name else 3
 
 
 def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | None = None) -> None:

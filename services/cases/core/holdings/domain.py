@@ -57,6 +57,8 @@ class Holding:
     """Its form has one of the holder's ID numbers, or it is for a person with one."""
     is_by_name: bool = False
     """It is for a person of the same name. With neither, only the account or the company is the same."""
+    is_by_concerned: bool = False
+    """The ID number is that of somebody else whom the payment is for, such as the deceased."""
     is_indirect: bool = False
     """The person is only in a row of its form, or only in an earlier approval of one of the two cases."""
 

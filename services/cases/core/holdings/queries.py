@@ -148,6 +148,8 @@ class _Keys:
         hashes = tx.ciphers.answers.hashes
         numbers = list(filter(None, map(domain.normalize_number, holder.id_numbers)))
         self.of_person = [hashed for number in numbers for hashed in hashes(domain.make_person_text(number))]
+        concerned = map(domain.make_person_text, holder.concerned_numbers)
+        self.of_concerned = [hashed for text in concerned for hashed in hashes(text)]
         self.of_member = [hashed for number in numbers for hashed in hashes(domain.make_member_text(number))]
         self.of_company = [hashed for code in holder.credit_codes for hashed in hashes(domain.make_company_text(code))]
         names = [text for person in holder.paid_for for text in domain.list_namesake_texts(person)]
@@ -188,6 +190,8 @@ def _collect(tx: Transaction, keys: _Keys, by_key: Mapping[str, list[Row[Any]]])
     namesakes = find(keys.of_name)
     found = find([*keys.plain, *keys.of_company]) | namesakes | named
     holdings = {number: _make_holding(row, number in named, number in namesakes) for number, row in found.items()}
+    for number in find(keys.of_concerned).keys() & holdings.keys():
+        holdings[number] = replace(holdings[number], is_by_concerned=True)
     by_number = find(keys.indirect_numbers)
     by_name = find(keys.indirect_names)
     for number, row in (by_name | by_number).items():

@@ -318,6 +318,21 @@ def test_a_second_receipt_excuses_no_second_payment_for_a_death(city, item, seco
         family.approve_on_page()
 
 
+def test_the_applicants_newer_payment_hides_none_for_the_same_death(city):
+    family = begin(city, "plain")
+    for who, whom in (("daughter", "father"), ("son", "twin")):
+        family.file(who, whom)
+        family.approve_by_api()
+    family.file("son", "father")
+    for_father, for_twin, claim = family.ledger.claims
+    page = city.pages.get(f"/cases/{claim.number}?lang=en").text
+    lines = dict(re.findall(r'(?s)id="earlier-(\d+)">(.*?)</p>', page))
+    assert "has the ID number of the person concerned" in lines[for_father.number]
+    assert "same ID number" in lines[for_twin.number]
+    warnings = family.press(claim, family.read_page(claim) | {"action": "accept_and_approve", "granted.amount": "600"})
+    assert f'value="granted-before:{for_father.number}"' in warnings.text
+
+
 @pytest.mark.parametrize(("item", "whom"), [("plain", "twin"), ("funeral", None)])
 def test_what_a_client_has_not_confirmed_is_marked(city, item, whom):
     family = begin(city, item)
