@@ -39,12 +39,15 @@ asked for."""
 _EXEMPT_PREFIXES: Final = ("/login", "/oauth/", "/device", "/register", "/recover")
 """The path prefixes of pages that accept a press at once. They belong to signing in."""
 
-_CONFIRMATION_TEMPLATES: Final = (
-    "shared/confirmations/confirm_page.html",
-    "shared/confirmations/refusal.html",
-    "shared/confirmations/originals.html",
-)
+_CONFIRMATION_TEMPLATES: Final = ("shared/confirmations/confirm_page.html", "shared/confirmations/refusal.html")
 """The templates of pages that ask whether somebody is sure, after a press that has changed nothing yet."""
+
+_QUESTION_TEMPLATES: Final = (
+    "shared/confirmations/originals.html",
+    "cases/newer_certificate.html",
+    "cases/shorter_certificate.html",
+)
+"""These ask for a confirmation, too, although their status is 422."""
 
 _CONFIRMATION_FIELDS: Final = frozenset({"sure", "seen"})
 """The names of the fields that answer such a question."""
@@ -108,7 +111,7 @@ def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> s
         # also at the counter's first page: a card reader types at once, and presses Enter
         return ""
     if request.method == "POST":
-        if template in _CONFIRMATION_TEMPLATES and (status != 422 or template == "shared/confirmations/originals.html"):
+        if template in _QUESTION_TEMPLATES or (template in _CONFIRMATION_TEMPLATES and status != 422):
             return f"{clock.timestamp():.3f} {_CONFIRMATION_FLAG}"
         # the same press on a form with errors shows the same errors again
         return "" if status == 422 else f"{clock.timestamp():.3f}"

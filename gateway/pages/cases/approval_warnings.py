@@ -111,6 +111,10 @@ def _list_confirmed(posted: FormData) -> list[str]:
     return [str(warning) for warning in posted.getlist(_FIELD)]
 
 
+def without_confirmed(posted: FormData) -> FormData:
+    return FormData([(name, value) for name, value in posted.multi_items() if name != _FIELD])
+
+
 def list_kept_fields(posted: FormData) -> list[tuple[str, str]]:
     """Return the hidden fields with which an officer who corrects a refused value is not asked again."""
     fields = [(_FIELD, warning) for warning in _list_confirmed(posted) if warning.partition(":")[0] in _ABOUT_THE_CASE]

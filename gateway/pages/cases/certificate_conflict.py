@@ -29,14 +29,21 @@ def is_needed(error: InvalidInput) -> bool:
     return any(field_error["pointer"] == f"/{FIELD}" for field_error in error.faults)
 
 
+def without_choice(posted: FormData) -> FormData:
+    """Return the form as it was before the question. Without the field, `cases` would approve and not ask."""
+    return FormData([(name, "ask" if name == FIELD else value) for name, value in posted.multi_items()])
+
+
 async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) -> Response:
     hidden_fields = [(name, value) for name, value in fields_of(posted) if name != FIELD]
+    # the buttons for another language or text size post these, and must get the question again
+    asking_fields = [*hidden_fields, (FIELD, "ask")]
     field_error = error.faults[0]
     if field_error["rule"] == "shorter":
         return page.render(
             "cases/shorter_certificate.html",
             422,
-            posted=hidden_fields,
+            posted=asking_fields,
             number=number,
             kept=hidden_fields,
             until=field_error["value"],
@@ -46,7 +53,7 @@ async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) ->
     return page.render(
         "cases/newer_certificate.html",
         422,
-        posted=hidden_fields,
+        posted=asking_fields,
         number=number,
         newer=newer,
         kept=hidden_fields,

@@ -99,6 +99,9 @@ async def act_on_case(page: ThisPage, number: str) -> Response:
     page.reword(text_in(posted, WORDING_FIELD))
     action = _action_in(posted)
     if find_form(action).approves:
+        if page.is_unseen:
+            # a double click has answered a question that nobody has read
+            posted = certificate_conflict.without_choice(approval_warnings.without_confirmed(posted))
         # An approval issues the entries, so they need saving only if it is held up.
         response = await _handle_button(page, number, action, posted, file_error)
         if isinstance(response, RedirectResponse):

@@ -8,6 +8,7 @@ import pytest
 
 from gateway.web import double_submit_guard
 from gateway.web.form_recovery import SEEN_AT
+from onehall.contracts.errors import InvalidInput
 from tests.support.gateway.fakes import BASE, FILE
 from tests.support.gateway.form_recovery import HTML as AT_ONCE
 from tests.support.gateway.form_recovery import Browser, Identity, filled_form
@@ -152,3 +153,29 @@ def test_a_form_without_fields_is_guarded_too(officer: Browser, clock: Clock) ->
     headers = HTML | {"Referer": f"{BASE}/department/letters"}
     assert officer.gateway.post(batch, data=form, headers=headers).status_code == 307
     assert not officer.rpc.of("notify.post_letter_batch")
+
+
+@pytest.mark.parametrize(
+    ("question", "button"),
+    [("warning", {"sure": "yes"}), ("warning", {"sure": "no"}), ("shorter", {"newer": "keep"})],
+)
+def test_a_double_click_answers_no_question_of_an_approval(
+    officer: Browser, clock: Clock, question: str, button: dict[str, str]
+) -> None:
+    approved = []
+
+    def approve_unless_in_doubt(number, _action, _note, _form, details, _version):
+        if question == "warning" and not details["confirmed"]:
+            raise InvalidInput([{"pointer": "/confirmed", "rule": "confirm", "value": "granted-before:OH-2"}])
+        if question == "shorter" and details.get("newer") == "ask":
+            raise InvalidInput([{"pointer": "/newer", "rule": "shorter", "value": "2031-12-27"}])
+        approved.append(number)
+        return {}
+
+    officer.rpc.answers["cases.act_on_case"] = approve_unless_in_doubt
+    asked = press(officer, officer.gateway.get(CASE, headers=HTML), action="approve", newer="ask")
+    asked_again = press(officer, asked, **button)
+    assert (approved, NOTICE in asked_again.text) == ([], True)
+    clock.now += 2
+    press(officer, asked_again, **button)
+    assert approved == ([] if button == {"sure": "no"} else ["OH-1"])

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
@@ -32,7 +34,18 @@ def test_page_asks_for_a_choice_and_shows_the_differences() -> None:
     for shown in (translate("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
         assert shown in page.text
     assert 'name="next" value="approve"' in page.text
-    assert 'name="newer" value="ask"' not in page.text
+    assert 'name="newer" value="ask"' not in page.text.partition("<main")[2].partition("</main>")[0]
+
+
+@pytest.mark.parametrize("rule", ["choose", "shorter"])
+def test_another_language_asks_again(rule: str) -> None:
+    conflict = InvalidInput([Fault(pointer="/newer", rule=rule, value="2031-12-27")])
+    rpc, gateway = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=NEWER)
+    page = gateway.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    (form,) = [form for form in re.findall(r"<form.*?</form>", page, re.DOTALL) if '?lang=zh-Hant"' in form]
+    gateway.post(f"{SENT_TO}?lang=zh-Hant", data=dict(re.findall(r'name="([^"]+)" value="([^"]*)"', form)))
+    first, second = rpc.of("cases.act_on_case")
+    assert second == first
 
 
 @pytest.mark.parametrize("may_replace", [True, False])
