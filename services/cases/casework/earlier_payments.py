@@ -235,7 +235,7 @@ def _check_earlier_cases(
             matches.append(match)
     cases = store.load_cases(tx.session, [match.holding.number for match in matches])
     has_counted = bool(_list_counted(tx, case, subject))
-    latest: dict[tuple[Outcome, str, int, Audience], Finding] = {}
+    latest: dict[tuple[object, ...], Finding] = {}
     for match in matches:
         other = cases[match.holding.number]
         kind = _WARNINGS[match.outcome] if roles.roles_of(tx.actor, other) else EARLIER_CASE
@@ -244,8 +244,9 @@ def _check_earlier_cases(
         audience = usual
         if was_skipped or match.holding.is_indirect:
             audience = Audience.WITH_ALL_WARNINGS
-        # an employer's newer case for somebody else must not hide the one for this employee
-        latest.setdefault((match.outcome, kind, match.distance, audience), Finding(f"{kind}:{other.number}", audience))
+        # the applicant's newer case for somebody else must not hide the one for this person
+        group = (match.outcome, kind, match.distance, match.holding.found_by, audience)
+        latest.setdefault(group, Finding(f"{kind}:{other.number}", audience))
     findings = list(latest.values())
     if not holdings.is_complete:
         findings.insert(0, Finding(HISTORY_UNKNOWN, usual))

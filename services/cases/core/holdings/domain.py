@@ -55,6 +55,8 @@ class Holding:
     """The id of the list whose row it has used."""
     is_by_id_number: bool
     """Its form has one of the holder's ID numbers, or it is for a person with one."""
+    found_by: frozenset[str] = frozenset()
+    """The accounts, codes and hashes that it shares with the holder. Cases about different people differ in these."""
     is_by_name: bool = False
     """It is for a person of the same name. With neither, only the account or the company is the same."""
     is_by_concerned: bool = False

@@ -214,5 +214,6 @@ def _make_holding(row: Row[Any], is_by_id_number: bool, is_by_name: bool) -> Hol
         was_revoked=row.was_revoked,
         offer_list=row.offer_list,
         is_by_id_number=is_by_id_number,
+        found_by=frozenset(row.found_by),
         is_by_name=is_by_name,
     )

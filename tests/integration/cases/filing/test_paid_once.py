@@ -318,6 +318,19 @@ def test_a_second_receipt_excuses_no_second_payment_for_a_death(city, item, seco
         family.approve_on_page()
 
 
+@pytest.mark.parametrize(("whom", "way"), [("twin", "api"), (None, "row")])
+def test_a_newer_payment_hides_none_that_was_found_by_a_name_or_a_row(city, whom, way):
+    family = begin(city, "plain")
+    family.file("son", whom, way)
+    family.approve_by_api()
+    family.file("son", "other twin")
+    family.approve_by_api()
+    family.file("son", whom or "father")
+    first, _, claim = family.ledger.claims
+    warnings = family.press(claim, family.read_page(claim) | {"action": "accept_and_approve", "granted.amount": "600"})
+    assert f'value="granted-before:{first.number}"' in warnings.text
+
+
 def test_the_applicants_newer_payment_hides_none_for_the_same_death(city):
     family = begin(city, "plain")
     for who, whom in (("daughter", "father"), ("son", "twin")):
