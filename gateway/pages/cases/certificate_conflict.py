@@ -31,7 +31,8 @@ def is_needed(error: InvalidInput) -> bool:
 
 def without_choice(posted: FormData) -> FormData:
     """Return the form as it was before the question. Without the field, `cases` would approve and not ask."""
-    return FormData([(name, "ask" if name == FIELD else value) for name, value in posted.multi_items()])
+    others = [(name, value) for name, value in posted.multi_items() if name != FIELD]
+    return FormData([*others, (FIELD, "ask")])
 
 
 async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) -> Response:

@@ -32,7 +32,7 @@ from gateway.pages.documents import evidence, missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc.methods import cases
 from gateway.web import edit_conflicts
-from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.outcome_words import WORDING_FIELD
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
@@ -292,7 +292,7 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
     named = {each["document"] for each in find_form(action).read_details(posted).get("missing", ())}
     names = document_names(file["item"], page.translate)
     unseen = [code for code in file.get("unseen", ()) if code not in named]
-    hidden_fields = [(name, str(value)) for name, value in posted.multi_items() if name not in ("seen", "action", NEXT)]
+    hidden_fields = [(name, value) for name, value in fields_of(posted) if name not in ("seen", "action", NEXT)]
     return page.render(
         "shared/confirmations/originals.html",
         status=422,

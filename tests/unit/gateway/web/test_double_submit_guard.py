@@ -157,7 +157,12 @@ def test_a_form_without_fields_is_guarded_too(officer: Browser, clock: Clock) ->
 
 @pytest.mark.parametrize(
     ("question", "button"),
-    [("warning", {"sure": "yes"}), ("warning", {"sure": "no"}), ("shorter", {"newer": "keep"})],
+    [
+        ("warning", {"sure": "yes"}),
+        ("warning", {"sure": "no"}),
+        ("shorter", {"newer": "keep"}),
+        ("shorter", {"sure": "no"}),
+    ],
 )
 def test_a_double_click_answers_no_question_of_an_approval(
     officer: Browser, clock: Clock, question: str, button: dict[str, str]
@@ -179,3 +184,11 @@ def test_a_double_click_answers_no_question_of_an_approval(
     clock.now += 2
     press(officer, asked_again, **button)
     assert approved == ([] if button == {"sure": "no"} else ["OH-1"])
+
+
+def test_the_question_about_originals_has_its_own_first_moment(officer: Browser, clock: Clock) -> None:
+    following = approve(officer, officer.gateway.get(CASE, headers=HTML))
+    clock.now += 60
+    officer.rpc.answers["cases.act_on_case"] = InvalidInput([{"pointer": "/documents/card", "rule": "original"}])
+    asked = press(officer, following, action="accept")
+    assert filled_form(asked, ACTIONS)[SEEN_AT] == f"{clock.now:.3f} asked"
