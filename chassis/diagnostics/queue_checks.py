@@ -55,8 +55,9 @@ def about_each_queue(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     known = list(statuses)
     running = {each.process for each in known if each.status}
     conflicts: set[str] = set()
-    for each in known:
-        conflicts.update((each.status or {}).get(statusz.CONFLICTS, ()))
+    for process in known:
+        if process.status:
+            conflicts.update(process.status.get(statusz.CONFLICTS, ()))
     for each in known:
         status = each.status or {}
         for queue in status.get("queues", ()):

@@ -331,6 +331,18 @@ def test_a_newer_payment_hides_none_that_was_found_by_a_name_or_a_row(city, whom
     assert f'value="granted-before:{first.number}"' in warnings.text
 
 
+@pytest.mark.parametrize(
+    ("who", "label"),
+    [("son", "same ID number, and for a person of the same name"), ("daughter", "no ID number to compare")],
+)
+def test_the_page_says_what_an_earlier_payment_for_a_newborn_shares(city, who, label):
+    family = begin(city, "plain")
+    family.file(who, "twin")
+    family.approve_by_api()
+    family.file("son", "twin")
+    assert label in city.pages.get(f"/cases/{family.ledger.claims[-1].number}?lang=en").text
+
+
 def test_the_applicants_newer_payment_hides_none_for_the_same_death(city):
     family = begin(city, "plain")
     for who, whom in (("daughter", "father"), ("son", "twin")):
