@@ -84,6 +84,7 @@ class Merged(Change):
         person = journey.filer.person
         person.is_verified = False
         journey.city.register(person)
+        journey.city.check_phone_code(person)
         card = {"username": person.username, "id_number": person.id_number}
         journey.city.counter_api.send("/assurance", card)
         person.is_verified = True

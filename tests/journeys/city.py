@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property
 from pathlib import Path
@@ -23,6 +24,8 @@ from cli.local.platform import Platform
 from onehall.contracts.actors import LEADER, Actor
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Link, Target
+from services.identity.authentication.counter_presence.commands import make_proof
+from services.identity.authentication.counter_presence.domain import CODE
 from services.identity.core.account_creation import register_account
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import CHECKED, REGISTRY
@@ -181,6 +184,12 @@ class City:
 
     def register_at_counter(self, person: Person) -> None:
         self.counter_api.send("/presence/accounts", {"id_number": person.id_number, "name": person.name})
+
+    def check_phone_code(self, person: Person) -> None:
+        """Save what the clerk's check of a code from the person's phone proves."""
+        call = replace(self.call(datetime.now(UTC)), actor=Actor(self.clerk.subjects[-1], "counter"))
+        with call.transaction() as tx:
+            make_proof(tx, person.subjects[-1], person.name, CODE)
 
     def confirm_company(self, company: Company, representative: Person) -> Agent:
         licence = {"credit_code": company.code, "name": company.name, "address": company.address}

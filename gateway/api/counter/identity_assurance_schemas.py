@@ -46,7 +46,7 @@ class CardSeen(Body):
 
 class AssuranceRaised(BaseModel):
     name: str = Field(description="masked", examples=["陈*明"])
-    level: int
+    level: int = Field(description="3, or 2 if the citizen has not read out a code from the account's phone")
     joined: bool = Field(
         default=False, description="whether an account from a counter or an external login was merged into this one"
     )

@@ -39,9 +39,7 @@ async def raise_assurance(page: ThisPage) -> Response:
     username, number = text_in(posted, "username")[:MAX_USERNAME], text_in(posted, "id_number")[:MAX_NUMBER]
     previous_number, name = text_in(posted, "former")[:MAX_NUMBER] or None, text_in(posted, "name")[:MAX_NAME] or None
     try:
-        raised = await page.call(
-            identity.raise_assurance, username, number, previous_number, name, rename=True, needs_code=True
-        )
+        raised = await page.call(identity.raise_assurance, username, number, previous_number, name, rename=True)
     except NotFound:
         return _page(page, 404, "unknown", "username")
     except InvalidInput as error:

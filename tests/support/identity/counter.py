@@ -21,7 +21,7 @@ def join(driver, clerk, account, number):
 
 
 def show_card(driver, clerk, account, number):
-    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number, needs_code=True)
+    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number)
 
 
 def save_unverified_id_number(driver, account, number):

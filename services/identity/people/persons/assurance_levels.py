@@ -192,14 +192,14 @@ def raise_at_counter(
     former: str | None = None,
     name: str | None = None,
     rename: bool = False,
-    needs_code: bool = False,
+    # Version skew with 0.9: its gateway sends this argument. The code is always needed
+    needs_code: bool = True,
 ) -> dict[str, Any]:
     """Raise the account `named` to level of assurance 3, because a clerk has read the person's card. Return `{"name",
     "level", "joined", "renamed"}`. The name is masked.
 
-    An account to which somebody can sign in may be an impostor's. With `needs_code` and no code from its phone, it gets
-    only level 2, and nothing is merged into it. Its document is then confirmed, so the clerk can begin a recovery,
-    which gives 3. The API does not set `needs_code`, because released programs send no code.
+    An account to which somebody can sign in may be an impostor's. Without a code from its phone, it gets only level 2,
+    and nothing is merged into it. Its document is then confirmed, so the clerk can begin a recovery, which gives 3.
 
     `id_number` is the number of any identity document. If this document replaces one that the account has confirmed,
     `former` is the number of the old one, because a renewed passport has a new number. `joined` is true if the person
@@ -226,7 +226,7 @@ def raise_at_counter(
         raise InvalidInput(errors)
     with call.transaction() as tx:
         enumeration_limit.count_unknown(tx)
-        raised = _raise_at_counter(tx, named, shown, needs_code=needs_code)
+        raised = _raise_at_counter(tx, named, shown)
         if isinstance(raised, dict):
             enumeration_limit.refund_unknown(tx)
     # raise the error after the transaction, because the count, the entry in the access log and the notice to the other
@@ -236,9 +236,7 @@ def raise_at_counter(
     return raised
 
 
-def _raise_at_counter(
-    tx: Transaction, named: str, shown: ShownDocument, *, needs_code: bool
-) -> dict[str, Any] | NotFound | InvalidInput:
+def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict[str, Any] | NotFound | InvalidInput:
     session, vault, actor = tx.session, tx.keys.vault, tx.actor
     account = identity_store.get_account(session, lookup.find(session, vault, named) or "")
     if account is None or account.subject == actor.subject or account.roles:
@@ -259,7 +257,7 @@ def _raise_at_counter(
     # if another account keeps the document, say that instead, because the clerk then helps the person with that one
     if has_other_name and not is_proved and (holder is None or (is_joined and is_renamed)):
         return InvalidInput([_OTHER_NAME if shown.name else _NO_NAME])
-    lacks_code = needs_code and not _is_controlled_by_visitor(tx, account)
+    lacks_code = not _is_controlled_by_visitor(tx, account)
     if is_joined and lacks_code:
         return InvalidInput([_NO_CODE])
     if is_joined:

@@ -557,7 +557,7 @@ def test_a_clerk_who_has_seen_the_card_raises_to_the_third_level(driver):
     account, number = driver.register(), new_id_number()
     clerk = replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
     give_code(driver, clerk, account)
-    assert at_counter(driver, account, number, clerk, needs_code=True) == {
+    assert at_counter(driver, account, number, clerk) == {
         "name": "T***n",
         "level": 3,
         "joined": False,
@@ -602,7 +602,7 @@ def test_the_counter_accepts_the_entered_number_or_a_phone_code_as_proof_of_owne
     account, number = driver.register(), new_id_number()
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, Particulars(id_number=number))
-    assert at_counter(driver, account, number, name="")["level"] == 3, "released programs send no code"
+    assert at_counter(driver, account, number, name="")["level"] == 2, "the number is confirmed without a name"
 
     other, clerk = driver.register(), replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
     with driver.database.transaction() as session:
@@ -616,7 +616,7 @@ def test_the_counter_accepts_the_entered_number_or_a_phone_code_as_proof_of_owne
 @pytest.mark.attack("somebody registers under another person's number, and waits until that person shows their card")
 def test_without_a_code_only_a_recovery_gives_the_third_level(driver):
     account, number = driver.register(), new_id_number()
-    assert at_counter(driver, account, number, needs_code=True)["level"] == 2
+    assert at_counter(driver, account, number)["level"] == 2
     code = assisted.begin_at_counter(driver.as_call(CLERK), number)["code"]
     assert level_of(driver, account)[0] == 2
     password_reset.finish_link(driver.as_call(), code, "seven geese cross the bridge", None)

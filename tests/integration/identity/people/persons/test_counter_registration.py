@@ -273,11 +273,14 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
     )
 
 
-def test_a_released_program_merges_accounts_without_a_code(driver, clerk, opened):
+@pytest.mark.parametrize("options", [{}, {"needs_code": False}, {"needs_code": True}])
+def test_no_caller_merges_accounts_without_a_code(driver, clerk, opened, options):
     account = driver.register()
     save_unverified_id_number(driver, account, opened)
-    raised = assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, opened)
-    assert (raised["level"], raised["joined"]) == (3, True)
+    with pytest.raises(InvalidInput) as refused:
+        assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, opened, **options)
+    assert [fault["rule"] for fault in refused.value.faults] == ["phoneCode"]
+    assert holder_of(driver, opened) != account.subject
 
 
 def test_what_was_done_at_the_counter_comes_to_the_account_that_the_person_made_later(driver, clerk, opened):

@@ -23,6 +23,7 @@ from services.identity.people.person_search.listed_accounts import get_listed_ac
 from services.identity.people.persons import assurance_levels, personal_data_export
 from services.identity.people.persons.registry_client import Outcome
 from tests.support.factories.id_numbers import new_id_number
+from tests.support.identity.counter import give_code
 from tests.support.identity.registry_check import check_registry
 
 CLERK = Actor("carla", "hall", "hall", roles=("clerk",))
@@ -44,7 +45,9 @@ def new_document(kind):
 
 
 def raise_at_counter(driver, account, number, previous=None):
-    return assurance_levels.raise_at_counter(driver.as_call(CLERK), account.username, number, previous, account.name)
+    clerk = replace(CLERK, subject=driver.register(roles=("clerk",)).subject)
+    give_code(driver, clerk, account)
+    return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number, previous, account.name)
 
 
 def person(account):

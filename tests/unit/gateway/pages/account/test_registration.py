@@ -318,9 +318,7 @@ def test_clerk_raises_the_assurance_level_after_seeing_the_id_card() -> None:
     assert response.status_code == 200
     assert "张*" in response.text
     assert CARD["id_number"] not in response.text
-    assert rpc.of("identity.raise_assurance") == [
-        ("zhang", CARD["id_number"], None, None, {"rename": True, "needs_code": True})
-    ]
+    assert rpc.of("identity.raise_assurance") == [("zhang", CARD["id_number"], None, None, {"rename": True})]
 
 
 @pytest.mark.parametrize(
