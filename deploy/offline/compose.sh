@@ -50,11 +50,7 @@ done
 files >"$target/.installed"
 source=$PWD
 cd "$target"
-if [ ! -e .env ]; then
-	(umask 077 && sh deploy/compose/settings.sh >.env.new)
-	mv .env.new .env
-	echo "made $target/.env, with new secrets, for a trial on this machine"
-fi
+[ -e .env ] || sh deploy/compose/settings.sh --write
 if ls "$source"/compose/signatures/*.c?d >/dev/null 2>&1; then
 	echo "copying virus signatures"
 	docker compose run --rm --no-deps --volume "$source/compose/signatures:/new:ro" --entrypoint sh clamav \

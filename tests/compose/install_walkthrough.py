@@ -77,7 +77,7 @@ class FirstHour:
         self.installation = folder / "installation"
         self.env_file = self.installation / ".env"
         copy_installation(self.installation)
-        self._shell("sh deploy/compose/settings.sh >.env")
+        self._shell("sh deploy/compose/settings.sh --write")
         self.variables = project.read_variables(self.env_file)
         self._set(
             ONEHALL_HALL_CLIENT_SECRET=secrets.token_hex(32),

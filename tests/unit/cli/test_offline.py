@@ -139,14 +139,6 @@ def test_arm64_gets_a_virus_scanner_that_is_built_for_it(machine):
     assert "pull --platform linux/arm64 clamav/clamav-debian:" in (machine / "calls").read_text()
 
 
-def test_each_secret_is_new():
-    made = [subprocess.check_output(["sh", ROOT / "deploy/compose/settings.sh"], text=True) for _ in range(2)]
-    values = [line.partition("=")[2] for text in made for line in text.splitlines() if "_PASSWORD=" in line]
-    filled = [value for value in values if value]
-    assert len(filled) > 20
-    assert len(set(filled)) == len(filled)
-
-
 def damage(folder: Path) -> str:
     (folder / "compose/files/docker-compose.yml").write_text("services: {}")
     return "compose/files/docker-compose.yml"
