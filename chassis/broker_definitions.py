@@ -4,6 +4,7 @@ idempotent.
 `show` prints a definitions file for `rabbitmqctl import_definitions`; `apply` gives it to the broker over
 `ONEHALL_BROKER_MANAGEMENT_URL`, whose account must be an administrator's. The passwords come from the environment,
 `ONEHALL_<ACCOUNT>_BROKER_PASSWORD` (`ONEHALL_RELAY_CASES_BROKER_PASSWORD`); the file holds their hashes.
+`apply --wait` waits up to five minutes for a broker that is starting.
 """
 
 from __future__ import annotations
@@ -19,6 +20,8 @@ from typing import Any
 import httpx2
 
 from chassis.messaging import management_api
+from chassis.util import startup_wait
+from chassis.util.startup_wait import ServerUnavailable
 from onehall.contracts.broker_accounts import Account, accounts
 
 _MANAGEMENT = "ONEHALL_BROKER_MANAGEMENT_URL"
@@ -75,31 +78,37 @@ def _user(account: Account, password: str) -> dict[str, Any]:
 
 def apply(url: str, content: dict[str, Any]) -> None:
     """Send the definitions to the broker. Existing accounts get these passwords and permissions. Accounts that are not
-    in `content` stay as they are."""
+    in `content` stay as they are. Raise `ServerUnavailable`."""
     try:
         with management_api.client(url, _TIMEOUT_SECONDS) as client:
             client.post("/api/definitions", json=content).raise_for_status()
     except httpx2.HTTPStatusError as error:
-        sys.exit(
-            f"the broker refuses its accounts with {error.response.status_code}: is {_MANAGEMENT} an administrator's?"
-        )
+        status = error.response.status_code
+        if error.response.is_server_error:
+            raise ServerUnavailable(f"the broker's management responds with {status}") from error
+        sys.exit(f"the broker refuses its accounts with {status}: is {_MANAGEMENT} an administrator's?")
     except httpx2.HTTPError as error:
-        sys.exit(f"the broker's management does not answer ({error!r})")
+        raise ServerUnavailable(f"the broker's management does not answer ({error!r})") from error
 
 
 def main() -> None:
-    if sys.argv[1:] not in (["show"], ["apply"]):
-        sys.exit("usage: python -m chassis.broker_definitions show|apply")
+    arguments = sys.argv[1:]
+    if arguments not in (["show"], ["apply"], ["apply", startup_wait.OPTION]):
+        sys.exit("usage: python -m chassis.broker_definitions show|apply [--wait]")
     names = {account.name: password_name(account.name) for account in accounts()}
-    needed = [*names.values(), *([_MANAGEMENT] if sys.argv[1] == "apply" else [])]
+    needed = [*names.values(), *([_MANAGEMENT] if arguments[0] == "apply" else [])]
     if missing := [name for name in needed if not os.environ.get(name)]:
         sys.exit(f"settings: {', '.join(missing)}: Field required")
     passwords = {account: os.environ[name] for account, name in names.items()}
     content = definitions(passwords, accounts(), os.environ.get(_VHOST, "/"))
-    if sys.argv[1] == "apply":
-        apply(os.environ[_MANAGEMENT], content)
-    else:
+    if arguments[0] == "show":
         json.dump(content, sys.stdout, indent=2)
+        return
+    max_seconds = startup_wait.MAX_SECONDS if startup_wait.OPTION in arguments else 0
+    try:
+        startup_wait.retry_while_unavailable(lambda: apply(os.environ[_MANAGEMENT], content), max_seconds)
+    except ServerUnavailable as error:
+        sys.exit(str(error))
 
 
 if __name__ == "__main__":

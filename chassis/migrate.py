@@ -1,12 +1,13 @@
-"""Runs the database migrations (Alembic) of the services: `python -m chassis.migrate [service...]`. It can safely run
-twice at once."""
+"""Runs the database migrations (Alembic) of the services: `python -m chassis.migrate [--wait] [service...]`. It can
+safely run twice at once. With `--wait`, it waits up to five minutes for a database server that is starting."""
 
 from __future__ import annotations
 
+import re
 import sys
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -16,9 +17,12 @@ from psycopg2.errors import UndefinedTable
 
 from chassis.config.settings import database_url
 from chassis.crypto import key_ids
+from chassis.db.postgres import TCP_TIMEOUTS
 from chassis.db.version_skew import OlderReleaseMayRun, require_supported_skew
 from chassis.messaging.event_history import LAST_POSITION, first_partitions
 from chassis.relay.retention import Retention
+from chassis.util import startup_wait
+from chassis.util.startup_wait import ServerUnavailable
 from onehall.contracts import release, topology
 
 if TYPE_CHECKING:
@@ -31,6 +35,8 @@ _POLL_SECONDS = 0.5
 _DISABLE_TIMEOUTS = "SET statement_timeout = 0; SET lock_timeout = 0"
 """Switches off the timeouts that the database role may have. They are meant for the services, not for migrations
 (docs/operate/install/planning.md)."""
+_WRONG_SETTING = re.compile("authentication failed|does not exist")
+"""Errors at which waiting is of no use. libpq gives no SQLSTATE for an error before the connection exists."""
 _RECORD_TYPES = (
     f"INSERT INTO event_types (type, after) SELECT type, ({LAST_POSITION}) FROM unnest(%s::text[]) AS new (type)"  # noqa: S608
     " ON CONFLICT (type) DO NOTHING"
@@ -166,9 +172,29 @@ def _require_threads() -> None:
         sys.exit("error: no thread can start. Old Docker refuses the system call clone3: use 20.10.10 or later")
 
 
+def _require_connections(services: Sequence[str]) -> None:
+    for service in services:
+        try:
+            psycopg2.connect(database_url(service), **TCP_TIMEOUTS).close()
+        except psycopg2.OperationalError as error:
+            message = f"the database of {service} accepts no connection: {str(error).strip()}"
+            if _WRONG_SETTING.search(message):
+                sys.exit(f"error: {message}")
+            raise ServerUnavailable(message) from error
+
+
+def _wait_for_databases(services: Sequence[str]) -> None:
+    try:
+        startup_wait.retry_while_unavailable(lambda: _require_connections(services), startup_wait.MAX_SECONDS)
+    except ServerUnavailable as error:
+        sys.exit(f"error: {error}")
+
+
 def main() -> None:
     _require_threads()
-    services = sys.argv[1:] or topology.SERVICES
+    services = [argument for argument in sys.argv[1:] if argument != startup_wait.OPTION] or topology.SERVICES
+    if startup_wait.OPTION in sys.argv:
+        _wait_for_databases(services)
     existing = [service for service in services if _stored(service)]
     if any(_is_behind(service) for service in existing):
         try:

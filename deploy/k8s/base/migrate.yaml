@@ -29,7 +29,7 @@ spec:
       containers:
         - name: process
           image: onehall
-          args: [chassis.migrate]
+          args: [chassis.migrate, --wait]
           envFrom:
             - configMapRef:
                 name: onehall

@@ -13,6 +13,7 @@ import pytest
 from chassis import migrate as migrating
 from chassis import tables
 from chassis.migrate import migrate
+from chassis.util import startup_wait
 from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
 from tests.harness.schema_snapshots import dump_schema
@@ -143,3 +144,25 @@ def test_a_database_of_a_later_release_stays_as_it_is(
     migrating.main()
     assert run_sql(url, "SELECT version_num FROM alembic_version") == [("9999",)]
     assert f"{service}: of a later release" in capsys.readouterr().out
+
+
+def test_the_job_waits_for_a_database_server_that_starts_later(
+    empty: Empty, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    url = empty("notify")
+    monkeypatch.setenv("ONEHALL_NOTIFY_DATABASE_URL", "postgresql://notify@127.0.0.1:1/notify")
+    monkeypatch.setattr(startup_wait, "sleep", lambda _: monkeypatch.setenv("ONEHALL_NOTIFY_DATABASE_URL", url))
+    monkeypatch.setattr("sys.argv", ["chassis.migrate", "--wait", "notify"])
+    migrating.main()
+    output = capsys.readouterr()
+    assert "waiting up to 300 s, because the database of notify accepts no connection" in output.err
+    assert output.out == "notify: up to date\n"
+
+
+def test_the_job_does_not_wait_for_a_wrong_password(empty: Empty, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("ONEHALL_NOTIFY_DATABASE_URL", f"{empty('notify')}?password=mistyped")
+    monkeypatch.setattr(startup_wait, "sleep", lambda _: pytest.fail("it waits"))
+    monkeypatch.setattr("sys.argv", ["chassis.migrate", "--wait", "notify"])
+    with pytest.raises(SystemExit, match="password authentication failed") as exited:
+        migrating.main()
+    assert "mistyped" not in str(exited.value)
