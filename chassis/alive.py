@@ -3,34 +3,35 @@
 Docker restarts a container if its process has exited, and does nothing if the process hangs. So this check also
 terminates a process that has not responded at `/healthz` for a minute. It does not use `/readyz` for that: otherwise
 all processes would restart again and again while the database is down. On Kubernetes the liveness probe does the same.
+
+Docker starts this module in a dozen containers every few seconds. So it imports as little as possible: `http.client`
+and `pathlib` would triple its CPU time.
 """
 
 from __future__ import annotations
 
 import os
 import signal
+import socket
 import sys
 import time
-from http.client import HTTPConnection, HTTPException
-from pathlib import Path
-from urllib.parse import urlsplit
 
 GRACE_SECONDS = 60
 START_SECONDS = 300
 """How long a process may take to respond after its start."""
 
-STOP_SECONDS = 20
-"""How long a process may finish its work after SIGTERM. Then it is killed."""
+STOP_SECONDS = 40
+"""How long after its deadline a process gets SIGTERM. Then it is killed. At least one check falls into this time."""
 
-_TIMEOUT_SECONDS = 2.0
+_TIMEOUT_SECONDS = 10.0
 
 
-def main(url: str, deadline_file: Path) -> int:
+def main(url: str, deadline_file: str) -> int:
     """Return 0 if `url` responds with 200. `deadline_file` is a file that is gone after a restart of the container."""
-    parts = urlsplit(url)
-    if _responds(parts.netloc, "/healthz"):
+    server, _, path = url.removeprefix("http://").partition("/")
+    if _responds(server, "healthz"):
         _write(deadline_file, time.monotonic() + GRACE_SECONDS)
-        return 0 if parts.path == "/healthz" or _responds(parts.netloc, parts.path) else 1
+        return 0 if path == "healthz" or _responds(server, path) else 1
     late = time.monotonic() - _deadline(deadline_file)
     if late > 0 and _is_in_a_container():
         _terminate(graceful=late < STOP_SECONDS)
@@ -38,36 +39,40 @@ def main(url: str, deadline_file: Path) -> int:
 
 
 def _responds(server: str, path: str) -> bool:
-    connection = HTTPConnection(server, timeout=_TIMEOUT_SECONDS)
+    ip_address, _, port = server.partition(":")
     try:
-        connection.request("GET", path)
-        return connection.getresponse().status == 200
-    except (OSError, HTTPException):
+        with socket.socket() as connection:
+            connection.settimeout(_TIMEOUT_SECONDS)
+            connection.connect((ip_address, int(port)))
+            connection.sendall(f"GET /{path} HTTP/1.0\r\nHost: {server}\r\n\r\n".encode())
+            # read to the end, because the server logs a connection that is reset
+            with connection.makefile("rb") as response:
+                return response.read().split()[1:2] == [b"200"]
+    except OSError:
         return False
-    finally:
-        connection.close()
 
 
-def _deadline(deadline_file: Path) -> float:
+def _deadline(deadline_file: str) -> float:
     """Return the deadline by which the process has to respond, on the machine's monotonic clock."""
     try:
-        return float(deadline_file.read_text())
+        with open(deadline_file, "rb") as file:
+            return float(file.read())
     except (OSError, ValueError):
         deadline = time.monotonic() + START_SECONDS
         _write(deadline_file, deadline)
         return deadline
 
 
-def _write(deadline_file: Path, deadline: float) -> None:
+def _write(deadline_file: str, deadline: float) -> None:
     # replaced atomically, because Docker kills a check that takes too long
-    new = deadline_file.with_suffix(".new")
-    new.write_text(str(deadline))
-    new.replace(deadline_file)
+    with open(f"{deadline_file}.new", "wb") as file:
+        file.write(str(deadline).encode())
+    os.replace(f"{deadline_file}.new", deadline_file)
 
 
 def _is_in_a_container() -> bool:
     """Whether all processes here belong to our container. On a machine, the first process is root's."""
-    return os.getuid() != 0 and Path("/proc/1").stat().st_uid == os.getuid()
+    return os.getuid() != 0 and os.stat("/proc/1").st_uid == os.getuid()
 
 
 def _terminate(*, graceful: bool) -> None:
@@ -81,4 +86,4 @@ def _terminate(*, graceful: bool) -> None:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], Path("/tmp/alive-until")))  # noqa: S108 - a file system of the container's own
+    sys.exit(main(sys.argv[1], "/tmp/alive-until"))  # noqa: S108 - a file system of the container's own

@@ -26,7 +26,7 @@ class Process:
     def check(self, url: str, deadline_file: Path, *, late: float | None = None) -> int:
         if late is not None:
             deadline_file.write_text(str(time.monotonic() - late))
-        return alive.main(url, deadline_file)
+        return alive.main(url, str(deadline_file))
 
 
 @pytest.fixture
@@ -83,7 +83,7 @@ def test_nothing_is_killed_outside_a_container(url: str, tmp_path: Path, monkeyp
 
     monkeypatch.setattr(alive.os, "kill", fail)
     (tmp_path / "until").write_text("0")
-    assert alive.main("http://127.0.0.1:1/readyz", tmp_path / "until") == 1
+    assert alive.main("http://127.0.0.1:1/readyz", str(tmp_path / "until")) == 1
 
 
 IN_A_CONTAINER = ("unshare", "--user", "--map-user=10001", "--pid", "--fork", "--kill-child", "--mount-proc")
@@ -93,10 +93,10 @@ INIT = """
 trap '' TERM
 sleep 60 & hanging=$!
 trap 'kill -TERM "$hanging"' TERM
-for late in 1 30; do
+for late in 1 50; do
     "$1" -c "import sys, time; from pathlib import Path; from chassis import alive
 memory = Path(sys.argv[1]); memory.write_text(str(time.monotonic() - $late))
-alive.main('http://127.0.0.1:1/readyz', memory)" "$2"
+alive.main('http://127.0.0.1:1/readyz', str(memory))" "$2"
 done
 wait "$hanging"
 """
