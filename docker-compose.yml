@@ -1,8 +1,40 @@
-# The whole platform as in production, but on one machine. Secrets come from .env (see .env.example). If one is missing,
-# Compose says so before anything starts.
+# The whole platform as in production, but on one machine (docs/operate/install/compose.md). Settings come from .env:
+#   sh deploy/compose/settings.sh --write
 #   docker compose up --build --wait
+# To see the demo instead: docker compose -f deploy/demo/compose.yaml up
 
 name: onehall
+
+# Compose stops at the first of these that is missing, before anything starts. They are one string, so that it prints one
+# error without a .env. `settings.sh` reads the names from here
+x-required-settings: |
+  POSTGRES_PASSWORD=${POSTGRES_PASSWORD:?set it in .env. To create that file, run `sh deploy/compose/settings.sh --write`. For the demo, run `docker compose -f deploy/demo/compose.yaml up`}
+  ONEHALL_BASE_URL=${ONEHALL_BASE_URL:?set it in .env}
+  ONEHALL_IDENTITY_DATABASE_PASSWORD=${ONEHALL_IDENTITY_DATABASE_PASSWORD:?set it in .env}
+  ONEHALL_CASES_DATABASE_PASSWORD=${ONEHALL_CASES_DATABASE_PASSWORD:?set it in .env}
+  ONEHALL_NOTIFY_DATABASE_PASSWORD=${ONEHALL_NOTIFY_DATABASE_PASSWORD:?set it in .env}
+  ONEHALL_RATING_DATABASE_PASSWORD=${ONEHALL_RATING_DATABASE_PASSWORD:?set it in .env}
+  RABBITMQ_PASSWORD=${RABBITMQ_PASSWORD:?set it in .env}
+  ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD=${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_RELAY_CASES_BROKER_PASSWORD=${ONEHALL_RELAY_CASES_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_RELAY_RATING_BROKER_PASSWORD=${ONEHALL_RELAY_RATING_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD=${ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_IDENTITY_BROKER_PASSWORD=${ONEHALL_IDENTITY_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_CASES_BROKER_PASSWORD=${ONEHALL_CASES_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_NOTIFY_BROKER_PASSWORD=${ONEHALL_NOTIFY_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_RATING_BROKER_PASSWORD=${ONEHALL_RATING_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_GATEWAY_BROKER_PASSWORD=${ONEHALL_GATEWAY_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_OPERATOR_BROKER_PASSWORD=${ONEHALL_OPERATOR_BROKER_PASSWORD:?set it in .env}
+  ONEHALL_RPC_SECRET=${ONEHALL_RPC_SECRET:?set it in .env}
+  ONEHALL_COOKIE_KEY=${ONEHALL_COOKIE_KEY:?set it in .env}
+  ONEHALL_CASES_KEY=${ONEHALL_CASES_KEY:?set it in .env}
+  ONEHALL_WEBHOOK_KEY=${ONEHALL_WEBHOOK_KEY:?set it in .env}
+  ONEHALL_WEB_CLIENT_SECRET=${ONEHALL_WEB_CLIENT_SECRET:?set it in .env}
+  ONEHALL_NOTIFY_CLIENT_SECRET=${ONEHALL_NOTIFY_CLIENT_SECRET:?set it in .env}
+  ONEHALL_SMTP_HOST=${ONEHALL_SMTP_HOST:?set it in .env}
+  ONEHALL_SMTP_PORT=${ONEHALL_SMTP_PORT:?set it in .env}
+  ONEHALL_SMTP_STARTTLS=${ONEHALL_SMTP_STARTTLS:?set it in .env}
+  ONEHALL_MAIL_FROM=${ONEHALL_MAIL_FROM:?set it in .env}
 
 x-process: &process
   image: onehall:${ONEHALL_VERSION:-local}
@@ -22,17 +54,22 @@ x-process: &process
     driver: json-file
     options: { max-size: 10m, max-file: "5" }
 
+# Each check costs Docker a new process in the container, so a shorter interval would keep an idle platform busy. The long
+# timeout and start period are for a busy machine: `up --wait` fails as soon as one container is unhealthy
+x-healthcheck-times: &healthcheck-times
+  interval: 15s
+  timeout: 30s
+  retries: 4
+  start_period: 5m
+
 # Also ends a process that hangs, so that it starts again (chassis/alive.py)
 x-healthcheck: &process-healthcheck
+  <<: *healthcheck-times
   test: [CMD, python, -m, chassis.alive, "http://127.0.0.1:8001/readyz"]
-  interval: 5s
-  timeout: 5s
-  retries: 3
-  start_period: 60s
 
 x-environment: &environment
   ONEHALL_ENVIRONMENT: production
-  ONEHALL_BASE_URL: ${ONEHALL_BASE_URL:?set it in .env}
+  ONEHALL_BASE_URL: ${ONEHALL_BASE_URL:-}
   ONEHALL_PORT: "8000"
   ONEHALL_HTTP_HOST: 0.0.0.0
   ONEHALL_HTTP_PORT: "8001"
@@ -51,14 +88,14 @@ x-environment: &environment
   OTEL_SERVICE_NAME: ${OTEL_SERVICE_NAME:-}
 
 x-rpc: &rpc
-  ONEHALL_RPC_SECRET: ${ONEHALL_RPC_SECRET:?set it in .env}
+  ONEHALL_RPC_SECRET: ${ONEHALL_RPC_SECRET:-}
 
 x-cookie-keys: &cookie-keys
-  ONEHALL_COOKIE_KEY: ${ONEHALL_COOKIE_KEY:?set it in .env}
+  ONEHALL_COOKIE_KEY: ${ONEHALL_COOKIE_KEY:-}
   ONEHALL_OTHER_COOKIE_KEY: ${ONEHALL_OTHER_COOKIE_KEY:-}
 
 x-cases-keys: &cases-keys
-  ONEHALL_CASES_KEY: ${ONEHALL_CASES_KEY:?set it in .env}
+  ONEHALL_CASES_KEY: ${ONEHALL_CASES_KEY:-}
   ONEHALL_OTHER_CASES_KEY: ${ONEHALL_OTHER_CASES_KEY:-}
 
 x-rating-keys: &rating-keys
@@ -66,7 +103,7 @@ x-rating-keys: &rating-keys
   ONEHALL_OTHER_RATING_KEY: ${ONEHALL_OTHER_RATING_KEY:-}
 
 x-webhook-keys: &webhook-keys
-  ONEHALL_WEBHOOK_KEY: ${ONEHALL_WEBHOOK_KEY:?set it in .env}
+  ONEHALL_WEBHOOK_KEY: ${ONEHALL_WEBHOOK_KEY:-}
   ONEHALL_OTHER_WEBHOOK_KEY: ${ONEHALL_OTHER_WEBHOOK_KEY:-}
 
 # for processes that send to third parties' URLs
@@ -98,21 +135,21 @@ x-history: &history
 x-own-files: &own-files ["./deploy/compose/own:/etc/onehall:ro"]
 
 x-identity-database: &identity-database
-  ONEHALL_IDENTITY_DATABASE_URL: postgresql://identity:${ONEHALL_IDENTITY_DATABASE_PASSWORD:?set it in .env}@postgres:5432/identity
+  ONEHALL_IDENTITY_DATABASE_URL: postgresql://identity:${ONEHALL_IDENTITY_DATABASE_PASSWORD:-}@postgres:5432/identity
 
 x-cases-database: &cases-database
-  ONEHALL_CASES_DATABASE_URL: postgresql://cases:${ONEHALL_CASES_DATABASE_PASSWORD:?set it in .env}@postgres:5432/cases
+  ONEHALL_CASES_DATABASE_URL: postgresql://cases:${ONEHALL_CASES_DATABASE_PASSWORD:-}@postgres:5432/cases
 
 x-notify-database: &notify-database
-  ONEHALL_NOTIFY_DATABASE_URL: postgresql://notify:${ONEHALL_NOTIFY_DATABASE_PASSWORD:?set it in .env}@postgres:5432/notify
+  ONEHALL_NOTIFY_DATABASE_URL: postgresql://notify:${ONEHALL_NOTIFY_DATABASE_PASSWORD:-}@postgres:5432/notify
 
 # the client that asks the API for addresses and codes
 x-notify-api: &notify-api
   ONEHALL_API_URL: http://gateway:8000
-  ONEHALL_NOTIFY_CLIENT_SECRET: ${ONEHALL_NOTIFY_CLIENT_SECRET:?set it in .env}
+  ONEHALL_NOTIFY_CLIENT_SECRET: ${ONEHALL_NOTIFY_CLIENT_SECRET:-}
 
 x-rating-database: &rating-database
-  ONEHALL_RATING_DATABASE_URL: postgresql://rating:${ONEHALL_RATING_DATABASE_PASSWORD:?set it in .env}@postgres:5432/rating
+  ONEHALL_RATING_DATABASE_URL: postgresql://rating:${ONEHALL_RATING_DATABASE_PASSWORD:-}@postgres:5432/rating
 
 x-backend: &backend
   <<: *process
@@ -139,7 +176,7 @@ services:
     environment:
       # the operator's account; each process has an account of its own
       RABBITMQ_DEFAULT_USER: onehall
-      RABBITMQ_DEFAULT_PASS: ${RABBITMQ_PASSWORD:?set it in .env}
+      RABBITMQ_DEFAULT_PASS: ${RABBITMQ_PASSWORD:-}
     volumes:
       - broker:/var/lib/rabbitmq
       - ./deploy/compose/rabbitmq.sh:/onehall/rabbitmq.sh:ro
@@ -148,30 +185,26 @@ services:
       - ./deploy/compose/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
     networks: [inside]
     healthcheck:
-      # wait for the cookie. On a slow machine this check would run before the node and create the cookie as root, and
-      # then the node could not start
-      test: [CMD-SHELL, "test -s /var/lib/rabbitmq/.erlang.cookie && rabbitmq-diagnostics -q check_port_connectivity"]
-      interval: 15s
-      timeout: 10s
-      retries: 4
-      start_period: 60s
+      <<: *healthcheck-times
+      # The node opens this port as the last step of its start. `rabbitmq-diagnostics` would start Erlang for each check
+      test: [CMD, bash, -c, ": </dev/tcp/127.0.0.1/5672"]
     restart: unless-stopped
     stop_grace_period: 60s
     # its memory alarm and its write-ahead log follow from this limit
     mem_limit: ${ONEHALL_RABBITMQ_MEMORY:-1g}
     ulimits:
-      nofile: 65536
+      nofile: ${ONEHALL_RABBITMQ_OPEN_FILES:-65536}
     logging: *logging
 
   postgres:
     image: postgres:17-bookworm
     environment:
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set it in .env}
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-}
       POSTGRES_INITDB_ARGS: --auth-host=scram-sha-256 --data-checksums
-      ONEHALL_IDENTITY_DATABASE_PASSWORD: ${ONEHALL_IDENTITY_DATABASE_PASSWORD:?set it in .env}
-      ONEHALL_CASES_DATABASE_PASSWORD: ${ONEHALL_CASES_DATABASE_PASSWORD:?set it in .env}
-      ONEHALL_NOTIFY_DATABASE_PASSWORD: ${ONEHALL_NOTIFY_DATABASE_PASSWORD:?set it in .env}
-      ONEHALL_RATING_DATABASE_PASSWORD: ${ONEHALL_RATING_DATABASE_PASSWORD:?set it in .env}
+      ONEHALL_IDENTITY_DATABASE_PASSWORD: ${ONEHALL_IDENTITY_DATABASE_PASSWORD:-}
+      ONEHALL_CASES_DATABASE_PASSWORD: ${ONEHALL_CASES_DATABASE_PASSWORD:-}
+      ONEHALL_NOTIFY_DATABASE_PASSWORD: ${ONEHALL_NOTIFY_DATABASE_PASSWORD:-}
+      ONEHALL_RATING_DATABASE_PASSWORD: ${ONEHALL_RATING_DATABASE_PASSWORD:-}
     entrypoint: [sh, /onehall/postgres.sh, docker-entrypoint.sh]
     # Log neither failed statements nor the details of errors, because they contain what people filled into forms. Keep
     # the write-ahead log for as long as a backup takes
@@ -183,12 +216,11 @@ services:
       - ./deploy/compose/create-databases.sh:/docker-entrypoint-initdb.d/create-databases.sh:ro
     networks: [inside]
     healthcheck:
+      <<: *healthcheck-times
       # over TCP, because while the init script runs, the server listens only on its socket
-      test: [CMD, pg_isready, -q, -h, 127.0.0.1, -U, postgres]
-      interval: 5s
-      timeout: 5s
-      retries: 5
-      start_period: 60s
+      test: [CMD, pg_isready, -q, -h, 127.0.0.1, -U, postgres, -t, "20"]
+      # each `docker compose run onehall` after a start waits for this check
+      interval: 10s
     restart: unless-stopped
     stop_grace_period: 60s
     shm_size: 256m
@@ -199,7 +231,8 @@ services:
   migrate:
     <<: *process
     build: .
-    command: [chassis.migrate]
+    # `docker compose restart` ignores `depends_on`, so this job and the next one wait by themselves
+    command: [chassis.migrate, --wait]
     environment:
       <<: [*environment, *identity-database, *cases-database, *notify-database, *rating-database]
     depends_on:
@@ -210,19 +243,19 @@ services:
   # accounts and passwords are added
   broker-accounts:
     <<: *process
-    command: [chassis.broker_definitions, apply]
+    command: [chassis.broker_definitions, apply, --wait]
     environment:
-      ONEHALL_BROKER_MANAGEMENT_URL: http://onehall:${RABBITMQ_PASSWORD:?set it in .env}@rabbitmq:15672
-      ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD: ${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_RELAY_CASES_BROKER_PASSWORD: ${ONEHALL_RELAY_CASES_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_RELAY_RATING_BROKER_PASSWORD: ${ONEHALL_RELAY_RATING_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD: ${ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_IDENTITY_BROKER_PASSWORD: ${ONEHALL_IDENTITY_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_CASES_BROKER_PASSWORD: ${ONEHALL_CASES_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_NOTIFY_BROKER_PASSWORD: ${ONEHALL_NOTIFY_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_RATING_BROKER_PASSWORD: ${ONEHALL_RATING_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_GATEWAY_BROKER_PASSWORD: ${ONEHALL_GATEWAY_BROKER_PASSWORD:?set it in .env}
-      ONEHALL_OPERATOR_BROKER_PASSWORD: ${ONEHALL_OPERATOR_BROKER_PASSWORD:?set it in .env}
+      ONEHALL_BROKER_MANAGEMENT_URL: http://onehall:${RABBITMQ_PASSWORD:-}@rabbitmq:15672
+      ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD: ${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:-}
+      ONEHALL_RELAY_CASES_BROKER_PASSWORD: ${ONEHALL_RELAY_CASES_BROKER_PASSWORD:-}
+      ONEHALL_RELAY_RATING_BROKER_PASSWORD: ${ONEHALL_RELAY_RATING_BROKER_PASSWORD:-}
+      ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD: ${ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD:-}
+      ONEHALL_IDENTITY_BROKER_PASSWORD: ${ONEHALL_IDENTITY_BROKER_PASSWORD:-}
+      ONEHALL_CASES_BROKER_PASSWORD: ${ONEHALL_CASES_BROKER_PASSWORD:-}
+      ONEHALL_NOTIFY_BROKER_PASSWORD: ${ONEHALL_NOTIFY_BROKER_PASSWORD:-}
+      ONEHALL_RATING_BROKER_PASSWORD: ${ONEHALL_RATING_BROKER_PASSWORD:-}
+      ONEHALL_GATEWAY_BROKER_PASSWORD: ${ONEHALL_GATEWAY_BROKER_PASSWORD:-}
+      ONEHALL_OPERATOR_BROKER_PASSWORD: ${ONEHALL_OPERATOR_BROKER_PASSWORD:-}
     depends_on:
       rabbitmq: { condition: service_healthy }
     restart: on-failure:3
@@ -232,31 +265,31 @@ services:
     command: [chassis.relay, identity]
     environment:
       <<: [*environment, *history, *identity-database]
-      AMQP_URI: amqp://relay-identity:${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
-      ONEHALL_BROKER_MANAGEMENT_URL: http://relay-identity:${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:?set it in .env}@rabbitmq:15672
+      AMQP_URI: amqp://relay-identity:${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:-}@rabbitmq:5672/
+      ONEHALL_BROKER_MANAGEMENT_URL: http://relay-identity:${ONEHALL_RELAY_IDENTITY_BROKER_PASSWORD:-}@rabbitmq:15672
 
   relay-cases:
     <<: *relay
     command: [chassis.relay, cases]
     environment:
       <<: [*environment, *history, *cases-database]
-      AMQP_URI: amqp://relay-cases:${ONEHALL_RELAY_CASES_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
-      ONEHALL_BROKER_MANAGEMENT_URL: http://relay-cases:${ONEHALL_RELAY_CASES_BROKER_PASSWORD:?set it in .env}@rabbitmq:15672
+      AMQP_URI: amqp://relay-cases:${ONEHALL_RELAY_CASES_BROKER_PASSWORD:-}@rabbitmq:5672/
+      ONEHALL_BROKER_MANAGEMENT_URL: http://relay-cases:${ONEHALL_RELAY_CASES_BROKER_PASSWORD:-}@rabbitmq:15672
 
   relay-rating:
     <<: *relay
     command: [chassis.relay, rating]
     environment:
       <<: [*environment, *history, *rating-database]
-      AMQP_URI: amqp://relay-rating:${ONEHALL_RELAY_RATING_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
-      ONEHALL_BROKER_MANAGEMENT_URL: http://relay-rating:${ONEHALL_RELAY_RATING_BROKER_PASSWORD:?set it in .env}@rabbitmq:15672
+      AMQP_URI: amqp://relay-rating:${ONEHALL_RELAY_RATING_BROKER_PASSWORD:-}@rabbitmq:5672/
+      ONEHALL_BROKER_MANAGEMENT_URL: http://relay-rating:${ONEHALL_RELAY_RATING_BROKER_PASSWORD:-}@rabbitmq:15672
 
   webhooks-cases:
     <<: *relay
     command: [chassis.webhooks, cases]
     environment:
       <<: [*environment, *webhook-keys, *sending, *cases-database]
-      AMQP_URI: amqp://webhooks-cases:${ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
+      AMQP_URI: amqp://webhooks-cases:${ONEHALL_WEBHOOKS_CASES_BROKER_PASSWORD:-}@rabbitmq:5672/
       ONEHALL_WEBHOOK_RETENTION_DAYS: ${ONEHALL_WEBHOOK_RETENTION_DAYS:-}
     volumes: *own-files
     # outside: the endpoints of webhooks
@@ -301,13 +334,13 @@ services:
     command: [services.notify.sender]
     environment:
       <<: [*environment, *way-out, *notify-api, *sending, *notify-database]
-      ONEHALL_SMTP_HOST: ${ONEHALL_SMTP_HOST:?set it in .env}
-      ONEHALL_SMTP_PORT: ${ONEHALL_SMTP_PORT:?set it in .env}
-      ONEHALL_SMTP_STARTTLS: ${ONEHALL_SMTP_STARTTLS:?set it in .env}
+      ONEHALL_SMTP_HOST: ${ONEHALL_SMTP_HOST:-}
+      ONEHALL_SMTP_PORT: ${ONEHALL_SMTP_PORT:-}
+      ONEHALL_SMTP_STARTTLS: ${ONEHALL_SMTP_STARTTLS:-}
       ONEHALL_SMTP_TLS: ${ONEHALL_SMTP_TLS:-}
       ONEHALL_SMTP_USER: ${ONEHALL_SMTP_USER:-}
       ONEHALL_SMTP_PASSWORD: ${ONEHALL_SMTP_PASSWORD:-}
-      ONEHALL_MAIL_FROM: ${ONEHALL_MAIL_FROM:?set it in .env}
+      ONEHALL_MAIL_FROM: ${ONEHALL_MAIL_FROM:-}
       ONEHALL_MAIL_LEASE_SECONDS: ${ONEHALL_MAIL_LEASE_SECONDS:-}
       ONEHALL_TIME_ZONE: ${ONEHALL_TIME_ZONE:-}
       ONEHALL_NIGHT_HOURS: ${ONEHALL_NIGHT_HOURS:-}
@@ -422,8 +455,8 @@ services:
     networks: [inside, outside]
     environment:
       <<: [*environment, *way-out, *rpc, *cookie-keys, *identity-database]
-      AMQP_URI: amqp://identity:${ONEHALL_IDENTITY_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
-      ONEHALL_BROKER_MANAGEMENT_URL: http://identity:${ONEHALL_IDENTITY_BROKER_PASSWORD:?set it in .env}@rabbitmq:15672
+      AMQP_URI: amqp://identity:${ONEHALL_IDENTITY_BROKER_PASSWORD:-}@rabbitmq:5672/
+      ONEHALL_BROKER_MANAGEMENT_URL: http://identity:${ONEHALL_IDENTITY_BROKER_PASSWORD:-}@rabbitmq:15672
       ONEHALL_BROKER_TOKEN_SECONDS: ${ONEHALL_BROKER_TOKEN_SECONDS:-}
       ONEHALL_BROKER_GRACE_SECONDS: ${ONEHALL_BROKER_GRACE_SECONDS:-}
       ONEHALL_SIGNING_KEY_DAYS: ${ONEHALL_SIGNING_KEY_DAYS:-}
@@ -448,7 +481,7 @@ services:
     environment:
       <<: [*environment, *rpc, *cases-keys, *webhook-keys, *cases-database]
       ONEHALL_LOST_KEYS: ${ONEHALL_LOST_KEYS:-}
-      AMQP_URI: amqp://cases:${ONEHALL_CASES_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
+      AMQP_URI: amqp://cases:${ONEHALL_CASES_BROKER_PASSWORD:-}@rabbitmq:5672/
       ONEHALL_PLACES_FILE: ${ONEHALL_PLACES_FILE:-}
       ONEHALL_CALENDAR_FILE: ${ONEHALL_CALENDAR_FILE:-}
       ONEHALL_DUE_SOON_DAYS: ${ONEHALL_DUE_SOON_DAYS:-}
@@ -466,7 +499,7 @@ services:
     command: [services.notify]
     environment:
       <<: [*environment, *rpc, *notify-api, *notify-database]
-      AMQP_URI: amqp://notify:${ONEHALL_NOTIFY_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
+      AMQP_URI: amqp://notify:${ONEHALL_NOTIFY_BROKER_PASSWORD:-}@rabbitmq:5672/
       ONEHALL_TIME_ZONE: ${ONEHALL_TIME_ZONE:-}
       ONEHALL_SMS_CALLBACK_SECRET: ${ONEHALL_SMS_CALLBACK_SECRET:-}
       ONEHALL_DELIVERY_DAYS: ${ONEHALL_DELIVERY_DAYS:-}
@@ -483,7 +516,7 @@ services:
     environment:
       <<: [*environment, *rpc, *rating-keys, *cases-keys, *rating-database]
       ONEHALL_LOST_KEYS: ${ONEHALL_LOST_KEYS:-}
-      AMQP_URI: amqp://rating:${ONEHALL_RATING_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
+      AMQP_URI: amqp://rating:${ONEHALL_RATING_BROKER_PASSWORD:-}@rabbitmq:5672/
       ONEHALL_PLACES_FILE: ${ONEHALL_PLACES_FILE:-}
       ONEHALL_CALENDAR_FILE: ${ONEHALL_CALENDAR_FILE:-}
       ONEHALL_DUE_SOON_DAYS: ${ONEHALL_DUE_SOON_DAYS:-}
@@ -516,12 +549,12 @@ services:
       test: [CMD, python, -m, chassis.alive, "http://127.0.0.1:8000/readyz"]
     environment:
       <<: [*environment, *way-out, *rpc, *files]
-      AMQP_URI: amqp://gateway:${ONEHALL_GATEWAY_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
+      AMQP_URI: amqp://gateway:${ONEHALL_GATEWAY_BROKER_PASSWORD:-}@rabbitmq:5672/
       ONEHALL_WEBHOOK_PRIVATE_ADDRESSES: ${ONEHALL_WEBHOOK_PRIVATE_ADDRESSES:-}
-      ONEHALL_WEB_CLIENT_SECRET: ${ONEHALL_WEB_CLIENT_SECRET:?set it in .env}
+      ONEHALL_WEB_CLIENT_SECRET: ${ONEHALL_WEB_CLIENT_SECRET:-}
       ONEHALL_HALL_CLIENT_SECRET: ${ONEHALL_HALL_CLIENT_SECRET:-}
       ONEHALL_APP_PAGES_CLIENT_SECRET: ${ONEHALL_APP_PAGES_CLIENT_SECRET:-}
-      ONEHALL_COOKIE_KEY: ${ONEHALL_COOKIE_KEY:?set it in .env}
+      ONEHALL_COOKIE_KEY: ${ONEHALL_COOKIE_KEY:-}
       ONEHALL_OTHER_COOKIE_KEY: ${ONEHALL_OTHER_COOKIE_KEY:-}
       ONEHALL_CLAMD: clamav:3310
       ONEHALL_SMS_TEMPLATES: ${ONEHALL_SMS_TEMPLATES:-}
@@ -602,9 +635,9 @@ services:
         - *cases-database
         - *notify-database
         - *rating-database
-      AMQP_URI: amqp://operator:${ONEHALL_OPERATOR_BROKER_PASSWORD:?set it in .env}@rabbitmq:5672/
-      ONEHALL_NOTIFY_CLIENT_SECRET: ${ONEHALL_NOTIFY_CLIENT_SECRET:?set it in .env}
-      ONEHALL_WEB_CLIENT_SECRET: ${ONEHALL_WEB_CLIENT_SECRET:?set it in .env}
+      AMQP_URI: amqp://operator:${ONEHALL_OPERATOR_BROKER_PASSWORD:-}@rabbitmq:5672/
+      ONEHALL_NOTIFY_CLIENT_SECRET: ${ONEHALL_NOTIFY_CLIENT_SECRET:-}
+      ONEHALL_WEB_CLIENT_SECRET: ${ONEHALL_WEB_CLIENT_SECRET:-}
       ONEHALL_HALL_CLIENT_SECRET: ${ONEHALL_HALL_CLIENT_SECRET:-}
       ONEHALL_APP_PAGES_CLIENT_SECRET: ${ONEHALL_APP_PAGES_CLIENT_SECRET:-}
       ONEHALL_EVIDENCE_SECRETS: ${ONEHALL_EVIDENCE_SECRETS:-}
@@ -648,11 +681,9 @@ services:
     networks: [inside, outside]
     ports: ["127.0.0.1:9090:9090"]
     healthcheck:
-      test: [CMD, wget, -q, --spider, "http://127.0.0.1:9090/-/ready"]
-      interval: 15s
-      timeout: 5s
-      retries: 3
-      start_period: 30s
+      <<: *healthcheck-times
+      # BusyBox's wget obeys the proxy that Docker's settings give to every container, and ignores `no_proxy`
+      test: [CMD, wget, -q, -Y, "off", --spider, "http://127.0.0.1:9090/-/ready"]
     read_only: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
@@ -670,13 +701,13 @@ services:
       ONEHALL_ALERTS_TO: ${ONEHALL_ALERTS_TO:-}
       ONEHALL_ALERTS_URL: ${ONEHALL_ALERTS_URL:-}
       ONEHALL_ALERTS_HEARTBEAT_URL: ${ONEHALL_ALERTS_HEARTBEAT_URL:-}
-      ONEHALL_SMTP_HOST: ${ONEHALL_SMTP_HOST:?set it in .env}
-      ONEHALL_SMTP_PORT: ${ONEHALL_SMTP_PORT:?set it in .env}
-      ONEHALL_SMTP_STARTTLS: ${ONEHALL_SMTP_STARTTLS:?set it in .env}
+      ONEHALL_SMTP_HOST: ${ONEHALL_SMTP_HOST:-}
+      ONEHALL_SMTP_PORT: ${ONEHALL_SMTP_PORT:-}
+      ONEHALL_SMTP_STARTTLS: ${ONEHALL_SMTP_STARTTLS:-}
       ONEHALL_SMTP_TLS: ${ONEHALL_SMTP_TLS:-}
       ONEHALL_SMTP_USER: ${ONEHALL_SMTP_USER:-}
       ONEHALL_SMTP_PASSWORD: ${ONEHALL_SMTP_PASSWORD:-}
-      ONEHALL_MAIL_FROM: ${ONEHALL_MAIL_FROM:?set it in .env}
+      ONEHALL_MAIL_FROM: ${ONEHALL_MAIL_FROM:-}
     volumes:
       - ./deploy/compose/own:/etc/onehall:ro
       - ./deploy/prometheus:/etc/prometheus:ro
@@ -684,11 +715,8 @@ services:
     networks: [inside, outside]
     ports: ["127.0.0.1:9093:9093"]
     healthcheck:
-      test: [CMD, wget, -q, --spider, "http://127.0.0.1:9093/-/ready"]
-      interval: 15s
-      timeout: 5s
-      retries: 3
-      start_period: 30s
+      <<: *healthcheck-times
+      test: [CMD, wget, -q, -Y, "off", --spider, "http://127.0.0.1:9093/-/ready"]
     read_only: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
@@ -728,7 +756,12 @@ networks:
   # internet
   inside:
     internal: true
+  # A proxy on this machine connects to the gateway from the first address of this network
   outside:
+    ipam:
+      config:
+        # Docker refuses an empty subnet. But it ignores one of IPv6 in a network without IPv6, and then chooses a free one
+        - subnet: ${ONEHALL_SUBNET:-fd6f:6e65:6861::/64}
 
 volumes:
   broker:

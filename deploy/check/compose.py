@@ -13,6 +13,7 @@ from typing import Any
 from chassis.util.yaml_files import read_shipped
 
 _READ = re.compile(r"\$\{(\w+)")
+_REQUIRED = re.compile(r"\$\{(\w+):\?")
 _ASSIGNED = re.compile(r"^(?:# )?(\w+)=(.*)$", re.MULTILINE)
 _SECRET = re.compile("PASSWORD|SECRET|KEY")
 
@@ -32,6 +33,7 @@ def find_errors(root: Path) -> Iterator[str]:
     for name, service in content["services"].items():
         yield from (f"{name}: {error}" for error in _service_errors(root, content, service))
     yield from _env_errors(root)
+    yield from _required_setting_errors(root, content)
     for path in overrides:
         yield from (f"{path.name}: {error}" for error in _override_errors(root, path, content))
 
@@ -93,3 +95,12 @@ def _env_errors(root: Path) -> Iterator[str]:
             yield f".env.example gives {name} a value"
         if re.search(rf"\$\{{{name}(?!:\?|:-\}})", text):
             yield f"{name} has a default or may be missing"
+
+
+def _required_setting_errors(root: Path, content: dict[str, Any]) -> Iterator[str]:
+    """Compose prints an error for each check of a missing setting, so each is checked once, and in one place."""
+    checks = _REQUIRED.findall((root / "docker-compose.yml").read_text())
+    in_block = _REQUIRED.findall(content["x-required-settings"])
+    for name in sorted(set(checks)):
+        if checks.count(name) > 1 or name not in in_block:
+            yield f"{name} must be checked once, in x-required-settings. Elsewhere write ${{{name}:-}}"

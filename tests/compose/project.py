@@ -69,7 +69,7 @@ def read(root: Path, variables: Mapping[str, str]) -> dict[str, Service]:
     whole: dict[str, Any] = {}
     for name in variables.get("COMPOSE_FILE", "docker-compose.yml").split(":"):
         whole = _merged(whole, yaml.safe_load((root / name).read_text()))
-    return {name: Service(name, _filled_in(described, variables)) for name, described in whole["services"].items()}
+    return {name: Service(name, described) for name, described in _filled_in(whole, variables)["services"].items()}
 
 
 def is_started(service: Service, variables: Mapping[str, str]) -> bool:

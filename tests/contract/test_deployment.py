@@ -402,7 +402,8 @@ def test_a_publisher_has_a_relay_everywhere() -> None:
     [
         ("docker-compose.yml", "postgres: { condition", "postgrez: { condition", "depends on postgrez"),
         ("docker-compose.yml", "mem_limit: 4g", "memory_limit: 4g", "memory_limit"),
-        ("docker-compose.yml", "RPC_SECRET:?set it in .env", "RPC_SECRET:-secret", "ONEHALL_RPC_SECRET has a default"),
+        ("docker-compose.yml", "RPC_SECRET:-}", "RPC_SECRET:-secret}", "ONEHALL_RPC_SECRET has a default"),
+        ("docker-compose.yml", "RPC_SECRET:-}", "RPC_SECRET:?set it}", "ONEHALL_RPC_SECRET must be checked once"),
         ("deploy/compose/departments.yml", "  rabbitmq:", "  rabbit:", "departments.yml: rabbit is not a service"),
         (".env.example", "POSTGRES_PASSWORD=", "POSTGRES_PASSWORD=postgres", "gives POSTGRES_PASSWORD a value"),
         (".env.example", "ONEHALL_COOKIE_KEY=", "ONEHALL_COOKIES=", "ONEHALL_COOKIE_KEY is read but not in"),
@@ -664,6 +665,9 @@ def test_package_mirrors_reach_every_stage_that_downloads() -> None:
     for stage in re.split(r"(?m)^FROM ", (ROOT / "Dockerfile").read_text().replace("\\\n", " "))[1:]:
         header = stage.splitlines()[0].split()
         variables = re.findall(r"(\w+)=\$\1\b", " ".join(re.findall(r"(?m)^ENV .*", stage)))
+        if re.search(r"(?m)^RUN .*APT_MIRROR.* /etc/apt/", stage):
+            # the mirror stays in apt's sources
+            variables.append("APT_MIRROR")
         inherited[header[-1]] = inherited.get(header[0], set()) | set(variables)
         known = inherited[header[-1]] | set(re.findall(r"(?m)^ARG (\w+)", stage))
         for command, arguments in needs.items():
@@ -730,11 +734,12 @@ def compose_environment(name: str) -> dict[str, str]:
 
 
 def _interpolated(value: str) -> str:
-    """Replace the variables in a value, as Compose does. Variables without a default get a value that an operator could
-    have filled in."""
+    """Replace the variables in a value, as Compose does. Required variables get a value that an operator could have
+    filled in."""
+    required = re.findall(r"\$\{(\w+):\?", composed()["x-required-settings"])
+    values = dict.fromkeys(required, FILLED_IN) | OPERATOR_VALUES
     value = re.sub(r"\$\{(\w+):\+([^}]*)\}", lambda name: name[2] if OPERATOR_VALUES.get(name[1]) else "", value)
-    given = re.compile(r"\$\{(\w+)(?::-([^}]*)|:\?[^}]*)\}")
-    return given.sub(lambda name: OPERATOR_VALUES.get(name[1], FILLED_IN if name[2] is None else name[2]), value)
+    return re.sub(r"\$\{(\w+):-([^}]*)\}", lambda name: values.get(name[1], name[2]), value)
 
 
 def kubernetes_environment(name: str) -> dict[str, str]:
