@@ -2,7 +2,14 @@
 # `python -m chassis.migrate`, `onehall`. `make pin` pins the base by digest.
 ARG BASE=python:3.13-slim-trixie
 
-FROM ${BASE} AS start
+FROM ${BASE} AS system
+# The root of a mirror that has debian/ and debian-security/
+ARG APT_MIRROR=
+RUN test -z "$APT_MIRROR" \
+    || sed -E -i "s|^URIs: [a-z]+://[^/]+|URIs: ${APT_MIRROR%/}|" /etc/apt/sources.list.d/debian.sources
+
+
+FROM system AS start
 # Old Docker refuses the system call clone3, and pip would only say "can't start new thread"
 RUN python -c 'import threading; threading.Thread().start()' \
     || { echo 'error: no thread can start. Docker 20.10.10 or later is needed' >&2; exit 1; }
@@ -39,6 +46,9 @@ RUN /opt/onehall/bin/python -m pip wheel --no-deps --no-build-isolation --wheel-
 
 
 FROM environment AS installed
+RUN apt-get update && apt-get install --yes --no-install-recommends binutils
+COPY deploy/image/slim.sh ./
+RUN sh slim.sh /opt/onehall
 COPY --from=wheel /wheels /wheels
 RUN /opt/onehall/bin/python -m pip install --no-deps --no-index /wheels/*.whl \
     && /opt/onehall/bin/python -m pip uninstall --yes pip setuptools
@@ -46,7 +56,11 @@ RUN /opt/onehall/bin/python -m pip install --no-deps --no-index /wheels/*.whl \
 RUN /opt/onehall/bin/python -c 'from gateway.i18n import load_catalogues; load_catalogues()'
 
 
-FROM ${BASE}
+FROM system
+# The base has no compiled standard library, and a container cannot write one. Each process and each health check would
+# compile it again
+RUN python -m compileall -q -x '/(site-packages|idlelib|test|tkinter|turtledemo)/' \
+    "$(python -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 # The wheel has recorded the commit of the checkout. `--build-arg COMMIT=$(git rev-parse HEAD)` also puts it into the
 # label, and names it where the sources are no checkout
 ARG COMMIT=
@@ -59,10 +73,6 @@ ENV ONEHALL_COMMIT=$COMMIT \
     PATH=/opt/onehall/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \
     PYTHONUNBUFFERED=1
-# The root of a mirror that has debian/ and debian-security/
-ARG APT_MIRROR=
-RUN test -z "$APT_MIRROR" \
-    || sed -E -i "s|^URIs: [a-z]+://[^/]+|URIs: ${APT_MIRROR%/}|" /etc/apt/sources.list.d/debian.sources
 # libheif decodes HEIC photos, in a sandbox that libseccomp sets up. Debian 13 has its current release, and the encoder
 # x265 (GPL) is only recommended there
 RUN apt-get update \
