@@ -19,7 +19,7 @@ PYTEST := $(BIN)/python -m pytest $(if $(RESUME),--resume)
 WORKERS := --numprocesses=2 --dist=loadscope
 # all tests that run in parallel; the chaos and deployment tests need the machine for themselves
 PARALLEL := tests/unit tests/contract tests/integration tests/e2e tests/released
-SERIAL := tests/chaos tests/installed tests/compose tests/kubernetes
+SERIAL := tests/chaos tests/installed tests/kubernetes
 LOCK := $(BIN)/pip-compile --quiet --generate-hashes --allow-unsafe --strip-extras --no-header --no-annotate \
 	--no-emit-index-url --no-emit-find-links --no-emit-trusted-host
 
@@ -31,7 +31,7 @@ endif
 unexport PYTHONDONTWRITEBYTECODE
 MAKEFLAGS += --no-print-directory
 .DEFAULT_GOAL := help
-.PHONY: help run up down status demo test test-long chaos fuzz test-release durations check docs bench lock pin
+.PHONY: help run up down status demo test test-long chaos test-docker fuzz test-release durations check docs bench lock pin
 .PHONY: setup setup-run setup-check setup-tests setup-long setup-chaos setup-docs
 
 help: ## this list
@@ -61,14 +61,17 @@ test-long: setup-long ## run the variants that CI leaves out (ARGS: folders or f
 chaos: setup-chaos ## run the chaos and deployment tests (ARGS goes to pytest, in one process)
 	@$(PYTEST) $(SERIAL) --durations=30 -rfEs -m "long or not long" -v $(or $(ARGS),$(WORKERS))
 
+test-docker: setup-tests ## install OneHall and its demo on a Docker engine (IMAGE, DEMO_IMAGE: do not build)
+	@ONEHALL_TEST_IMAGE=$(IMAGE) ONEHALL_TEST_DEMO_IMAGE=$(DEMO_IMAGE) $(PYTEST) -rfEs -m long -v $(or $(ARGS),tests/compose)
+
 fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files)
 	@$(PYTEST) $(WORKERS) -m "hypothesis and not long" --hypothesis-profile=search $(or $(ARGS),tests)
 
-test-release: ## run CI, the long tests and the chaos tests; a second call resumes
+test-release: ## run the Docker tests, CI, the long tests and the chaos tests; a second call resumes
 	@test -z "$(ARGS)" || { echo "error: a release runs all tests, so it takes no ARGS" >&2; exit 1; }
 	@set -e; commit=$$(git rev-parse HEAD); export RESUME=1; \
 	test -z "$$(git status --porcelain)" || { echo "error: commit your changes first" >&2; exit 1; }; \
-	.ci/run; make test-long; make chaos; \
+	make test-docker; .ci/run; make test-long; make chaos; \
 	test "$$(git rev-parse HEAD)" = "$$commit" || { echo "error: the commit has changed during the run" >&2; exit 1; }; \
 	echo "== no test has failed on $$commit. Those listed above as SKIPPED have not run"
 

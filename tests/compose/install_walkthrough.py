@@ -1,44 +1,44 @@
-"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md and run/backup.md describe it.
-
-Runs inside `containers.in_a_machine`.
-"""
+"""An operator's first hour with Docker Compose, as docs/operate/install/compose.md and run/backup.md describe it."""
 
 from __future__ import annotations
 
 import base64
+import ipaddress
 import json
-import os
 import re
 import secrets
-import subprocess
-import sys
-import time
+import shutil
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
 import httpx2
 import pyotp
+import pytest
 import trustme
 from playwright.sync_api import Page
 
 from cli.offline import compose_images
 from deploy.check import prometheus
 from onehall.contracts import topology
-from tests.compose import docker_command, first_case, project
-from tests.compose.compose_emulator import Composed
-from tests.compose.containers import CHECKOUT, OTHERS, PATH, run
-from tests.compose.image_substitutes import LEFT_OUT
+from tests.compose import first_case, project
+from tests.compose.docker import Compose, docker, find_free_subnet
 from tests.support.browsers.shared_browser import SHARED
 from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import follow, sign_in, visiting
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.servers.processes import running, wait_until
+from tests.support.repository import ROOT
+from tests.support.servers.debian_servers import free_port
+from tests.support.servers.processes import SLOW, running, wait_until
 
 BASE = "http://127.0.0.1:8000"
+"""The URL that `settings.sh` writes. The test moves it to a free port."""
+
 PASSWORD = f"{secrets.token_hex(6)} {secrets.token_hex(4)}"
 CITIZEN = f"{secrets.token_hex(6)}@example.org"
 ITEM = "residence-permit-330102"
@@ -48,9 +48,8 @@ NOTE = "已电话核实住址"
 
 def copy_installation(folder: Path) -> None:
     """Give the operator a copy of Compose's files, so that the checkout gets no `.env`. Containers mount the copy."""
-    compose_images._copy_files(CHECKOUT, folder, (CHECKOUT / "docker-compose.yml").read_text())
-    for mounted in ("deploy/compose", "deploy/prometheus"):
-        run("mount", "--bind", folder / mounted, CHECKOUT / mounted)
+    compose_images._copy_files(ROOT, folder, (ROOT / "docker-compose.yml").read_text())
+    shutil.copy(Path(__file__).with_name("own_ports.yml"), folder)
 
 
 def give_certificate(folder: Path) -> trustme.CA:
@@ -61,9 +60,9 @@ def give_certificate(folder: Path) -> trustme.CA:
     for part in made.cert_chain_pems:
         part.write_to_path(folder / "broker.crt", append=True)
     made.private_key_pem.write_to_path(folder / "broker.key")
-    for file in folder.iterdir():
-        os.chown(file, OTHERS, OTHERS)
-    (folder / "broker.key").chmod(0o400)
+    # only root could give the files to the broker's user, as the guide does
+    for file in folder.glob("broker.*"):
+        file.chmod(0o644)
     return authority
 
 
@@ -72,23 +71,31 @@ def new_key() -> str:
 
 
 class FirstHour:
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, project_name: str) -> None:
+        """The image `onehall:<project_name>` must exist."""
         self.folder = folder
         self.installation = folder / "installation"
         self.env_file = self.installation / ".env"
+        self.composed = Compose(self.installation, project_name)
         copy_installation(self.installation)
         self._shell("sh deploy/compose/settings.sh --write")
         self.variables = project.read_variables(self.env_file)
+        assert self.base == BASE
+        port = free_port()
         self._set(
+            ONEHALL_VERSION=project_name,
+            ONEHALL_PORT=str(port),
+            ONEHALL_BASE_URL=f"http://127.0.0.1:{port}",
+            ONEHALL_SUBNET=str(find_free_subnet()),
+            # some engines allow less than the default
+            ONEHALL_RABBITMQ_OPEN_FILES="8192",
             ONEHALL_HALL_CLIENT_SECRET=secrets.token_hex(32),
             ONEHALL_ALERTS_TO="duty@hall.example",
-            COMPOSE_FILE="docker-compose.yml:deploy/compose/departments.yml",
+            COMPOSE_FILE="docker-compose.yml:deploy/compose/departments.yml:own_ports.yml",
         )
         self.authorities = folder / "authorities.pem"
         give_certificate(self.installation / "deploy/compose/own").cert_pem.write_to_path(self.authorities)
-        self.composed = Composed(folder, self.variables)
-        docker_command.install(folder / "bin", self.composed, self.env_file)
-        self.citizen = httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30)
+        self.citizen = httpx2.Client(base_url=self.base, follow_redirects=True, timeout=SLOW)
         self.operator_cookies = httpx2.Cookies()
         self.link = ""
         self.officer_secret = ""
@@ -96,9 +103,13 @@ class FirstHour:
         self.case = ""
         self.approved: first_case.Contents | None = None
 
+    @property
+    def base(self) -> str:
+        return self.variables["ONEHALL_BASE_URL"]
+
     def start(self) -> None:
         self._shell("sh deploy/compose/permissions.sh")
-        self._shell("docker compose up --build --wait")
+        self._shell("docker compose up --wait")
         self.link = _found(r"(http\S+/first-operator/\S+)", self._shell("docker compose run --rm onehall init"))
 
     def update_the_clients(self) -> None:
@@ -107,7 +118,7 @@ class FirstHour:
         assert self._onehall("client", "platform") == made, "the command can be repeated"
 
     def sign_the_operator_in(self) -> None:
-        with httpx2.Client(base_url=BASE, follow_redirects=True, timeout=30) as browser:
+        with httpx2.Client(base_url=self.base, follow_redirects=True, timeout=SLOW) as browser:
             page = _post(browser, self.link, name="Jane", username="jane", password=PASSWORD, again=PASSWORD)
             # staff has a second factor, and sets it up now
             code = pyotp.TOTP(_found(r"oh-secret\">(\w+)<", page)).now()
@@ -121,9 +132,9 @@ class FirstHour:
         """The gateway finds every process by its name, and reads Prometheus."""
 
         def is_all_seen() -> bool:
-            page = httpx2.get(f"{BASE}/operator/platform", cookies=self.operator_cookies, timeout=30).text
+            page = httpx2.get(f"{self.base}/operator/platform", cookies=self.operator_cookies, timeout=SLOW).text
             healths = dict(re.findall(r'data-part="([^"]+)" data-health="(\w+)"', page))
-            has_alerts = "prometheus" in LEFT_OUT or 'data-code="alerts-unseen"' not in page
+            has_alerts = 'data-code="alerts-unseen"' not in page
             return "relay-cases" in healths and set(healths.values()) == {"well"} and has_alerts
 
         wait_until("the Platform page shows every part as healthy", is_all_seen)
@@ -188,8 +199,8 @@ class FirstHour:
         """Yield new sessions of the citizen and the officer, who sets up a second factor the first time."""
         with (
             SHARED.using() as browser,
-            visiting(browser, BASE, "zh-Hans") as citizen,
-            visiting(browser, BASE, "zh-Hans") as officer,
+            visiting(browser, self.base, "zh-Hans") as citizen,
+            visiting(browser, self.base, "zh-Hans") as officer,
         ):
             for page, username in ((citizen, CITIZEN), (officer, "li")):
                 page.goto("/login/start")
@@ -209,12 +220,13 @@ class FirstHour:
         owner = ("--department", "civil-affairs", "--grant", "client_credentials", "--scope", "cases events")
         secret = json.loads(self._onehall("client", "add", client_id, *owner))["client_secret"]
         grant = {"grant_type": "client_credentials", "scope": "cases events"}
-        token = httpx2.post(f"{BASE}/oauth/token", auth=(client_id, secret), data=grant).raise_for_status().json()
+        token = httpx2.post(f"{self.base}/oauth/token", auth=(client_id, secret), data=grant).raise_for_status().json()
         subscription = {"name": "all", "filter": {}, "delivery": "amqp", "start": "now"}
         bearer = {"Authorization": f"Bearer {token['access_token']}"}
-        httpx2.post(f"{BASE}/api/v1/subscriptions", json=subscription, headers=bearer).raise_for_status()
-        command = ["departments", "--department", "civil-affairs", "--subscription", "all", "--issuer", BASE]
-        command += ["--client-id", client_id, "--amqp-uri", "amqps://127.0.0.1:5671/"]
+        httpx2.post(f"{self.base}/api/v1/subscriptions", json=subscription, headers=bearer).raise_for_status()
+        broker = self._shell("docker compose port rabbitmq 5671").strip().replace("0.0.0.0", "127.0.0.1")  # noqa: S104
+        command = ["departments", "--department", "civil-affairs", "--subscription", "all", "--issuer", self.base]
+        command += ["--client-id", client_id, "--amqp-uri", f"amqps://{broker}/"]
         given = {"ONEHALL_CLIENT_SECRET": secret, "SSL_CERT_FILE": str(self.authorities)}
         with running(command, given):
             wait_until("the program listens", lambda: self._consumers_of("dept.civil-affairs.all") == "1")
@@ -226,13 +238,12 @@ class FirstHour:
     def check_metrics(self) -> None:
         """Check that Prometheus' container can reach every target of prometheus.yml. Then check that Prometheus misses
         no process."""
-        jobs = prometheus.read(CHECKOUT / "deploy/prometheus/prometheus.yml")["scrape_configs"]
+        jobs = prometheus.read(ROOT / "deploy/prometheus/prometheus.yml")["scrape_configs"]
         targets = [target for job in jobs for each in job["static_configs"] for target in each["targets"]]
         for target in targets:
             if not target.startswith("127.0.0.1"):
                 self.composed.fetch("prometheus", f"http://{target}/metrics")
-        if "prometheus" not in LEFT_OUT:
-            wait_until("nothing is missed", lambda: self._query("onehall:expected") and not self._missed())
+        wait_until("nothing is missed", lambda: self._query("onehall:expected") and not self._missed())
 
     def _missed(self) -> list[Any]:
         return [*self._query("onehall:missing"), *self._query("up == 0")]
@@ -248,6 +259,46 @@ class FirstHour:
         assert "All is well." in output, output
         assert all(process.name in output for process in topology.processes() if not process.is_optional)
 
+    def restart(self) -> None:
+        self._shell("docker compose restart")
+        self._shell("docker compose up --wait")
+        self._require_unchanged_case()
+
+    def start_before_the_servers(self) -> None:
+        """After a reboot, Docker starts the containers in any order. None may exit because its server is late."""
+        self._shell("docker compose stop")
+        containers = self.composed.call("ps", "--all", "--quiet").split()
+        servers = self.composed.call("ps", "--all", "--quiet", "postgres", "rabbitmq").split()
+        booted_at = datetime.now(UTC)
+        docker("start", *set(containers) - set(servers))
+        processes = [process.name for process in topology.processes() if not process.is_optional]
+        for name in ("migrate", "broker-accounts", *processes):
+            wait_until(f"{name} has missed its server", partial(self._has_missed_its_server, name, booted_at))
+        docker("start", *servers)
+        self._shell("docker compose up --wait")
+        restarts = docker("inspect", "--format", "{{.RestartCount}} {{.Name}}", *containers).splitlines()
+        assert [line for line in restarts if not line.startswith("0 ")] == []
+        self._require_unchanged_case()
+
+    def _has_missed_its_server(self, name: str, since: datetime) -> bool:
+        log = self.composed.call("logs", "--since", since.isoformat(), name)
+        return "cannot" in log or "waiting up to" in log
+
+    def down_and_up(self) -> None:
+        """A proxy on this machine must still connect from the address that the operator has configured."""
+        self._shell("docker compose down")
+        self._shell("docker compose up --wait")
+        proxy = ipaddress.ip_network(self.variables["ONEHALL_SUBNET"])[1]
+        with httpx2.Client(base_url=self.base, timeout=SLOW) as client:
+            client.get("/healthz").raise_for_status()
+            # the kernel lists the peers of open connections in hexadecimal, last byte first
+            assert f" {proxy.packed[::-1].hex().upper()}:" in self.composed.exec("gateway", "cat", "/proc/net/tcp")
+        self._require_unchanged_case()
+
+    def _require_unchanged_case(self) -> None:
+        with self._signed_in() as (citizen, officer):
+            assert first_case.read(citizen, officer, self.case) == self.approved
+
     def back_up(self) -> None:
         output = self._shell("sh deploy/compose/backup.sh ../backup --keys ../keys")
         assert len(output.splitlines()) == 2, f"it names the backup and the keys, and warns of nothing: {output}"
@@ -259,10 +310,21 @@ class FirstHour:
         assert re.search(r"Texts decrypted: [1-9]", output), output
         assert "Cases: 1. Forms decrypted: 1. Files read: 3 " in output, output
 
+    def refuse_a_damaged_backup(self) -> None:
+        """A restore finds the damage before it stops the platform."""
+        running_before = self.composed.call("ps", "--quiet")
+        for name in ("files.tar.gz", "databases.tar.gz"):
+            damaged = shutil.copytree(self.folder / "backup", self.folder / f"damaged-{name}")
+            content = (damaged / name).read_bytes()
+            (damaged / name).write_bytes(content[: len(content) // 2])
+            with pytest.raises(AssertionError, match=r"Nothing was changed"):
+                self._shell(f"sh deploy/compose/restore.sh {damaged}")
+        assert self.composed.call("ps", "--quiet") == running_before
+
     def change_and_lose_data(self) -> None:
         """The uploads are deleted, because a restore that left the files alone would otherwise pass."""
         with self._signed_in() as (citizen, officer):
-            assert first_case.read(citizen, officer, self.case) == self.approved, "the drill has changed nothing"
+            assert first_case.read(citizen, officer, self.case) == self.approved, "nothing has changed so far"
             first_case.add_note(officer, self.case, "备份之后写的")
         self.composed.exec("gateway", "sh", "-c", "rm -r /files/*")
 
@@ -277,29 +339,17 @@ class FirstHour:
 
     def _change(self, **variables: str) -> None:
         self._set(**variables)
-        self.composed.up(self.variables)
+        self._shell("docker compose up --wait")
 
     def _set(self, **variables: str) -> None:
         self.variables |= variables
         self.env_file.write_text("".join(f"{name}={value}\n" for name, value in self.variables.items()))
 
     def _shell(self, line: str) -> str:
-        """Run a line of the manual in the installation's folder, and return what it prints."""
-        done = subprocess.run(
-            ["sh", "-c", line],
-            cwd=self.installation,
-            env={"PATH": f"{self.folder / 'bin'}:{PATH}"},
-            input="",
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        output = done.stdout + done.stderr
-        assert done.returncode == 0, f"{line}: {output}"
-        return output
+        return self.composed.shell(line)
 
-    def _onehall(self, *arguments: str, typed: list[str] | None = None) -> str:
-        return self.composed.run("onehall", *arguments, variables=self.variables, typed=typed or [])
+    def _onehall(self, *arguments: str, typed: Sequence[str] = ()) -> str:
+        return self.composed.run("onehall", *arguments, typed=typed)
 
 
 def _post(browser: httpx2.Client, path: str, **fields: str) -> str:
@@ -312,38 +362,3 @@ def _found(pattern: str, page: str) -> str:
     found = re.search(pattern, page)
     assert found, f"no {pattern} in {page}"
     return found[1].replace("&amp;", "&")
-
-
-def main(folder: Path) -> None:
-    # in the memory of this machine, so that nothing is left of it
-    run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", folder)
-    begun = time.monotonic()
-    hour = FirstHour(folder)
-    steps: list[Callable[[], None]] = [
-        hour.start,
-        hour.sign_the_operator_in,
-        hour.update_the_clients,
-        hour.copy_a_template,
-        hour.appoint_an_officer,
-        hour.register_a_citizen,
-        hour.open_the_platform_page,
-        hour.rotate_a_key,
-        hour.approve_a_case,
-        hour.let_a_department_in,
-        hour.check_metrics,
-        hour.run_doctor,
-        hour.back_up,
-        hour.run_a_drill,
-        hour.change_and_lose_data,
-        hour.restore,
-        hour.run_doctor,
-    ]
-    for step in steps:
-        print(f"[{time.monotonic() - begun:4.0f} s] {step.__name__}", flush=True)
-        step()
-    SHARED.close()
-    print(f"[{time.monotonic() - begun:4.0f} s] done", flush=True)
-
-
-if __name__ == "__main__":
-    main(Path(sys.argv[1]))

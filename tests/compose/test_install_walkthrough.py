@@ -1,32 +1,71 @@
-"""`docker-compose.yml` as written, and an operator's way from `.env.example` to an approved case and its restore."""
+"""An operator's way from `.env.example` to an approved case and its restore, on a Docker engine: `make test-docker`."""
 
 from __future__ import annotations
 
-import subprocess
-import sys
+import os
+import time
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from cli.local import broker
-from cli.local.console import Failure
-from tests.compose.containers import CHECKOUT, in_a_machine, skip_reason
+from tests.compose.docker import docker, new_project_name
+from tests.compose.install_walkthrough import FirstHour
+from tests.support.repository import ROOT
 
-MAX_SECONDS = 1_500
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
-
-@pytest.mark.long
-def test_an_operators_first_hour(tmp_path: Path) -> None:
-    if reason := skip_reason() or without_broker():
-        pytest.skip(reason)
-    command = in_a_machine([sys.executable, "-m", "tests.compose.install_walkthrough", str(tmp_path)])
-    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, timeout=MAX_SECONDS, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
+GIVEN_IMAGE = os.environ.get("ONEHALL_TEST_IMAGE")
 
 
-def without_broker() -> str | None:
-    try:
-        broker.find_program("rabbitmq-server")
-    except Failure:
-        return "no RabbitMQ is installed: AMQP_URI names one elsewhere"
-    return None
+@pytest.fixture
+def project() -> Iterator[str]:
+    """The name of a Compose project, which is also the tag of its image."""
+    name = new_project_name()
+    if GIVEN_IMAGE:
+        docker("tag", GIVEN_IMAGE, f"onehall:{name}")
+    else:
+        docker("build", "--tag", f"onehall:{name}", ROOT)
+    yield name
+    docker("image", "rm", f"onehall:{name}")
+
+
+@pytest.fixture
+def hour(tmp_path: Path, project: str) -> Iterator[FirstHour]:
+    walkthrough = FirstHour(tmp_path, project)
+    yield walkthrough
+    walkthrough.citizen.close()
+    # pytest shows this only after a failure
+    print(walkthrough.composed.call("logs", "--tail", "20"))
+    walkthrough.composed.call("down", "--volumes", "--remove-orphans")
+
+
+def test_an_operators_first_hour(hour: FirstHour, capsys: pytest.CaptureFixture[str]) -> None:
+    steps = [
+        hour.start,
+        hour.sign_the_operator_in,
+        hour.update_the_clients,
+        hour.copy_a_template,
+        hour.appoint_an_officer,
+        hour.register_a_citizen,
+        hour.open_the_platform_page,
+        hour.rotate_a_key,
+        hour.approve_a_case,
+        hour.let_a_department_in,
+        hour.check_metrics,
+        hour.run_doctor,
+        hour.restart,
+        hour.start_before_the_servers,
+        hour.down_and_up,
+        hour.back_up,
+        hour.run_a_drill,
+        hour.refuse_a_damaged_backup,
+        hour.change_and_lose_data,
+        hour.restore,
+        hour.run_doctor,
+    ]
+    begun = time.monotonic()
+    for step in steps:
+        with capsys.disabled():
+            print(f"[{time.monotonic() - begun:4.0f} s] {step.__name__}", flush=True)
+        step()

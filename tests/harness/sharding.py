@@ -32,7 +32,7 @@ CHAOS = "tests/chaos/"
 ALERTS = "tests/chaos/test_alerts.py"
 """These tests mostly wait, on a platform of their own, so they can run beside the other chaos tests."""
 
-DEPLOYMENT = ("tests/installed/", "tests/compose/", "tests/kubernetes/")
+DEPLOYMENT = ("tests/installed/", "tests/kubernetes/")
 """These need the machine for themselves, so they follow the chaos tests on the same worker."""
 
 
