@@ -11,7 +11,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.diagnostics.next_steps import pasteable, start
 from chassis.net.ca_bundle import authorities
-from cli.demo.oidc_client import Client, SignInFailed, exchange, sign_in, sign_in_device
+from cli.demo.oidc_client import Client, SignInFailed, exchange, get_access_token, sign_in, sign_in_device
 from services.identity.demo import ACCOUNTS, CLIENT_SECRET, PARTICULARS, PASSWORD
 
 ITEM = "residence-permit"
@@ -24,7 +24,7 @@ _SCOPE = "openid profile cases"
 def get_token(base: str, username: str, channel: str | None = None) -> str:
     """Sign a demo account in with the client of a channel, and return its access token."""
     with _signed_in(base, username, channel) as person:
-        return str(person.token["access_token"])
+        return get_access_token(person)
 
 
 def file_case(base: str, *, closed: bool) -> str:

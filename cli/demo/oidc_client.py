@@ -13,6 +13,7 @@ from urllib.parse import parse_qs, urljoin, urlsplit
 
 import httpx2
 from authlib.common.security import generate_token
+from authlib.integrations.base_client import MissingTokenError
 from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.net.ca_bundle import authorities
@@ -46,6 +47,8 @@ def sign_in(
 
     `browser` is an HTTP client with the cookies of the person's browser. Without it, a new one is used.
     """
+    if client.redirect_uri is None:
+        raise ValueError(f"the client {client.client_id} has no redirect URI")
     if browser is None:
         with httpx2.Client(timeout=30, trust_env=False, verify=authorities()) as own:
             return sign_in(base, client, username, password, own)
@@ -53,7 +56,7 @@ def sign_in(
     session = _session(base, client, endpoints)
     verifier = generate_token(48)
     url, _ = session.create_authorization_url(endpoints["authorization_endpoint"], code_verifier=verifier)
-    callback_url = authorize(browser, url, session.redirect_uri, username, password)
+    callback_url = authorize(browser, url, client.redirect_uri, username, password)
     # RFC 9207, section 2.4: refuse a response that another server than the platform has sent
     if parse_qs(urlsplit(callback_url).query).get("iss") != [endpoints["issuer"]]:
         raise SignInFailed("the answer is of another issuer")
@@ -91,7 +94,7 @@ def exchange(base: str, client: Client, clerk: OAuth2Client, presence_token: str
         grant_type=TOKEN_EXCHANGE,
         subject_token=presence_token,
         subject_token_type=PRESENCE,
-        actor_token=clerk.token["access_token"],
+        actor_token=get_access_token(clerk),
         actor_token_type=ACCESS_TOKEN,
         scope="cases",
     )
@@ -103,6 +106,12 @@ def introspect(base: str, client: Client, token: str) -> dict[str, Any]:
     and return the response."""
     endpoint, credentials = _discover(base)["introspection_endpoint"], (client.client_id, client.secret or "")
     return _request_json("POST", endpoint, auth=credentials, data={"token": token})
+
+
+def get_access_token(person: OAuth2Client) -> str:
+    if person.token is None:
+        raise MissingTokenError
+    return str(person.token["access_token"])
 
 
 def get_name(base: str, person: OAuth2Client) -> str:

@@ -40,7 +40,7 @@ from cli.demo.cross_region_story import CrossRegionStory
 from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.joint_case_story import JointStory
 from cli.demo.mailbox import Mailbox
-from cli.demo.oidc_client import Client, SignInFailed, exchange, introspect, sign_in, sign_in_device
+from cli.demo.oidc_client import Client, SignInFailed, exchange, get_access_token, introspect, sign_in, sign_in_device
 from cli.demo.rating_story import RatingStory
 from onehall.departments.errors import BusError
 from services.identity.demo import PARTICULARS
@@ -203,7 +203,7 @@ def _file_at_the_counter(cast: Cast, form: dict[str, Any]) -> tuple[str, dict[st
     proof = cast.clerk.post("/api/v1/presence", json=card).raise_for_status().json()
     with closing(exchange(cast.base, cast.hall, cast.clerk, proof["presence_token"])) as for_the_citizen:
         filed = for_the_citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status()
-        return filed.json()["number"], introspect(cast.base, cast.hall, for_the_citizen.token["access_token"])
+        return filed.json()["number"], introspect(cast.base, cast.hall, get_access_token(for_the_citizen))
 
 
 def _rate_at_a_kiosk(cast: Cast, number: str) -> dict[str, Any]:

@@ -116,8 +116,14 @@ class Library:
         return Response(status=204)
 
     def connect(self) -> OAuth2Session:
-        options = {"scope": "openid profile", "redirect_uri": f"{self.url}/callback", "code_challenge_method": "S256"}
-        client = OAuth2Session(self.client_id, self.secret, default_timeout=10, **options)
+        client = OAuth2Session(
+            self.client_id,
+            self.secret,
+            scope="openid profile",
+            redirect_uri=f"{self.url}/callback",
+            code_challenge_method="S256",
+            default_timeout=10,
+        )
         # a proxy cannot reach a platform on this machine
         client.trust_env = urlsplit(self.issuer).hostname not in ("127.0.0.1", "localhost")
         return client

@@ -103,8 +103,10 @@ class ProviderRequest(OAuth2Request):
     `claims` are the claims that the client has requested by name, if it may read them.
     """
 
+    payload: Parameters
+
     def __init__(self, http: HttpRequest) -> None:
-        super().__init__(http.method, http.url, headers=dict(http.headers))
+        super().__init__(http.method, http.url, headers=http.headers)
         self.claims = ClaimsRequest()
         self.payload = Parameters(http.form if http.method == "POST" else urlsplit(http.url).query)
 

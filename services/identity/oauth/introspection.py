@@ -10,14 +10,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from authlib.oauth2.rfc6749 import InvalidRequestError
+from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Request
 from authlib.oauth2.rfc7662 import IntrospectionEndpoint as BaseEndpoint
 
 from services.identity.core.client_store import record_use
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth.access_token_validation import find_live_token
+from services.identity.oauth.base_server import BaseServer
 from services.identity.oauth.clients.client_authentication import ClientNotAuthentic
-from services.identity.oauth.http import ProviderRequest
 from services.identity.oauth.tokens import BEARER, DPOP
 
 RESOURCE_SERVER = "introspect"
@@ -55,7 +55,9 @@ class KnownToken:
 
 
 class IntrospectionEndpoint(BaseEndpoint):
-    def authenticate_endpoint_client(self, request: ProviderRequest) -> Any:
+    server: BaseServer
+
+    def authenticate_endpoint_client(self, request: OAuth2Request) -> Any:
         client = super().authenticate_endpoint_client(request)
         # a public client cannot ask, because it cannot prove who it is. Otherwise anybody could try out tokens here
         # (RFC 7662, section 2.1)
@@ -64,12 +66,15 @@ class IntrospectionEndpoint(BaseEndpoint):
         record_use(self.server.session, client.registration, self.server.now)
         return client
 
-    def check_params(self, request: ProviderRequest, client: Any) -> None:
+    def check_params(self, request: OAuth2Request, client: Any) -> None:
         # ignore the hint what kind of token it is (RFC 7662, section 2.1), because our two kinds look different
         if "token" not in request.form:
             raise InvalidRequestError("Missing 'token' in request.")
 
-    def query_token(self, token_string: str, token_type_hint: str | None) -> KnownToken | None:
+    def search_token(self, request: OAuth2Request) -> KnownToken | None:
+        """Return the token, of either kind. Authlib's method would search once for each kind, and take the token for
+        the kind that the client's hint names."""
+        token_string = request.form["token"]
         live = find_live_token(self.server, token_string)
         if live is None:
             return self._refresh_token(token_string)
@@ -92,7 +97,7 @@ class IntrospectionEndpoint(BaseEndpoint):
         }
         return KnownToken(found.family.client_id, claims, is_refresh_token=True)
 
-    def check_permission(self, token: KnownToken, client: Any, request: ProviderRequest) -> bool:
+    def check_permission(self, token: KnownToken, client: Any, request: OAuth2Request) -> bool:
         if token.client_id == client.get_client_id():
             return True
         return RESOURCE_SERVER in client.registration.scopes and not token.is_refresh_token

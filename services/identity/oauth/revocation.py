@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from authlib.oauth2.rfc6749 import InvalidRequestError
+from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Request
 from authlib.oauth2.rfc7009 import RevocationEndpoint as BaseEndpoint
 
 from services.identity.core.encryption import hash_secret
 from services.identity.oauth import store
-from services.identity.oauth.http import ProviderRequest
+from services.identity.oauth.base_server import BaseServer
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,16 +30,18 @@ class RevocableToken:
 
 
 class RevocationEndpoint(BaseEndpoint):
-    def check_params(self, request: ProviderRequest, client: Any) -> None:
+    server: BaseServer
+
+    def check_params(self, request: OAuth2Request, client: Any) -> None:
         # ignore the hint what kind of token it is (RFC 7009, section 2.1), because our two kinds look different
-        request.payload.require_well_formed()
         if "token" not in request.form:
             raise InvalidRequestError("Missing 'token' in request.")
 
-    def query_token(self, token_string: str, token_type_hint: str | None) -> RevocableToken | None:
+    def search_token(self, request: OAuth2Request) -> RevocableToken | None:
         """Return the token that the client wants to revoke, or None if it is unknown or has expired. The client gets
-        the status 200 in both cases (RFC 7009, section 2.2)."""
+        the status 200 in both cases (RFC 7009, section 2.2). Authlib's method would search once for each kind."""
         server = self.server
+        token_string = request.form["token"]
         if family := store.lock_family_of_refresh_token(server.session, hash_secret(token_string)):
             return RevocableToken(family.client_id, family_id=family.id)
         claims = server.issuer.read_access_token(token_string, server.now)
@@ -48,7 +50,7 @@ class RevocationEndpoint(BaseEndpoint):
         expires_at = datetime.fromtimestamp(claims["exp"], UTC)
         return RevocableToken(claims["client_id"], jti=claims["jti"], expires_at=expires_at)
 
-    def revoke_token(self, token: RevocableToken, request: ProviderRequest) -> None:
+    def revoke_token(self, token: RevocableToken, request: OAuth2Request) -> None:
         session = self.server.session
         if token.family_id is not None:
             store.revoke_family(session, token.family_id, self.server.now)

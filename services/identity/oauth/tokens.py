@@ -283,6 +283,9 @@ def id_token(provider: IssuingProvider, client: Client, grantee: Grantee, access
     requested = ClaimsRequest.of(grantee.family.claims)
     disclosed = values_of(provider.tx, grantee.account, requested.id_token)
     record_disclosure(provider.tx, client, grantee.family, disclosed)
+    at_hash = create_half_hash(access_token, client.id_token_alg)
+    if at_hash is None:
+        raise ValueError(f"no hash function is known for {client.id_token_alg}")
     claims: dict[str, Any] = {
         **disclosed,
         "sub": issuer.subjects.seen_by(client, grantee.account.subject),
@@ -290,7 +293,7 @@ def id_token(provider: IssuingProvider, client: Client, grantee: Grantee, access
         "auth_time": int(grantee.family.signed_in_at.timestamp()),
         "acr": requested.acr_for(grantee.level),
         "amr": list(grantee.family.amr),
-        "at_hash": create_half_hash(access_token, client.id_token_alg).decode(),
+        "at_hash": at_hash.decode(),
     }
     if grantee.nonce is not None:
         claims["nonce"] = grantee.nonce

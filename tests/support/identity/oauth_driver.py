@@ -235,7 +235,9 @@ class Driver:
         )
         with self.database.transaction() as transaction:
             response = router.dispatch(self.provider(transaction), endpoint, request)
-        return Reply(response["status"], dict(response["headers"]), response["body"])
+        by_name = dict(response["headers"])
+        assert len(by_name) == len(response["headers"]), f"a header is repeated: {response['headers']}"
+        return Reply(response["status"], by_name, response["body"])
 
     def as_client(self, client: str, endpoint: str, **form: str) -> Reply:
         """Call one of the provider's endpoints as a client, which identifies itself by its secret if it has one."""

@@ -95,10 +95,10 @@ def _authorize(provider: Provider, auth_request: AuthorizationRequest, secret_ha
             sessions.spend_sign_in(provider.session, secret_hash, auth_request.request_id)
         if decision == "deny":
             raise AccessDeniedError
-        code = auth_request.grant.create_authorization_response(auth_request.grant.redirect_uri, signed_in)
+        code = auth_request.grant.issue_code(signed_in)
     except OAuth2Error as error:
         raise _with_redirect(auth_request, error) from None
-    return _respond(provider, auth_request.request, auth_request.grant.redirect_uri, [("code", code)])
+    return _respond(provider, auth_request.request, auth_request.redirect_uri, [("code", code)])
 
 
 def _is_accepted(provider: Provider, auth_request: AuthorizationRequest, signed_in: BrowserSession) -> bool:
@@ -176,7 +176,7 @@ def _has_consent(
 
 
 def _consent_page(provider: Provider, auth_request: AuthorizationRequest, signed_in: BrowserSession) -> Page:
-    scopes = auth_request.request.scope.split()
+    scopes = auth_request.requested_scopes
     opened = provider.issuer.extra_permissions(auth_request.client, signed_in.account, signed_in.amr)
     return auth_request.page | {
         **opened,
@@ -190,7 +190,7 @@ def _consent_page(provider: Provider, auth_request: AuthorizationRequest, signed
 def _with_redirect(auth_request: AuthorizationRequest, error: OAuth2Error) -> OAuth2Error:
     """Add the client's redirect URI and the `state` of its request to the error. With these, the browser can take the
     error to the client."""
-    error.redirect_uri, error.state = auth_request.grant.redirect_uri, auth_request.request.payload.state
+    error.redirect_uri, error.state = auth_request.redirect_uri, auth_request.request.payload.state
     return error
 
 

@@ -8,6 +8,7 @@ same way, as RFC 9126, section 2.1 requires.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import cast
 
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Payload
@@ -25,6 +26,7 @@ from services.identity.oauth.endpoints import response_modes
 from services.identity.oauth.grants.authorization_code import AuthorizationCodeGrant
 from services.identity.oauth.http import ProviderRequest
 from services.identity.oauth.id_token_hint import read_hint
+from services.identity.oauth.scopes import split_scopes
 from services.identity.oauth.server import Provider
 
 _NOT_SUPPORTED = {
@@ -50,10 +52,19 @@ class AuthorizationRequest:
         return client
 
     @property
+    def redirect_uri(self) -> str:
+        return str(self.grant.redirect_uri)
+
+    @property
+    def requested_scopes(self) -> list[str]:
+        """The scopes of the request that the client may have."""
+        return split_scopes(self.request.scope)
+
+    @property
     def scopes(self) -> frozenset[str]:
         """The scopes to which the person must agree. These are the requested scopes, and those that allow the claims
         that the client has requested by name."""
-        return frozenset(self.request.scope.split()) | self.request.claims.scopes
+        return frozenset(self.requested_scopes) | self.request.claims.scopes
 
     @property
     def limits_login(self) -> bool:
@@ -65,14 +76,14 @@ class AuthorizationRequest:
         """What the client has suggested for the pages: a user name that is filled in, and languages. It also contains
         the redirect URI."""
         hints = response_modes.page_hints(self.request.payload, "login_hint", "ui_locales")
-        return {"redirect_uri": str(self.grant.redirect_uri)} | hints
+        return {"redirect_uri": self.redirect_uri} | hints
 
 
 def read(provider: Provider, request: ProviderRequest, request_id: str) -> AuthorizationRequest:
     """Parse and validate an authorization request. Raise `OAuth2Error` if it is wrong. If the client's redirect URI is
     valid, the error contains it as `redirect_uri`, so that the client can be notified."""
     request.payload.require_well_formed()
-    grant = provider.get_consent_grant(request)
+    grant = cast("AuthorizationCodeGrant", provider.get_consent_grant(request))
     try:
         required = _requirements(request.payload)
         request.claims = _claims(provider, request)

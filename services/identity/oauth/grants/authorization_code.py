@@ -13,6 +13,7 @@ from services.identity.authentication.sessions.domain import BrowserSession
 from services.identity.core.accounts.domain import Account
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.oauth import store
+from services.identity.oauth.base_server import BaseServer
 from services.identity.oauth.domain import CODE_LIFETIME, AuthorizationCode, TokenFamily
 from services.identity.oauth.http import sanitized_url
 from services.identity.oauth.tokens import Grantee
@@ -34,6 +35,8 @@ class StoredCode:
 
 
 class AuthorizationCodeGrant(BaseGrant):
+    server: BaseServer
+
     @staticmethod
     def validate_authorization_redirect_uri(request: Any, client: Any) -> str:
         uri = request.payload.redirect_uri
@@ -50,9 +53,9 @@ class AuthorizationCodeGrant(BaseGrant):
     def generate_authorization_code(self) -> str:
         return new_secret()
 
-    def create_authorization_response(self, redirect_uri: str, grant_user: BrowserSession) -> str:
+    def issue_code(self, signed_in: BrowserSession) -> str:
         """Save a new authorization code and return it. `response_modes` decides how the client gets it."""
-        self.request.user = grant_user
+        self.request.user = signed_in
         code = self.generate_authorization_code()
         self.save_authorization_code(code, self.request)
         return code

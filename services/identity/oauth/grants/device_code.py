@@ -16,6 +16,7 @@ from services.identity.authentication.device_flow import store
 from services.identity.authentication.device_flow.domain import Decision, DeviceAuthorization
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.oauth import device_sign_in
+from services.identity.oauth.base_server import BaseServer
 from services.identity.oauth.domain import TokenFamily
 from services.identity.oauth.tokens import Grantee
 
@@ -31,6 +32,8 @@ class ApprovedDevice:
 
 
 class DeviceCodeGrant(BaseGrant):
+    server: BaseServer
+
     def validate_token_request(self) -> None:
         """Check a device's request for tokens. This replaces Authlib's method, which would check the device's code
         before the client, and read the code twice."""

@@ -10,6 +10,7 @@ from authlib.oauth2.rfc6749.grants import RefreshTokenGrant as BaseGrant
 from services.identity.authentication.sessions import store as sessions
 from services.identity.core import store as identity_store
 from services.identity.oauth import refresh_tokens
+from services.identity.oauth.base_server import BaseServer
 from services.identity.oauth.refresh_tokens import Claimed
 from services.identity.oauth.scopes import require_within
 from services.identity.oauth.tokens import Grantee
@@ -30,6 +31,8 @@ class ClaimedToken:
 
 
 class RefreshTokenGrant(BaseGrant):
+    server: BaseServer
+
     # replace the refresh token at each use, unless it is bound to the client's key (RFC 9700, section 2.2.2)
     INCLUDE_NEW_REFRESH_TOKEN = True
 

@@ -36,8 +36,8 @@ def resource_server(driver):
 INACTIVE = {"active": False}
 
 
-def introspect(driver, client, token):
-    reply = driver.as_client(client, "introspect", token=token)
+def introspect(driver, client, token, **form):
+    reply = driver.as_client(client, "introspect", token=token, **form)
     assert reply.status == 200, reply.text
     assert reply.headers["Cache-Control"] == "no-store"
     return reply.json
@@ -66,6 +66,15 @@ def test_a_client_introspects_only_its_own_tokens(driver):
 
 def test_a_resource_server_cannot_introspect_refresh_tokens(driver, resource_server):
     assert introspect(driver, resource_server, driver.tokens("web")["refresh_token"]) == INACTIVE
+
+
+@pytest.mark.parametrize("hint", ["access_token", "refresh_token", "unheard-of"])
+def test_a_token_type_hint_changes_no_response(driver, resource_server, hint):
+    tokens = driver.tokens("web")
+    for client in ("web", resource_server):
+        for token in (tokens["access_token"], tokens["refresh_token"]):
+            assert introspect(driver, client, token, token_type_hint=hint) == introspect(driver, client, token)
+    assert "exp" in introspect(driver, "web", tokens["refresh_token"], token_type_hint=hint)
 
 
 def test_revoked_and_expired_tokens_are_inactive(driver, resource_server):

@@ -482,9 +482,10 @@ def test_json_is_no_token_request(driver):
 # Revocation
 
 
-def test_revoking_a_refresh_token_ends_its_family(driver):
+@pytest.mark.parametrize("hint", ["access_token", "refresh_token", "unheard-of"])
+def test_revoking_a_refresh_token_ends_its_family(driver, hint):
     tokens = driver.tokens("app")
-    assert driver.as_client("app", "revoke", token=tokens["refresh_token"], token_type_hint="unheard-of").status == 200
+    assert driver.as_client("app", "revoke", token=tokens["refresh_token"], token_type_hint=hint).status == 200
     assert refused(driver.refresh("app", tokens["refresh_token"]))
     assert driver.userinfo(tokens["access_token"]).status == 401
     assert driver.as_client("app", "revoke", token=tokens["refresh_token"]).status == 200
@@ -576,7 +577,7 @@ def test_userinfo_refuses_an_expired_token(driver):
 def test_userinfo_needs_the_scope_openid(driver):
     reply = driver.userinfo(driver.tokens("web", scope="cases")["access_token"])
     assert refused(reply, "insufficient_scope", 403)
-    assert 'scope="openid"' in reply.headers["WWW-Authenticate"]
+    assert reply.headers["WWW-Authenticate"] == 'Bearer error="insufficient_scope", scope="openid"'
 
 
 # Discovery and keys
