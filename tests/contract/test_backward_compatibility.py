@@ -20,6 +20,7 @@ from onehall.contracts.release import VERSION
 from onehall.departments.__main__ import main as subscribe
 from onehall.departments.answering import main as answer
 from onehall.departments.dead import main as dead
+from onehall.departments.register.__main__ import main as register
 from onehall.departments.triggering import main as trigger
 from services.cases.service import CasesService
 from services.identity.service import IdentityService
@@ -38,6 +39,7 @@ COMMANDS = (
     (dead, "onehall-dead"),
     (trigger, "onehall-trigger"),
     (answer, "onehall-answer"),
+    (register, "onehall-register"),
 )
 BOUNDS = {"ge": "minimum", "le": "maximum"}
 """The names of limits in the descriptions of the first release, with the names that the same limits have now."""
