@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from onehall.contracts.release import VERSION, release_of
+from onehall.contracts.release import PREVIOUS, release_of
 
 _ROOT: Final = Path(__file__).resolve().parents[2]
 _FOLDERS: Final = ("chassis", "cli", "deploy", "gateway", "onehall", "services", "tests")
@@ -52,10 +52,13 @@ _OLD_PROCESS: Final = _compile(rf"(?:{_PROCESS}|service)(?:s|es)? of (?:release 
 _NEARBY_LINES: Final = 2
 
 
-def find_problems(path: str, text: str, version: str) -> Iterator[str]:
+def find_problems(path: str, text: str, previous: str) -> Iterator[str]:
     for marker in _MARKER.finditer(text):
-        if _is_overdue(marker[1], version):
-            yield f"{path}:{_line(marker)}: {marker[1]} does not run beside {version}. Delete this code and its tests"
+        if release_of(marker[1]) < release_of(previous):
+            yield (
+                f"{path}:{_line(marker)}: only {previous} runs beside this release, and {marker[1]} does not."
+                " Delete this code and its tests"
+            )
     if any(part in path for part in _WITHOUT_NUMBERS):
         return
     for mention in _UNNAMED.finditer(text):
@@ -64,14 +67,6 @@ def find_problems(path: str, text: str, version: str) -> Iterator[str]:
     for mention in _OLD_PROCESS.finditer(text):
         if not _MARKER.search(_nearby_text(mention)):
             yield f"{path}:{_line(mention)}: begin a comment about a release's processes with `Version skew with X.Y:`"
-
-
-def _is_overdue(release: str, version: str) -> bool:
-    major, minor = release_of(version)
-    if minor == 0:
-        # the version does not say which minor release came last
-        return release_of(release) < (major - 1, 0)
-    return release_of(release) < (major, minor - 1)
 
 
 def _line(match: re.Match[str]) -> int:
@@ -94,7 +89,7 @@ def main() -> None:
     problems: list[str] = []
     for file in sorted(_list_sources()):
         text = file.read_text(encoding="utf-8", errors="replace")
-        problems += find_problems(file.relative_to(_ROOT).as_posix(), text, VERSION)
+        problems += find_problems(file.relative_to(_ROOT).as_posix(), text, PREVIOUS)
     if problems:
         sys.exit("\n".join(problems))
 

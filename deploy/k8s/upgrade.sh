@@ -7,7 +7,7 @@
 set -eu
 overlay=${1:?name the folder of your overlay: sh deploy/k8s/upgrade.sh OVERLAY}
 shift
-previous=0.8
+previous=0.9
 is_dry_run=false
 stops=false
 for option; do

@@ -9,10 +9,10 @@ from functools import cache
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
 
-VERSION = "0.9.0"
+VERSION = "1.0.0"
 """The only source of the version. Both Python packages read it when they are built."""
 
-PREVIOUS = "0.8"
+PREVIOUS = "0.9"
 """The only release that can run beside this one, and to which operators can roll back."""
 
 GATED_SERVICES = ("cases", "identity", "rating")
