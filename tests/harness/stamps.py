@@ -64,7 +64,7 @@ STAMPS = [
     ),
     Stamp(
         file="tests/released/migrations.stamp",
-        tests=tuple(f"tests/released/test_from_0_{minor}.py" for minor in (1, 2, 3, 4, 5, 6, 7)),
+        tests=tuple(f"tests/released/test_from_0_{minor}.py" for minor in (1, 2, 3, 4, 5, 6, 7, 8)),
         inputs=("services/*/migrations/**/*", "chassis/migrations/**/*", "chassis/migrate.py", "chassis/tables.py"),
     ),
 ]

@@ -3,11 +3,15 @@ files of one release, and `test_from_<release>.py` says what is in them.
 
 They come from a local run with invented people: `pg_dump --no-owner --no-acl` of each database, the folder `files`, and
 those secrets whose names end in `-key`. From 0.8 on, forms and files are encrypted, so `forms.json` and
-`file_digests.json` (SHA-256) record what that release itself has decrypted.
+`file_digests.json` (SHA-256) record what that release itself has decrypted. From 0.9 on, `texts.json` does the same for
+free text.
 """
 
 from __future__ import annotations
 
+import hashlib
+import io
+import json
 import lzma
 import os
 import shutil
@@ -16,26 +20,34 @@ from collections.abc import Collection, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from pathlib import Path
+from typing import Any
 
 import httpx2
 import psycopg2
 import pytest
+from pypdf import PdfReader
 
 from chassis.db import feature_gates
 from chassis.db.database import Database
 from chassis.domain import places_file
 from cli.local import database
 from cli.local.platform import Platform
+from gateway.files.encryption import FileKeys
+from gateway.files.store import FileStore
 from onehall.contracts.release import GATED_SERVICES, VERSION
-from onehall.contracts.topology import SERVICES
+from onehall.contracts.topology import SERVICES, publishers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.rules.workflow.states import ENDED
 from tests.conftest import PORT, STATE
 from tests.support.cases.city import Replica
 from tests.support.checks.case_packages import add_archive_client, open_batch
+from tests.support.checks.plain_answers import load_all_forms
 from tests.support.factories.demo_users import People
 from tests.support.servers.command_line import run_command
 from tests.support.servers.platforms import fresh
+
+PROCESSES = (*SERVICES, *(f"relay-{name}" for name in publishers()), "webhooks-cases", "gateway")
+"""The processes that are enough to open stored data and to go on with the work."""
 
 CHANGED, CLOSED, OWN = "sole-trader", "medical-reimbursement", "dog-licence"
 OWN_REGION = "510104"
@@ -114,17 +126,43 @@ def upgraded(release: str, since_then: Mapping[str, str], only: Collection[str] 
         yield platform
 
 
-def require_own_services(people: People, platform: Platform, waiting: Collection[str] = ()) -> None:
-    """Check that the upgrade has left the city's own service items as they were, and has renewed the shipped ones,
-    except those that are `waiting` for the end of the upgrade."""
-    _require_shipped_renewed(platform, waiting)
+def read(people: People, username: str, path: str) -> Any:
+    return people.sign_in(username).get(f"/api/v1/{path}").raise_for_status().json()
+
+
+def read_pdf(response: httpx2.Response) -> str:
+    """Return the text of the PDF, without white space."""
+    pages = PdfReader(io.BytesIO(response.raise_for_status().content)).pages
+    return "".join("".join(page.extract_text() for page in pages).split())
+
+
+def read_result(people: People, number: str) -> str:
+    return read_pdf(people.sign_in("citizen").get(f"/api/v1/cases/{number}/result"))
+
+
+def require_same_forms_and_files(platform: Platform, stored: Path) -> None:
+    environment = platform.environment
+    forms = load_all_forms(environment)
+    for number, answers in json.loads((stored / "forms.json").read_text()).items():
+        assert forms[number][1] == answers, number
+
+    store = FileStore(environment["ONEHALL_FILES_URL"], keys=FileKeys(environment["ONEHALL_FILES_KEY"]))
+    digests = json.loads((stored / "file_digests.json").read_text())
+    assert len(digests) == len(list(stored.glob("files/*/*")))
+    for name, digest in digests.items():
+        assert hashlib.sha256(store.read(*name.split("/"))).hexdigest() == digest, name
+
+
+def require_own_services(people: People, platform: Platform) -> None:
+    """Check that the upgrade has left the city's own service items as they were, and has renewed the shipped ones."""
+    _require_shipped_renewed(platform)
     citizen = people.sign_in("citizen")
     items = {code: citizen.get(f"/api/v1/items/{code}").raise_for_status().json() for code in (CHANGED, CLOSED, OWN)}
     assert items[CHANGED]["region"] == OWN_REGION
     assert [items[code]["online"] for code in (CHANGED, CLOSED, OWN)] == [True, False, True]
 
 
-def _require_shipped_renewed(platform: Platform, waiting: Collection[str] = ()) -> None:
+def _require_shipped_renewed(platform: Platform) -> None:
     published = (
         "SELECT code, version, digest = sha256('a city') FROM published_items JOIN item_versions USING (code, version)"
     )
@@ -137,7 +175,7 @@ def _require_shipped_renewed(platform: Platform, waiting: Collection[str] = ()) 
         if item.code in (CHANGED, CLOSED):
             continue
         version, _ = found[item.code]
-        assert (version == item.version) == (item.code not in waiting), item.code
+        assert version == item.version, item.code
 
 
 def require_same_places(people: People, platform: Platform, folder: Path) -> None:
@@ -168,7 +206,7 @@ def require_same_places(people: People, platform: Platform, folder: Path) -> Non
 
 def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[str] = ()) -> None:
     """Finish the upgrade. Check that only these feature gates were open before, and that all are open afterwards."""
-    gates = {"0.5", "0.6", "0.7", "0.8", VERSION}
+    gates = {"0.5", "0.6", "0.7", "0.8", "0.9", VERSION}
 
     def require_open(expected: Collection[str]) -> None:
         for service in GATED_SERVICES:
@@ -177,7 +215,7 @@ def require_gates_open_at_finish(platform: Platform, *, open_before: Collection[
                 found = {gate for gate in gates if feature_gates.is_finished(session, gate)}
             gated.dispose()
             # `rating` got its gate with 0.9
-            has_none = service == "rating" and "0.9.0" not in expected
+            has_none = service == "rating" and "0.9" not in expected
             assert found == (set() if has_none else set(expected)), service
 
     require_open(open_before)

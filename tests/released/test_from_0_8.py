@@ -1,43 +1,37 @@
 """Today's platform opens everything that release 0.8 has stored: the cases and external logins of `make demo`,
 encrypted forms and files, payments for dead people with the officer's entries, a guardian, a refusal, a non-acceptance,
 notes, a complaint, a session, and events that were queued or not sent yet.
-
-This is the only upgrade in CI, so it starts only the processes that it needs.
 """
 
 from __future__ import annotations
 
 import hashlib
-import io
 import json
 from collections.abc import Iterator
-from typing import Any
 
 import httpx2
 import pytest
-from pypdf import PdfReader
 
 from cli.local.platform import Platform
-from gateway.files.encryption import FileKeys
-from gateway.files.store import FileStore
-from onehall.contracts import topology
-from onehall.contracts.release import VERSION, commit
 from tests.released.converted_texts import require_texts_converted
 from tests.released.release_data import (
     POSTPONE_EXPIRY,
+    PROCESSES,
+    read,
+    read_result,
     require_case_files,
     require_gates_open_at_finish,
     require_own_services,
+    require_same_forms_and_files,
     upgraded,
 )
 from tests.support.checks.ledger import Ledger
-from tests.support.checks.plain_answers import load_all_forms
 from tests.support.factories.demo_users import APP, People
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.repository import ROOT
-from tests.support.servers.command_line import call_command, run_command
+from tests.support.servers.command_line import run_command
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 STORED = ROOT / "tests/released/0.8"
 PAID = "202701020000000093"
@@ -61,8 +55,6 @@ FATHER = {"name": "张有福", "id_number": "511602194103120019"}
 MOTHER = {"name": "周秀英", "id_number": "511602194307080020"}
 ACCOUNT = {"number": "6222020200112233446", "holder": "张晓兰", "bank": "工商银行"}
 
-PROCESSES = (*topology.SERVICES, *(f"relay-{name}" for name in topology.publishers()), "webhooks-cases", "gateway")
-
 
 @pytest.fixture(scope="module")
 def platform() -> Iterator[Platform]:
@@ -70,32 +62,8 @@ def platform() -> Iterator[Platform]:
         yield started
 
 
-def read(people: People, username: str, path: str) -> Any:
-    return people.sign_in(username).get(f"/api/v1/{path}").raise_for_status().json()
-
-
-def read_result(people: People, number: str) -> str:
-    """Return the text of the PDF, without white space."""
-    response = people.sign_in("citizen").get(f"/api/v1/cases/{number}/result").raise_for_status()
-    text = "".join(page.extract_text() for page in PdfReader(io.BytesIO(response.content)).pages)
-    return "".join(text.split())
-
-
-def require_same_forms_and_files(platform: Platform) -> None:
-    environment = platform.environment
-    forms = load_all_forms(environment)
-    for number, answers in json.loads((STORED / "forms.json").read_text()).items():
-        assert forms[number][1] == answers, number
-
-    store = FileStore(environment["ONEHALL_FILES_URL"], keys=FileKeys(environment["ONEHALL_FILES_KEY"]))
-    digests = json.loads((STORED / "file_digests.json").read_text())
-    assert len(digests) == len(list(STORED.glob("files/*/*")))
-    for name, digest in digests.items():
-        assert hashlib.sha256(store.read(*name.split("/"))).hexdigest() == digest, name
-
-
 def test_every_form_and_file_decrypts_to_the_same_content(platform: Platform) -> None:
-    require_same_forms_and_files(platform)
+    require_same_forms_and_files(platform, STORED)
 
 
 @pytest.mark.parametrize("path", [f"drafts/{DRAFT}", f"cases/{ASKED}", f"cases/{REFUSED}", f"cases/{APPROVED}"])
@@ -193,8 +161,7 @@ def test_external_logins_keep_their_people(platform: Platform) -> None:
 
 
 def test_customized_service_items_survive_the_upgrade(people: People, platform: Platform) -> None:
-    # Version skew with 0.8: the new versions of these shipped items have a key that it does not know.
-    require_own_services(people, platform, waiting=("elderly-card", "residence-permit"))
+    require_own_services(people, platform)
 
 
 def test_access_log_passes_verification(platform: Platform) -> None:
@@ -213,19 +180,8 @@ def test_work_goes_on_and_each_event_has_one_effect(people: People, platform: Pl
     assert [events.count(f"case.{step}") for step in ("submitted", "accepted", "approved")] == [1, 1, 1]
 
 
-def test_the_operator_sees_which_release_runs(platform: Platform) -> None:
-    lines = json.loads(call_command(platform.environment, "doctor", "--json")[1])["lines"]
-    running = {line["what"]: (line["version"], line["commit"]) for line in lines if line["code"] == "process-runs"}
-    assert running == dict.fromkeys(PROCESSES, (VERSION, commit()))
-    (reminder,) = (line for line in lines if line["code"] == "upgrade-unfinished")
-    assert reminder["next"].endswith("onehall upgrade finish")
-    assert f"version {VERSION}, commit {commit()}" in next(
-        line["says"] for line in lines if line["what"] == "this command"
-    )
-
-
 def test_the_upgrade_is_finished_and_ended_cases_have_their_case_files(platform: Platform) -> None:
     require_gates_open_at_finish(platform, open_before=["0.5", "0.6", "0.7", "0.8"])
     require_texts_converted(platform)
-    require_same_forms_and_files(platform)
+    require_same_forms_and_files(platform, STORED)
     require_case_files(platform)
