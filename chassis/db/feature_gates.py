@@ -25,5 +25,12 @@ def is_finished(session: Session, version: str) -> bool:
     return any(release_of(release) >= release_of(version) for release in finished)
 
 
+def is_first_since(session: Session, version: str, finished: str) -> bool:
+    """Return whether the upgrade to `finished` is the first one to release `version` or a later one. Only then does the
+    work remain that `version` has brought."""
+    releases = map(release_of, session.execute(_LIST).scalars())
+    return not any(release_of(version) <= release < release_of(finished) for release in releases)
+
+
 def add(session: Session, version: str) -> None:
     session.execute(_ADD, {"version": version})

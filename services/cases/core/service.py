@@ -46,6 +46,9 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
 
     @on_due(feature_gates.FINISHED)
     def on_upgrade_finished(self, session: Session, due: Due) -> None:
+        # only the cases of releases up to 0.8 need these jobs, and payments get `history-unknown` while they run
+        if not feature_gates.is_first_since(session, "0.9", due.key):
+            return
         tx = self.within(session)
         # the backfill of companies repeats this event with its position
         if not due.data:

@@ -13,6 +13,7 @@ from chassis.db import feature_gates, job_scheduler
 from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
+from onehall.contracts.release import VERSION
 from services.cases.casework import earlier_payments
 from services.cases.casework.one_step_decision import act_or_decide
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
@@ -586,6 +587,23 @@ def test_the_end_of_an_upgrade_adds_what_release_0_8_has_not_hashed(city, monkey
     assert find() == [in_row, corrected]
     assert city.approve(claim) == [f"granted-before:{in_row}"]
     assert city.load("household", Holder((child,)))[0].grants == []
+
+
+@pytest.mark.parametrize(("earlier", "is_reindexed"), [("0.8.0", True), ("0.9.0", False)])
+def test_only_the_first_upgrade_after_release_0_8_reindexes(city, earlier, is_reindexed):
+    jobs = Driver(city.database).given(now=None, timers=((feature_gates.FINISHED, "on_upgrade_finished"),))
+    with city.database.transaction() as session:
+        feature_gates.add(session, earlier)
+        job_scheduler.at(session, clock.now(), feature_gates.FINISHED, VERSION, {})
+    try:
+        while jobs.pass_time():
+            pass
+        with city.database.transaction() as session:
+            assert index.is_reindexing(session) == is_reindexed
+    finally:
+        with city.database.transaction() as session:
+            session.execute(text("DELETE FROM finished_releases WHERE version = :version"), {"version": earlier})
+            session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": index.REINDEX})
 
 
 def test_no_payment_is_automatic_without_its_person_or_into_a_strangers_account(city):
