@@ -30,9 +30,7 @@ class OlderReleaseMayRun(Exception):
 def require_supported_skew(services: Collection[str]) -> None:
     """Raise `OlderReleaseMayRun` if these services' databases are in use, and the upgrade to the previous release is
     not finished."""
-    # Version skew with 0.8: its `upgrade finish` has not known `rating`
-    gated = set(GATED_SERVICES) - {"rating"}
-    if all(_is_previous_finished(service) for service in services if service in gated):
+    if all(_is_previous_finished(service) for service in services if service in GATED_SERVICES):
         return
     in_use = [service for service in services if _query(service, _CONNECTIONS)]
     if in_use:

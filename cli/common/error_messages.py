@@ -47,7 +47,6 @@ _RULES = {
     "otherRegister": "{value} is taken: evidence and records need separate entries, which may have the same URL",
     "oneRegister": "the register {value} has this type already; end or change that register first",
     "regionCode": "{value} is no code of a region; write its six digits",
-    "upgradeUnfinished": "run `onehall upgrade finish` first, because this needs release {value} everywhere",
     "no-such-item": "there is no service item {value}",
     "unknown": "this is unknown",
     "unique": "this is already taken",

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.util import clock
 from services.cases.catalogue.source.file_reader import ItemFile
@@ -67,7 +66,7 @@ def _describe_service(record: _DemoRecord) -> dict[str, Any]:
 
 def seed_record_registers(session: Session, url: str | None) -> None:
     """`url` is that of the fake registers. What a user has switched, ended or connected instead stays as it is."""
-    if url is None or not feature_gates.is_finished(session, "0.9.0"):
+    if url is None:
         return
     connected = registers.load_sources(session)
     for record in _RECORDS:

@@ -26,8 +26,8 @@ class EarlierCaseDetails(TypedDict):
     is_by_id_number: bool
     is_by_name: bool
     """It is for a person of the same name. With neither, only the applicant's account or the company is the same."""
-    is_by_concerned: NotRequired[bool]
-    """The ID number is that of somebody else whom the payment is for. Release 0.8 does not say."""
+    is_by_concerned: bool
+    """The ID number is that of somebody else whom the payment is for."""
 
 
 class EarlierCase(OtherCase):

@@ -20,7 +20,6 @@ from cli.common.tables import (
     wants_table,
     with_json_lines,
 )
-from onehall.contracts.errors import ActionNotAllowed
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Links
 from services.cases.catalogue.record_types import load_types
@@ -109,10 +108,6 @@ def _to_record(row: FamilyRow, links: Links) -> Record:
 
 
 def _save(decisions: list[FamilyDecision]) -> None:
-    try:
-        with cases_database().transaction() as session:
-            save_families(session, decisions, operator_actor().subject)
-    except ActionNotAllowed:
-        # Version skew with 0.8: it cannot compile these effects.
-        refuse([translate("查询出证 and 备案报告 have to wait for `onehall upgrade finish`")], "changed")
+    with cases_database().transaction() as session:
+        save_families(session, decisions, operator_actor().subject)
     publish_links()

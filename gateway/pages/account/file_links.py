@@ -53,11 +53,7 @@ def list_urls(export: Exported, translate: Catalogue, base_url: str) -> list[dic
 
 def _group_case(case: Exported, translate: Catalogue) -> FileGroup:
     path = f"/cases/{case['number']}"
-    if "downloads" in case:
-        links = list(_link_downloads(path, case["downloads"], translate))
-    else:
-        # Version skew with 0.8: its `cases` lists no downloads, and the page of the case has them.
-        links = [FileLink(translate("own-files.open-case"), path)]
+    links = list(_link_downloads(path, case["downloads"], translate))
     if rated := case["rating"]:
         for rating in (rated, *rated.get("encounters", ())):
             if rating.get("pictures"):

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Final
 
 from chassis.domain.responses.service_additions import Refusal
 from gateway.i18n import Catalogue
 from onehall.contracts.errors import ActionNotAllowed
 
-_KEYS: Final = {"upgrade-unfinished": "additions.upgrade-unfinished", "foreign-type": "additions.foreign-type"}
-
 
 def describe_conflict(error: ActionNotAllowed, translate: Catalogue) -> str:
-    return translate(_KEYS.get(error.args[1], "additions.changed"))
+    if error.args[1] == "foreign-type":
+        return translate("additions.foreign-type")
+    return translate("additions.changed")
 
 
 def describe_refusals(refusals: Iterable[Refusal], translate: Catalogue) -> list[str]:

@@ -71,7 +71,6 @@ async def _show(page: Page, number: str, key: str, status: int = 200) -> Respons
         "casework/erasures.html",
         status,
         case=found["case"],
-        is_available=found["is_available"],
         targets={target["key"]: target for target in found["targets"]},
         choices=list(choices.values()),
         waiting=[erasure for erasure in found["erasures"] if erasure["status"] != "erased"],
@@ -86,7 +85,5 @@ async def _show(page: Page, number: str, key: str, status: int = 200) -> Respons
 
 
 def _list_choices(found: Erasures) -> dict[str, TargetView]:
-    if not found["is_available"]:
-        return {}
     requested = {erasure["target"] for erasure in found["erasures"]}
     return {target["key"]: target for target in found["targets"] if target["key"] not in requested}

@@ -8,7 +8,6 @@ from fastapi import Depends
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
-from chassis.domain.responses.families import UPGRADE_UNFINISHED
 from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
 from gateway.pages.department.document_links import Position, publish
@@ -105,8 +104,6 @@ def _translate_member(page: Page, member: FamilyMember) -> FamilyMember:
 async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAllowed) -> Response:
     if isinstance(error, NotFound):
         return await _show_list(page, at, 409, page.translate("links.changed"))
-    if UPGRADE_UNFINISHED in error.args:
-        return await _show_list(page, at, 409, page.translate("families.upgrade-first"))
     return await _show_list(page, at, 409, page.translate("families.foreign"))
 
 
@@ -133,7 +130,6 @@ async def _show_member(page: Page, at: Position, row: str, typed: FamilyChanges,
         at=at,
         faults=faults,
         types=[(code, page.translate.pick(name)) for code, name in found["types"].items()],
-        # Version skew with 0.8: it sends no record types.
-        record_types=[(code, page.translate.pick(name)) for code, name in found.get("record_types", {}).items()],
+        record_types=[(code, page.translate.pick(name)) for code, name in found["record_types"].items()],
         effects=[(effect, page.translate.word("result-effect", effect)) for effect in EFFECTS],
     )

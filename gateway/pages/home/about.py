@@ -59,8 +59,7 @@ async def _find_encryption(page: Page) -> dict[str, bool | None]:
     if claim := page.state.key_claim.answer:
         found["forms"] = claim["encrypts_forms"]
         found["files"] = claim["encrypts_files"]
-        # Version skew with 0.8: its `cases` neither encrypts texts nor says so.
-        found["texts"] = claim.get("encrypts_texts", False)
+        found["texts"] = claim["encrypts_texts"]
     # `rating` may have no key although `cases` has one.
     with suppress(ServiceError, InternalError):
         found["messages"] = (await page.rpc.by(None).call(rating.get_encryption))["encrypts_texts"]

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from chassis.db import feature_gates
 from chassis.domain.responses.case_file import CaseFile
 from services.cases.casework.result_entries.queries import find_entries
 from services.cases.core.store import LoadedCase
@@ -34,9 +33,7 @@ def add_draft(
     file["result_draft"] = describe_draft(tx, draft)
     if photo := find_draft_photo(attached, draft.result, basis.item):
         file["result_draft"]["photo"] = photo
-        # Version skew with 0.8: it may get the approval, and knows only digests without a photo
-        if feature_gates.is_finished(tx.session, "0.9.0"):
-            file["result_draft"]["digest"] = add_photo(file["result_draft"]["digest"], photo)
+        file["result_draft"]["digest"] = add_photo(file["result_draft"]["digest"], photo)
     if entries := find_entries(tx, found, file["history"]):
         file["result_entries"] = entries
     if found.case.reopened_at:

@@ -38,20 +38,7 @@ class NewKeys:
     effects: tuple[str, ...] = ()
 
 
-NEW_KEYS: Final[dict[str, NewKeys]] = {
-    "0.9.0": NewKeys(
-        effects=("answers", "acknowledges"),
-        of_question=("x-added", "x-limits-payment"),
-        lists=("cities",),
-        of_item=(
-            "guide.no_documents",
-            "result.name_is_title",
-            "result.photo_is_added",
-            "relations",
-            "review_first",
-        ),
-    )
-}
+NEW_KEYS: Final[dict[str, NewKeys]] = {}
 """The keys that the previous release cannot handle, by the release that has brought them."""
 
 

@@ -8,7 +8,6 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.domain.remedies import ADVERSE_EVENTS, Remedy
 from services.cases.city.cross_region.contacts import contacts_of_case
@@ -24,9 +23,6 @@ _LATEST: Final = text(
 
 
 def add_remedy(tx: Transaction, change: Change) -> Change:
-    # Version skew with 0.8: it cannot read a result that has a remedy.
-    if not feature_gates.is_finished(tx.session, "0.9.0"):
-        return change
     remedy = _find_remedy(tx, change.case)
     if not remedy:
         return change

@@ -134,8 +134,8 @@ def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monke
 
 
 @pytest.mark.parametrize("value", ["", "something"])
-def test_stored_templates_render_with_the_variables_of_release_0_8(notify_database: Database, value: str) -> None:
-    """Version skew with 0.8: it renders our stored templates, during an upgrade and after a rollback."""
+def test_stored_templates_render_with_the_variables_of_release_0_9(notify_database: Database, value: str) -> None:
+    """Version skew with 0.9: it renders our stored templates, during an upgrade and after a rollback."""
     known = "number item department link progress missing until by due checked_by delivery valid_until"
     known += " later_step place step successor time who hall starts_at queue_number counter collection"
     variables = dict.fromkeys((*known.split(), *RATE), value)

@@ -5,10 +5,8 @@ from __future__ import annotations
 import uuid
 from dataclasses import replace
 
-from chassis.db import feature_gates
 from chassis.domain import staff_posts
 from chassis.domain.responses.erasures import REASONS
-from chassis.domain.responses.families import UPGRADE_UNFINISHED
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SECOND_OFFICER, ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from onehall.contracts.events import ContentErased
@@ -25,11 +23,6 @@ from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
 
-def is_available(tx: Transaction) -> bool:
-    # Version skew with 0.8: it knows neither the event nor the placeholder of an erased text.
-    return feature_gates.is_finished(tx.session, "0.9.0")
-
-
 def has_lapsed(tx: Transaction, case: Case, request: Erasure) -> bool:
     """A request counts only while its officer holds the post. An account may have been disabled for its misuse."""
     if request.status != "asked" or request.asked_by is None:
@@ -41,8 +34,6 @@ def has_lapsed(tx: Transaction, case: Case, request: Erasure) -> bool:
 def request_erasure(tx: Transaction, number: str, key: str, reason: str, name: str | None = None) -> str:
     """Return the id of the request. `name` is the officer's, because the colleague reads who asks."""
     case = _lock(tx, number, name)
-    if not is_available(tx):
-        raise ActionNotAllowed("erase", UPGRADE_UNFINISHED)
     if reason not in REASONS:
         raise InvalidInput([Fault(pointer="/reason", rule="enum", value=list(REASONS))])
     target = _require_target(tx, case, key)

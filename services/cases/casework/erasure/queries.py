@@ -11,7 +11,7 @@ from chassis.util.timestamps import time_view
 from onehall.contracts import access
 from services.cases.casework.erasure import store
 from services.cases.casework.erasure.access import require_eraser
-from services.cases.casework.erasure.commands import has_lapsed, is_available
+from services.cases.casework.erasure.commands import has_lapsed
 from services.cases.casework.erasure.files import FileTarget, list_files
 from services.cases.casework.erasure.store import Erasure
 from services.cases.casework.erasure.texts import TextTarget, list_texts
@@ -42,7 +42,7 @@ def get_erasures(tx: Transaction, number: str, name: str | None = None) -> Erasu
     file_targets = [_describe_file(tx, target, of_bundle) for target in files]
     return Erasures(
         case=case_view(case, tx.catalogue),
-        is_available=is_available(tx),
+        is_available=True,
         targets=file_targets + _describe_texts(tx, case),
         erasures=_describe_erasures(tx, case, own, name),
     )

@@ -10,7 +10,6 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.document_kinds import DocumentType
@@ -78,8 +77,7 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
         may_limit_to_situations=True,
         forms=forms,
         additions={item: Additions.parse(stored) for item, stored in (row.additions or {}).items()},
-        # Version skew with 0.8: its replicas would compile an item again without its additions.
-        may_add=bool(codes) and feature_gates.is_finished(session, "0.9.0"),
+        may_add=bool(codes),
         results={
             link["item"]: ResultLink(
                 tuple(sorted(link["effects"].items())),

@@ -121,8 +121,6 @@ def plan_import(
 
     def decide(code: str, before: PublishedVersion | None, stored: Source | None, links: Links) -> Outcome:
         source, online = by_code[code], before is not None and before.is_online
-        if not links.may_add:
-            source = _without_no_documents(source)
         last_offered = restorable.get(code) if restorable else None
         if before and last_offered and before.version == last_offered["version"] + 1:
             online = last_offered["online"]
@@ -135,17 +133,6 @@ def plan_import(
         return _next_version(source, code, before, IMPORT, links, online=online)
 
     return replace(_make_plan(database, by_code, decide, MAX_BULLETINS, progress), guides=by_code)
-
-
-def _without_no_documents(source: Source) -> Source:
-    # Version skew with 0.8: its replicas could not open a guide that has this key.
-    if "no_documents" not in source.get("guide", ()):
-        return source
-    older = source | {"guide": dict(source["guide"])}
-    del older["guide"]["no_documents"]
-    if not older["guide"]:
-        del older["guide"]
-    return older
 
 
 def plan_opening(database: Database, codes: Iterable[str], *, online: bool, progress: Progress | None = None) -> Plan:

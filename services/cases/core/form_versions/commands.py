@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from chassis.db import feature_gates
 from chassis.domain.responses.for_whom import ForWhomView
 from services.cases.core import origins
 from services.cases.core import store as cases
@@ -44,9 +43,6 @@ def keep_for_whom(
     tx: Transaction, case: Case, answers: dict[str, Any], before: ForWhomView, after: ForWhomView
 ) -> None:
     """Add the person and the account to the version of the same correction. `answers` are the corrected ones."""
-    # Version skew with 0.8: its replicas fail on a version with further keys.
-    if not feature_gates.is_finished(tx.session, "0.9.0"):
-        return
     sequence = case.sequence + 1
     saved = store.load_for_cases(tx.session, tx.ciphers.form_versions, [case.number])
     forms = saved.get((case.number, sequence)) or store.Forms(answers, answers)

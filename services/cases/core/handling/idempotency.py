@@ -34,12 +34,11 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     unkeyed = cooldown_keys.key_of("the same", tx.actor.client, tx.actor.hand, key, payload)
     # a request may contain a form, and an unkeyed digest would confirm a guess
     keyed = [bytes.fromhex(digest) for digest in tx.ciphers.answers.hashes(f"action {unkeyed.hex()}")]
-    # Version skew with 0.8: until forms are encrypted, it claims the unkeyed digest, and both must lock the same row
-    this_with_key = keyed[0] if tx.encrypts_forms else unkeyed
+    this_with_key = keyed[0]
     free = cooldown_keys.claim(tx.session, (any_with_key, this_with_key), KEY_TTL, tx.now)
     if any_with_key in free:
         return False
-    # the first request may be older than encryption, or than the current key
+    # the first request may be older than the current key, and releases up to 0.9 may have claimed the unkeyed digest
     if this_with_key in free and not cooldown_keys.is_any_taken(tx.session, {unkeyed, *keyed} - free, tx.now):
         raise IdempotencyKeyReused(key)
     # the lock makes this commit wait until the standby has the first request (`services.cases.filing.idempotency`)

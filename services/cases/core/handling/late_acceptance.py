@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from chassis.db import feature_gates
 from chassis.domain.working_days import day_of
 from services.cases.core import store
 from services.cases.core.transaction import Transaction
@@ -19,8 +18,5 @@ def load_deemed_day(tx: Transaction, case: Case, procedure: Procedure, history: 
     calendar = tx.calendars.of(case.region)
     today = day_of(tx.now)
     if not may_be_deemed(case, calendar, today):
-        return None
-    # Version skew with 0.8: a deadline must not depend on which replica accepts the case.
-    if not feature_gates.is_finished(tx.session, "0.9.0"):
         return None
     return find_deemed_day(history or store.load_history(tx, case.number), procedure, calendar, today)

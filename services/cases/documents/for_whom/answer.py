@@ -70,7 +70,7 @@ def require_fitting(
     if for_whom == ForWhom():
         return
     errors = list_own_identity_errors(item, form, for_whom, list(facts.of_account(tx.account or {})))
-    allowed = question.list_relations(tx, item, applicant)
+    allowed = question.list_relations(item, applicant)
     if for_whom.relation not in (None, *allowed):
         errors.append(field_error(f"{_POINTER}/relation", "enum", [relation.value for relation in allowed]))
     elif for_whom.relation in (None, Relation.SELF):

@@ -10,7 +10,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from chassis.db import feature_gates
 from chassis.domain.for_whom import CHOICE, SELF
 from chassis.domain.responses.for_whom import ForWhomQuestion
 from onehall.contracts.actors import Actor, is_company
@@ -84,10 +83,9 @@ def takes_account(tx: Transaction, item: ServiceItem) -> bool:
     """An officer may enter an amount wherever nobody has said what a service does. Only a correction asks then."""
     if asks_for_account(tx.catalogue, item):
         return True
-    if item.is_joint or list_account_questions(item) or not find_scope(tx.catalogue, item.code).is_unknown:
+    if item.is_joint or list_account_questions(item):
         return False
-    # Version skew with 0.8: its replicas would drop such an account at the next correction.
-    return feature_gates.is_finished(tx.session, "0.9.0")
+    return find_scope(tx.catalogue, item.code).is_unknown
 
 
 def can_name_in_form(catalogue: Catalogue, item: ServiceItem) -> bool:
@@ -109,13 +107,10 @@ def narrow_to_part(catalogue: Catalogue, part: ServiceItem, of_bundle: ForWhom) 
     return ForWhom(of_bundle.relation, of_bundle.person, account)
 
 
-def list_relations(tx: Transaction, item: ServiceItem, applicant: str) -> list[Relation]:
+def list_relations(item: ServiceItem, applicant: str) -> list[Relation]:
     """Return what any request may say. An item's `relations` restrict only the choices on pages."""
     if not is_company(applicant) and item.description["audience"] != "organisation":
         return [Relation.SELF, Relation.CHILD, Relation.ADULT, Relation.DECEASED]
-    # Version skew with 0.8: its replicas would refuse the correction of a case for a dead employee.
-    if not feature_gates.is_finished(tx.session, "0.9.0"):
-        return [Relation.SELF, Relation.EMPLOYEE]
     return [Relation.SELF, Relation.EMPLOYEE, Relation.DECEASED]
 
 
@@ -134,7 +129,7 @@ def list_choices(tx: Transaction, item: ServiceItem) -> list[str]:
 
 def _map_choices(tx: Transaction, item: ServiceItem) -> dict[str, str]:
     """Map the values of `relations` that this applicant could use to their choices in this form."""
-    relations = list_relations(tx, item, tx.actor.subject)
+    relations = list_relations(item, tx.actor.subject)
     is_in_form = can_name_in_form(tx.catalogue, item)
     choices = {SELF: SELF}
     if Relation.EMPLOYEE in relations:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final
 
-from chassis.db import feature_gates
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.responses.notices import NoticeContent
 from chassis.domain.working_days import day_of
@@ -33,8 +32,7 @@ _NAMES: Final = Prepared(
 def issue_notice(tx: Transaction, change: Change, note: str | None = None) -> None:
     """Do nothing if the change needs no notice."""
     for sequence, event in change.entries:
-        # Version skew with 0.8: its key rotation would leave notices unreadable.
-        if event.type in KINDS and feature_gates.is_finished(tx.session, "0.9.0"):
+        if event.type in KINDS:
             store.insert(tx.session, tx.ciphers.notices, change.case.number, sequence, _compose(tx, change, note))
 
 

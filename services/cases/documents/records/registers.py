@@ -9,7 +9,6 @@ from typing import Final
 
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from chassis.db.database import Session
 from chassis.webhooks.retry_policy import CircuitBreaker
 from onehall.contracts.errors import Fault, InvalidInput
@@ -87,9 +86,6 @@ def connect(
     session: Session, connection: Connection, departments: Collection[str], *, plain: bool, now: datetime
 ) -> None:
     """Add a register, or change it. `plain` allows http. Raise `InvalidInput` with all errors."""
-    # Version skew with 0.8: its replicas know no proofs, and would delete their sealed files.
-    if not feature_gates.is_finished(session, "0.9.0"):
-        raise InvalidInput([Fault(pointer="/record", rule="upgradeUnfinished", value="0.9.0")])
     session.execute(_LOCK)
     name = connection.name
     registry = Registry(name, connection.owner, True, connection.url.rstrip("/"), connection.client_id, ())

@@ -151,11 +151,6 @@ def insert(
     (`certificate_replacement_rules`)."""
     saved = asdict(content)
     del saved["grounds"]
-    # Version skew with 0.8: it fails on an unknown key.
-    if content.remedy is None:
-        del saved["remedy"]
-    if content.particulars and content.particulars.received is None:
-        del saved["particulars"]["received"]
     encrypted = cipher.encrypt(json.dumps(saved, ensure_ascii=False).encode(), result.id.encode())
     position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
     issuer = {"issuer_name": None if result.issuer_name is None else json.dumps(result.issuer_name)}

@@ -63,7 +63,7 @@ def get_preview(
 ) -> preview.ItemPreview:
     guide = scope.require_guides(tx, code)[0]
     additions = read_choices(guide, choices)
-    links = replace(guide.links, additions={code: additions}, may_add=True)
+    links = replace(guide.links, additions={code: additions})
     if choices["confirms_effect"] and (link := propose_effect(guide, additions.form)):
         links = replace(links, results={**links.results, code: link})
     return preview.make_preview(tx, guide.source, links, guide.item.region, view, answers)

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from chassis.db import feature_gates
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.errors import NotFound
 from onehall.contracts.regions import is_competent
 from services.cases.catalogue import store
 from services.cases.catalogue.additions.model import NO_ADDITIONS, Additions
@@ -64,9 +63,6 @@ def may_confirm(actor: Actor) -> bool:
 
 def lock_to_confirm(tx: Transaction) -> None:
     require_may_link(tx.actor)
-    # Version skew with 0.8: its replicas would compile an item again without its additions.
-    if not feature_gates.is_finished(tx.session, "0.9.0"):
-        raise ActionNotAllowed("add", "upgrade-unfinished")
     store.lock(tx.session)
 
 

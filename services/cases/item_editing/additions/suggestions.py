@@ -39,7 +39,7 @@ def mark_suggestions(tx: Transaction, rows: Sequence[DepartmentItem]) -> None:
     of_links = _suggest_links(guides) if guides and scope.may_confirm(tx.actor) else {}
     for guide in guides:
         row = published[guide.code]
-        row["takes_additions"] = guide.takes_additions and guide.links.may_add
+        row["takes_additions"] = guide.takes_additions
         suggestions = dict.fromkeys(_suggest_additions(tx, guide) if row["takes_additions"] else (), "")
         if any(has_blank(tx, guide.code, document) for document in guide.list_replaceable()):
             suggestions["blank"] = guide.code

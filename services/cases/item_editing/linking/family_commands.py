@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from chassis.db import change_log, feature_gates
+from chassis.db import change_log
 from chassis.db.database import Session
-from chassis.domain.responses.families import UPGRADE_UNFINISHED, WITHOUT_APPROVAL
 from chassis.util import clock
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput
+from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME
 from onehall.contracts.responses.families import EFFECTS, WITHOUT_DOCUMENT
 from services.cases.catalogue import store as catalogue_store
@@ -53,7 +52,6 @@ def save_families(session: Session, decisions: Sequence[FamilyDecision], author:
         if link and link.type and link.type not in links.types:
             added.append(find_or_make_type(links, decision.new_type))
         changes |= {service.code: link for service in decision.services if links.results.get(service.code) != link}
-    _require_upgraded(session, changes)
     _require_record_types(session, changes)
     store.add_types(session, added)
     store.save_results(session, changes, author, clock.now())
@@ -61,13 +59,6 @@ def save_families(session: Session, decisions: Sequence[FamilyDecision], author:
         change_log.record(session, "link", code, _describe(link), author)
     _link_own_materials(session, changes, author)
     return changes
-
-
-def _require_upgraded(session: Session, changes: Mapping[str, ResultLink | None]) -> None:
-    # Version skew with 0.8: it compiles items with the stored links, and its schema rejects these effects.
-    effects = {effect for link in changes.values() if link for _, effect in link.effects}
-    if effects & WITHOUT_APPROVAL and not feature_gates.is_finished(session, "0.9.0"):
-        raise ActionNotAllowed("link", UPGRADE_UNFINISHED)
 
 
 def _require_record_types(session: Session, changes: Mapping[str, ResultLink | None]) -> None:

@@ -14,7 +14,7 @@ from typing import Any, Final
 
 from sqlalchemy import Row, delete, func, select, text, tuple_
 
-from chassis.db import feature_gates, job_scheduler
+from chassis.db import job_scheduler
 from chassis.db.database import Session
 from chassis.db.job_scheduler import Due
 from chassis.domain.responses.audit import NewStaffMember, NewStaffPage
@@ -54,11 +54,7 @@ def record(tx: Transaction, posts: Mapping[str, Post]) -> None:
     job_scheduler.add_missing(tx.session, tx.now + DELAY, ANNOUNCE, departments)
 
 
-def announce(session: Session, due: Due, now: datetime) -> None:
-    # Version skew with 0.8: its `notify` does not know the event, and its gateway lacks the page
-    if not feature_gates.is_finished(session, "0.9.0"):
-        job_scheduler.at(session, now + DELAY, ANNOUNCE, due.key, {})
-        return
+def announce(session: Session, due: Due) -> None:
     outbox.add_alone(session, [StaffAdded(notice=str(uuid.uuid4()), department=due.key)], SYSTEM)
 
 

@@ -48,7 +48,7 @@ class StaffEntrypoints(IdentityBase):
 
     @on_due(new_staff.ANNOUNCE)
     def on_new_staff_due(self, session: Session, due: Due) -> None:
-        new_staff.announce(session, due, clock.now())
+        new_staff.announce(session, due)
 
     @timer(interval=3600, ends_things=True)
     def prune_new_staff(self) -> None:

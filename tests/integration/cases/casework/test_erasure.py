@@ -145,14 +145,6 @@ def test_it_takes_two_officers_of_the_department(cases_database):
         driver.act(number, "accept", versions=[1])
 
 
-def test_nothing_is_erased_before_the_upgrade_is_finished(desk, monkeypatch):
-    number, file = desk.apply_with_card()
-    monkeypatch.setattr("chassis.db.feature_gates.is_finished", lambda _, version: version != "0.9.0")
-    page = desk.post(number, _target=f"file.{file}", reason="other-person")
-    assert page.status_code == 409
-    assert "平台升级完成后才能清除" in page.text
-
-
 def test_the_photo_of_a_certificate_stays_although_it_was_issued_after_the_request(cases_database):
     driver = Driver(cases_database)
     number = driver.file()

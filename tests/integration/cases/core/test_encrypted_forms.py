@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from chassis.db import cooldown_keys
 from onehall.contracts.errors import IdempotencyKeyReused
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import backfill_hashes, is_backfill_behind
@@ -12,7 +13,7 @@ from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.forms import conversion, store
 from services.cases.core.forms.loader import UnreadableForm
-from services.cases.core.handling.idempotency import is_repeated
+from services.cases.core.handling.idempotency import KEY_TTL, is_repeated
 from services.cases.core.joint_parts import store as joint_parts
 from services.cases.documents.prefilling.store import iterate_answered
 from services.cases.documents.requirements import loaders
@@ -154,9 +155,19 @@ def test_earlier_answers_are_searched_beyond_the_first_page(city):
     assert city.do(lambda tx: [case.number for case in iterate_answered(tx, tx.actor.subject, 2)]) == numbers[::-1]
 
 
+def claim_unkeyed(tx):
+    """Claim the key of an action as releases up to 0.9 did until forms were encrypted."""
+    parts = (tx.actor.client, tx.actor.hand, "once")
+    keys = (cooldown_keys.key_of("once", *parts), cooldown_keys.key_of("the same", *parts, '["form"]'))
+    cooldown_keys.claim(tx.session, keys, KEY_TTL, tx.now)
+
+
 @pytest.mark.parametrize("is_old", [False, True])
-def test_a_repeated_action_is_recognised_across_the_start_of_encryption_and_a_rotation(city, before, is_old):
-    assert not (before if is_old else city).do(is_repeated, "once", "form")
+def test_a_repeated_action_is_recognised_across_an_upgrade_and_a_rotation(city, is_old):
+    if is_old:
+        city.do(claim_unkeyed)
+    else:
+        assert not city.do(is_repeated, "once", "form")
     assert city.do(lambda tx: is_repeated(replace(tx, ciphers=ciphers_of("B" * 43, KEY)), "once", "form"))
     assert city.do(is_repeated, "once", "form")
     with pytest.raises(IdempotencyKeyReused):

@@ -8,7 +8,6 @@ import pytest
 from pypdf import PdfReader
 
 from chassis.domain import places_file
-from chassis.domain.remedies import describe_remedy
 from gateway.i18n import CATALOGUES
 from gateway.printing.certificates.template_context import template_data
 from onehall.contracts.actors import Actor
@@ -254,20 +253,6 @@ def test_a_reopening_begins_the_five_days_again(desk):
     desk.wait(14)
     assert desk.accept(number)[1] == "2026-04-20"
     assert "依法视为受理日期2026年3月23日" in desk.read_notice(number)
-
-
-def test_nothing_changes_before_the_upgrade_is_finished(desk):
-    number = desk.apply("stall")
-    desk.wait(21)
-    versions = desk.sql("DELETE FROM finished_releases RETURNING version")
-    try:
-        assert desk.accept(number)[1] == "2026-04-20"
-        desk.act(number, "refuse")
-    finally:
-        for version in versions:
-            desk.sql("INSERT INTO finished_releases (version) VALUES (:version)", version=version)
-    assert desk.read_case(number)["notices"] == []
-    assert [desk.read_remedy(number)] == describe_remedy(None, "zh-Hans").paragraphs
 
 
 def test_a_translation_says_so_before_it_introduces_its_content(desk):

@@ -341,18 +341,3 @@ def test_competent_staff_find_a_case_by_the_person_whom_it_names(city, item, ser
         access = json.loads(body)["data"]
         assert (access["viewer"], access["what"]) == (OFFICER.subject, "case")
         assert typed not in body
-
-
-def test_what_the_previous_release_cannot_read_waits_for_the_finished_upgrade(city):
-    versions = city.sql("DELETE FROM finished_releases RETURNING version")
-    try:
-        assert city.call("get_start", "travel", ACCOUNT, actor=COMPANY)["for_whom"]["choices"] == ["self", "employee"]
-        with pytest.raises(InvalidInput):
-            file(city, "travel", {"account": PAYEE})
-        number = file(city, "funeral", None)
-        city.act(number, "request_correction")
-        city.act(number, "correct", city.citizen, details={"for_whom": {"account": PAYEE}})
-        assert city.sql("SELECT id FROM case_form_versions WHERE number = :number", number=number) == []
-    finally:
-        for version in versions:
-            city.sql("INSERT INTO finished_releases (version) VALUES (:version)", version=version)

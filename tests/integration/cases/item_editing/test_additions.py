@@ -6,11 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.form_library import load_library
 from services.cases.catalogue.no_situation import NO_SITUATION, NO_SITUATION_CODE
-from services.cases.catalogue.source import publishing
+from services.cases.catalogue.source import additions_compiler, publishing
 from tests.support.cases.additions import API_OFFICER, URL, Department
 from tests.support.cases.linking import OPERATOR, SUPERVISOR, guide
 from tests.support.checks.sql_counter import counting
@@ -232,11 +231,10 @@ def test_none_of_these_waits_for_its_effect_where_the_situations_differ(office):
     assert office.call("list_families", "confirmed", actor=OPERATOR)["outdated"] == 0
 
 
-def test_additions_wait_for_the_upgrade_and_one_press_then_adds_the_situation(office, monkeypatch):
-    with monkeypatch.context() as upgrade:
-        upgrade.setattr(feature_gates, "is_finished", lambda *_: False)
-        office.publish(guide("older", "探亲签注") | SITUATIONS | {"guide": {"no_documents": "无需材料"}})
-        assert office.send("/care", office.read_form("care")).status_code == 409
+def test_one_press_adds_the_situation_to_what_release_0_8_has_published(office, monkeypatch):
+    with monkeypatch.context() as older_release:
+        older_release.setattr(additions_compiler, "lacks_no_situation", lambda _: False)
+        office.publish(guide("older", "探亲签注") | SITUATIONS)
     assert len(office.describe("older")["situations"]) == 2
     assert 'name="situations"' in office.open("/department/items")
     assert "saved=1" in office.send("", {"situations": "1"}).headers["location"]

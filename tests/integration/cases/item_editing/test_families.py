@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases.catalogue.source import publishing
 from services.cases.item_editing.linking import commands
@@ -92,16 +91,12 @@ def test_enquiries_and_reports_are_proposed_confirmed_and_kept_by_an_import(city
     city.apply(publishing.plan_import(city.database, GUIDES))
 
 
-def test_an_enquiry_in_the_sheet_needs_a_known_record_type_and_a_finished_upgrade(city, tmp_path, monkeypatch):
+def test_an_enquiry_in_the_sheet_needs_a_known_record_type(city, tmp_path):
     sheet = tmp_path / "families.csv"
     confirmed = city.run()[1].replace("查询出证,,,", "查询出证,,,是")
     sheet.write_text(confirmed.replace("social-insurance\r", "x\r").replace("social-insurance\n", "x\n"), "utf-8")
     assert "provident-fund" in str(city.run(str(sheet)))
     sheet.write_text(confirmed, "utf-8")
-    with monkeypatch.context() as upgrading:
-        upgrading.setattr(feature_gates, "is_finished", lambda *_: False)
-        assert "upgrade finish" in str(city.run(str(sheet)))
-        assert city.post("/families", {"row": list_rows(city, "proposed", "参保")}).status_code == 409
     assert "effect" not in get_result(city, "insured")
     city.run(str(sheet))
     assert get_result(city, "insured")["record_type"] == "social-insurance"

@@ -18,13 +18,13 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def urls(servers, monkeypatch):
-    """Two databases in the order of their migration. That of `rating` lacks migrations, and `identity`'s is empty."""
-    with empty_database(servers) as rating, empty_database(servers) as identity:
-        monkeypatch.setenv("ONEHALL_RATING_DATABASE_URL", rating)
+    """Two databases in the order of their migration. That of `notify` lacks migrations, and `identity`'s is empty."""
+    with empty_database(servers) as notify, empty_database(servers) as identity:
+        monkeypatch.setenv("ONEHALL_NOTIFY_DATABASE_URL", notify)
         monkeypatch.setenv("ONEHALL_IDENTITY_DATABASE_URL", identity)
-        monkeypatch.setattr("sys.argv", ["chassis.migrate", "rating", "identity"])
-        restore(rating, ROOT / "tests/released/0.4/rating.sql.xz")
-        yield {"rating": rating, "identity": identity}
+        monkeypatch.setattr("sys.argv", ["chassis.migrate", "notify", "identity"])
+        restore(notify, ROOT / "tests/released/0.4/notify.sql.xz")
+        yield {"notify": notify, "identity": identity}
 
 
 def query(url, statement):
@@ -67,3 +67,14 @@ def test_processes_may_run_on_a_database_that_is_new_or_of_the_previous_release(
     with connected(urls["identity"]):
         migrate.main()
     assert capsys.readouterr().out.count("up to date") == 2
+
+
+def test_an_upgrade_that_has_left_out_rating_is_not_finished(urls, servers, monkeypatch):
+    restore(urls["identity"], ROOT / "tests/released" / PREVIOUS / "identity.sql.xz")
+    with empty_database(servers) as rating:
+        monkeypatch.setenv("ONEHALL_RATING_DATABASE_URL", rating)
+        monkeypatch.setattr("sys.argv", ["chassis.migrate", *urls, "rating"])
+        restore(rating, ROOT / "tests/released" / PREVIOUS / "rating.sql.xz")
+        assert query(rating, "DELETE FROM finished_releases RETURNING version")
+        with connected(rating), pytest.raises(SystemExit, match="processes use these databases: rating"):
+            migrate.main()

@@ -5,7 +5,7 @@ import json
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates, job_scheduler
+from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from services.identity.people.staff import bulk_import, commands, new_staff, onboarding
@@ -18,7 +18,6 @@ OPERATOR = Actor("os:root", "onehall", "command-line")
 def _nobody_is_new(driver):
     with driver.database.transaction() as session:
         session.execute(text("DELETE FROM new_staff; DELETE FROM schedule"))
-        feature_gates.add(session, "0.9.0")
 
 
 def run(driver, function, *arguments, by=OPERATOR, **more):
@@ -33,11 +32,8 @@ def listed(driver, department, cursor=None, roles=("officer", "supervisor")):
 def told(driver, minutes=5):
     """Let time pass, and return the departments that are notified."""
 
-    def announce(session, due):
-        new_staff.announce(session, due, driver.now)
-
     driver.after(minutes=minutes)
-    job_scheduler.run_due(driver.database, "identity", new_staff.ANNOUNCE, announce, driver.now)
+    job_scheduler.run_due(driver.database, "identity", new_staff.ANNOUNCE, new_staff.announce, driver.now)
     with driver.database.transaction() as session:
         bodies = session.execute(text("DELETE FROM outbox WHERE body LIKE '%work.staff-added%' RETURNING body"))
         return sorted(json.loads(body)["data"]["department"] for body in bodies.scalars())
@@ -94,16 +90,6 @@ def test_roles_from_an_external_login_are_announced(driver, office):  # noqa: F8
     office.hire(2)
     assert told(driver) == [OFFICER.department]
     assert [each["added_by"] for each in listed(driver, OFFICER.department)["items"]] == [None]
-
-
-def test_the_notification_waits_for_the_end_of_the_upgrade(driver):
-    with driver.database.transaction() as session:
-        session.execute(text("DELETE FROM finished_releases"))
-    invite(driver, "early")
-    assert told(driver) == []
-    with driver.database.transaction() as session:
-        feature_gates.add(session, "0.9.0")
-    assert told(driver) == ["parks"]
 
 
 @pytest.mark.parametrize("roles", [(), ("officer",), ("operator",)])

@@ -76,9 +76,4 @@ def test_a_wrong_connection_changes_nothing(person, register, run):
     assert "six digits" in add("fund", "--record", FUND, "--region", "east")[2]
     assert "separate entries" in add("social", "--kind", "birth-medical-certificate")[2]
     assert "'--kind' or '--record'" in add("fund")[2]
-    versions = person.sql("DELETE FROM finished_releases RETURNING version")
-    try:
-        assert "onehall upgrade finish" in add("fund", "--record", FUND)[2]
-    finally:
-        person.sql("INSERT INTO finished_releases (version) SELECT unnest(:versions)", versions=versions)
     assert run("list")[1] == before

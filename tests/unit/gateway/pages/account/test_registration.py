@@ -204,11 +204,13 @@ def test_personal_data_export_is_an_uncached_download() -> None:
     rating = {"score": 5, "id": "r", "pictures": ["p-2"], "encounters": [{"id": "e", "pictures": ["p-3"]}]}
     proof = {"name": {"en": "Pension"}, "number": "1", "code": "c", "issued_on": "2026-01-05"}
     proofs = [proof | {"id": status, "status": status} for status in ("valid", "revoked")]
+    result = {"name": {"en": "Card"}, "issued_on": "2026-01-05"}
+    case = {"downloads": {"result": result, "notices": [], "forms": [], "uploads": []}, **named}
     rpc.answers |= {
         "cases.list_own_waiting": [{"item": "newborn-social-card"}],
         "cases.list_own_drafts": [draft],
         "cases.list_own_proofs": {"items": proofs, "next": None},
-        "cases.list_own_cases": {"items": [{"number": "a", **named}, {"number": "b", **named}], "next": None},
+        "cases.list_own_cases": {"items": [{"number": "a", **case}, {"number": "b", **case}], "next": None},
         "rating.list_own_ratings": {"b": rating},
         "notify.list_inbox": {"items": [{"id": "1"}], "next": "more"},
         "rating.list_written": {"items": [message], "next": None},
@@ -226,7 +228,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
     assert data["written_messages"]["items"] == [message]
     assert data["preferences"] == {"locale": "en"}
     linked = {
-        "cases": ["/cases/a", "/cases/b", "/pictures/r/p-2", "/pictures/e/p-3"],
+        "cases": ["/cases/a/result", "/cases/b/result", "/pictures/r/p-2", "/pictures/e/p-3"],
         "drafts": ["/documents/clean"],
         "proofs": ["/proofs/valid/document"],
         "written_messages": ["/pictures/m/p-1"],

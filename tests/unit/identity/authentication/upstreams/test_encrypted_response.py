@@ -31,10 +31,10 @@ RELEASED = {
     "begun_at": None,
     "id": "1",
 }
-"""Version skew with 0.8: a response as it writes it."""
+"""Version skew with 0.9: a response as it writes it."""
 
 
-def test_response_round_trips_and_has_only_keys_that_release_0_8_accepts() -> None:
+def test_response_round_trips_and_has_only_keys_that_release_0_9_accepts() -> None:
     flags = {each.name: not each.default for each in fields(Person) if isinstance(each.default, bool)}
     response = UpstreamResponse("city", Person("p-1", session="id-token", **flags), NOW)
     packed = json.loads(pack(response))
