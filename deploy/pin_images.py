@@ -1,4 +1,4 @@
-"""Pins third-party images in `docker-compose.yml` and the `Dockerfile` by digest: `make pin`.
+"""Pins third-party images in `docker-compose.yml` and the Dockerfiles by digest: `make pin`.
 
 A tag can be given to another image at any time, a digest cannot. The tags stay, and say which version to look for when
 this runs again. Docker asks the registries, with its own mirrors and passwords.
@@ -15,7 +15,7 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
-FILES = ("docker-compose.yml", "Dockerfile")
+FILES = ("docker-compose.yml", "Dockerfile", "deploy/demo/Dockerfile")
 
 _IMAGE = re.compile(
     r"^(?P<before> +image: (?:\$\{\w+:-)?|ARG BASE=)(?P<tag>(?!onehall:)[\w./-]+:[\w.-]+)"

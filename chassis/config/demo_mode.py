@@ -13,6 +13,7 @@ from typing import Final
 VARIABLE: Final = "ONEHALL_DEMO"
 LIBRARY_VARIABLE: Final = "ONEHALL_DEMO_LIBRARY_URL"
 MESSAGES_VARIABLE: Final = "ONEHALL_DEMO_MESSAGES_URL"
+COMMAND_PREFIX_VARIABLE: Final = "ONEHALL_DEMO_COMMAND_PREFIX"
 ON: Final = ("on", "true", "yes", "1")
 OFF: Final = ("off", "false", "no", "0")
 PASSWORD: Final = "onehall-demo"  # noqa: S105 (known to all, and refused in production)
@@ -44,3 +45,8 @@ def get_messages_url() -> str | None:
 def get_library_url() -> str | None:
     """Return the URL of the demo's second site. It has one only where `cli.local` runs it."""
     return os.environ.get(LIBRARY_VARIABLE) if is_demo() else None
+
+
+def get_command_prefix() -> str | None:
+    """Return what the user types before a command to run it in the demo's container, or None outside of one."""
+    return os.environ.get(COMMAND_PREFIX_VARIABLE)

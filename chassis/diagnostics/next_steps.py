@@ -10,16 +10,23 @@ import sys
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
+from chassis.config.demo_mode import get_command_prefix
 from chassis.util.state_folder import state_folder
 
 _SERVERS = {"broker": "rabbitmq", "database": "postgres", "virus scanner": "clamav"}
 """The names of servers in Compose, by the names that `onehall doctor` uses."""
+
+_READ_STATE_FOLDER = ("tail", "du", "df")
+"""The programs that next steps use on the state folder, which the demo's container has in a volume."""
 
 
 def pasteable(step: str) -> str:
     """Return a command in the form that works in this shell. If it begins with `onehall`, that may have to become a
     path or `docker compose run --rm onehall`."""
     name, space, arguments = step.partition(" ")
+    prefix = get_command_prefix()
+    if prefix and name in _READ_STATE_FOLDER:
+        return f"{prefix} {step}"
     return f"{_own_name(arguments)}{space}{arguments}" if name == "onehall" else step
 
 
@@ -36,7 +43,9 @@ def _own_name(arguments: str) -> str:
 
 def command_here(name: str) -> str:
     """Return how one of our commands must be typed in this shell. In a checkout this is a path, because the commands
-    are not on the PATH."""
+    are not on the PATH. For the demo's container, it is the command that runs it there."""
+    if prefix := get_command_prefix():
+        return f"{prefix} {name}"
     return name if shutil.which(name) else shlex.quote(os.path.relpath(Path(sys.executable).with_name(name)))
 
 

@@ -26,7 +26,7 @@ _FOLDERS = ("/usr/lib/rabbitmq/bin", "/opt/homebrew/sbin", "/opt/homebrew/bin", 
 _MISSING = (
     "RabbitMQ 3.10 or later is missing. `make run` installs it if micromamba, mamba or conda is on the PATH, or with "
     "sudo on Debian 12 and Ubuntu 24.04 or later. Or install it yourself, set AMQP_URI to your own broker, or use "
-    "`docker compose up`."
+    "`docker compose -f deploy/demo/compose.yaml up`."
 )
 
 

@@ -156,6 +156,7 @@ class Platform:
                 await_ready(_Waiting(self, self._has_broker), ours)
             if any(program.stage == PROMETHEUS for program in self.programs):
                 self.start("prometheus")
+            self.state.ready.touch()
         return begun_here
 
     def up_servers(self) -> None:
@@ -279,6 +280,7 @@ class Platform:
             self.state.create_socket_folder()
             health_check.require_free(self._listening())
             self.state.seeded.unlink(missing_ok=True)
+            self.state.ready.unlink(missing_ok=True)
             if uses_private_broker(self._given):
                 broker.create(self.state.plain, self.ports, self.secret, self.environment["ONEHALL_BASE_URL"])
             if monitoring.is_enabled(self._given):

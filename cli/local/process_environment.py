@@ -49,7 +49,7 @@ def needs(process: Process) -> frozenset[str]:
     if process.name in OAUTH:
         names.add("AUTHLIB_INSECURE_TRANSPORT")
     if process.name == "gateway":
-        names |= {demo_mode.LIBRARY_VARIABLE, demo_mode.MESSAGES_VARIABLE}
+        names |= {demo_mode.LIBRARY_VARIABLE, demo_mode.MESSAGES_VARIABLE, demo_mode.COMMAND_PREFIX_VARIABLE}
     # relays keep their intervals: if all of them polled the management plugin faster, it would keep the broker busy
     if process.module != "chassis.relay":
         names.add(poll_intervals.VARIABLE)

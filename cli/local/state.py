@@ -38,6 +38,9 @@ SLOTS = {
 from this number and the gateway's port (`contracts.topology.port`). The platform's own processes have such numbers in
 `contracts.topology`."""
 
+FOR_CLIENTS = ("gateway", "broker", "logins", "library", "messages")
+"""The servers to which the demo's user connects, with a browser or a subscriber. Its container forwards their ports."""
+
 
 @dataclass(frozen=True, slots=True)
 class State:
@@ -63,6 +66,12 @@ class State:
         """An empty file. It exists if the demo accounts, or else the platform's own clients, were created since the
         last start."""
         return self.folder / "seeded"
+
+    @property
+    def ready(self) -> Path:
+        """An empty file. It exists if the last start has finished, which the health check of the demo's container must
+        know: the gateway responds earlier."""
+        return self.folder / "ready"
 
     @property
     def seed_stamp(self) -> Path:

@@ -7,6 +7,7 @@ import shlex
 import sys
 from urllib.parse import urlsplit
 
+from chassis.config.demo_mode import get_command_prefix
 from chassis.diagnostics.next_steps import command_here
 from cli.common.i18n import display_width, translate
 from cli.common.tables import Column, Record, print_list, wants_table
@@ -41,7 +42,10 @@ def run_summary(platform: Platform) -> str:
         lines.append(_describe_accounts())
     if alerts := _find_alerts_url(platform):
         lines.append(translate("Alerts: {url}").format(url=alerts))
-    lines.append(translate("`make status` or `onehall status` shows more URLs, the logs and the settings."))
+    if get_command_prefix():
+        lines.append(translate("More URLs: {command}").format(command=f"{command_here('onehall')} status"))
+    else:
+        lines.append(translate("`make status` or `onehall status` shows more URLs, the logs and the settings."))
     lines.append(translate("Ctrl-C stops the platform."))
     lines += ["", _describe_first_step(platform)]
     return "\n".join(lines)
@@ -154,6 +158,8 @@ def for_case_systems() -> str:
     `for_departments` gives."""
     python = shlex.quote(os.path.relpath(sys.executable))
     command = f"ONEHALL_CLIENT_ID={CASE_SYSTEM} {python} -m onehall.departments.sample run"
+    if prefix := get_command_prefix():
+        command = f"{prefix} env {command}"
     use = translate(
         "With the same settings you can work on cases in a system of your own (docs/integrate/case-system.md):"
     )

@@ -21,6 +21,7 @@ DIGEST = "sha256:" + "ab" * 32
 @pytest.fixture
 def checkout(tmp_path: Path) -> Path:
     for name in pin_images.FILES:
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / name)
     return tmp_path
 
@@ -41,7 +42,8 @@ def test_every_third_party_image_is_pinned_and_keeps_its_tag(checkout: Path, mon
         is_ours = service["image"].startswith("onehall:")
         tag = before[name]["image"].partition("@")[0]
         assert service["image"] == (before[name]["image"] if is_ours else f"{tag}@{DIGEST}")
-    assert re.search(rf"^ARG BASE=python:\S+@{DIGEST}$", (checkout / "Dockerfile").read_text(), re.MULTILINE)
+    for name in ("Dockerfile", "deploy/demo/Dockerfile"):
+        assert re.search(rf"^ARG BASE=python:\S+@{DIGEST}$", (checkout / name).read_text(), re.MULTILINE)
     assert pin_images.pin(checkout) == {}, "the second time, nothing is new"
     assert project.read(checkout, _variables()), "the file can still be read"
 
