@@ -981,7 +981,8 @@ class CaseAction(TypedDict):
     """with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as
     `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,
     `not-listed` and, after a correction, `form-missing` stop the approval. Add `all-warnings` to be asked
-    about every doubtful payment. Otherwise the response lists some as `unconfirmed`"""
+    about every doubtful payment, a form that names somebody else, and a missing photo. Otherwise the response
+    lists some doubts about a payment as `unconfirmed`"""
     confirmed_reason: NotRequired[str | None]
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""

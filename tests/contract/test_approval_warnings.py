@@ -6,9 +6,9 @@ KINDS = {
     "cancelled-before", "dead-applicant", "deemed-renewed", "deregistered", "earlier-case", "employee",
     "extends-licence", "form-missing", "granted-before", "history-unknown", "holds-licence", "late-renewal",
     "listed-name", "member-as-holder", "negative", "no-change", "no-holder", "not-listed", "not-passed", "not-recorded",
-    "other-holder", "other-person", "period-over", "placeholder", "renewal-changes", "renewal-early", "renewal-expired",
-    "renewal-gap", "renewal-undated", "repeat", "revoked-before", "same-licence", "shortens-licence", "stated-company",
-    "unknown-limit", "unknown-value", "unread-form", "unused-answer", "unverified",
+    "other-holder", "other-person", "period-over", "photo-missing", "placeholder", "renewal-changes", "renewal-early",
+    "renewal-expired", "renewal-gap", "renewal-undated", "repeat", "revoked-before", "same-licence", "shortens-licence",
+    "stated-company", "unknown-limit", "unknown-value", "unread-form", "unused-answer", "unverified",
 }  # fmt: skip
 NO_WARNINGS = {
     approval_warnings.POINTER,

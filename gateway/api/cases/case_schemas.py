@@ -201,7 +201,8 @@ class CaseAction(Body):
         description="with `approve` and `accept_and_approve`: the warnings that the officer has confirmed, such as"
         " `unverified`. If you send it, even empty, any other warning is 422. Without it, only `not-passed`,"
         " `not-listed` and, after a correction, `form-missing` stop the approval. Add `all-warnings` to be asked about"
-        " every doubtful payment. Otherwise the response lists some as `unconfirmed`",
+        " every doubtful payment, a form that names somebody else, and a missing photo. Otherwise the response lists"
+        " some doubts about a payment as `unconfirmed`",
         examples=[["unverified"]],
     )
     confirmed_reason: Note | None = Field(

@@ -15,6 +15,7 @@ from gateway.web.confirm_page import Confirmation, ReasonField, fields_of, rende
 from gateway.web.page import Page, text_in
 from gateway.web.problems import describe_error
 from onehall.contracts.approval_warnings import (
+    ALL_WARNINGS,
     DEEMED_RENEWED,
     DEREGISTERED,
     EARLIER_CASE,
@@ -108,7 +109,8 @@ def add_refusal_confirmed(fields: list[tuple[str, str]], file: CaseFile) -> list
 
 
 def _list_confirmed(posted: FormData) -> list[str]:
-    return [str(warning) for warning in posted.getlist(_FIELD)]
+    # `all-warnings` would bring warnings for which the pages have no text
+    return [str(warning) for warning in posted.getlist(_FIELD) if warning != ALL_WARNINGS]
 
 
 def without_confirmed(posted: FormData) -> FormData:

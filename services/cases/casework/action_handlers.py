@@ -60,7 +60,7 @@ class Handler:
 
     @cached_property
     def client(self) -> Client:
-        return identify_client(self.tx.actor, self.details)
+        return identify_client(self.tx.actor, self.details, is_automatic=self.tx.automatic_grounds is not None)
 
     @staticmethod
     def is_offered(tx: Transaction, case: Case) -> bool:

@@ -17,6 +17,7 @@ from onehall.contracts.approval_warnings import (
     NOT_RECORDED,
     OTHER_PERSON,
     PERIOD_OVER,
+    PHOTO_MISSING,
     STATED_COMPANY,
     UNKNOWN_LIMIT,
     UNKNOWN_VALUE,
@@ -31,9 +32,15 @@ from services.cases.casework.offer_approval import lacks_offer, list_name_warnin
 from services.cases.casework.step_records.queries import list_not_passed
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.result_fields import granted_in
+from services.cases.core.for_whom.domain import Relation
+from services.cases.core.holdings.subject import find_subject
 from services.cases.core.parties import store as parties
 from services.cases.core.transaction import Transaction
-from services.cases.documents.applicant_identity.beneficiary import has_beneficiary, has_other_id_number
+from services.cases.documents.applicant_identity.beneficiary import (
+    asks_for_handler,
+    has_beneficiary,
+    has_other_id_number,
+)
 from services.cases.documents.applicant_identity.commands import lock_identity_status
 from services.cases.documents.applicant_identity.requirement import is_required
 from services.cases.documents.prefilling.store import load_differing
@@ -43,6 +50,7 @@ from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.drafts.answer import is_about_other
 from services.cases.documents.results.drafts.licence_warnings import list_licence_warnings
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
+from services.cases.documents.results.photos import photo_errors
 from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.case import Case
 
@@ -123,10 +131,12 @@ def check_other_person(review: Review) -> list[str]:
     if review.draft.basis.is_answer and is_about_other(tx, review.draft):
         return [OTHER_PERSON]
     if review.identity == "verified" and _demands_identity(review) and _names_other_person(tx, review.item, case):
-        if is_company(case.applicant) and has_beneficiary(tx, review.item, review.draft.basis.found):
-            return [EMPLOYEE]
-        return [OTHER_PERSON]
-    return _select_for_client(review, review.payments.other_person)
+        return [_choose_person_warning(review)]
+    if warnings := _select_for_client(review, review.payments.other_person):
+        return warnings
+    if review.client.replaces_page and _has_other_applicant(review):
+        return [_choose_person_warning(review)]
+    return []
 
 
 def check_company(review: Review) -> list[str]:
@@ -186,6 +196,14 @@ def check_form(review: Review) -> list[str]:
     return []
 
 
+def check_photo(review: Review) -> list[str]:
+    if not (review.client.replaces_page and review.draft.basis.plan.is_electronic):
+        return []
+    if photo_errors(review.tx, review.case, review.item):
+        return [PHOTO_MISSING]
+    return []
+
+
 def check_period(review: Review) -> list[str]:
     if is_over_at_approval(review.tx, review.item, review.case.number, review.draft.entries.granted):
         return [PERIOD_OVER]
@@ -212,6 +230,7 @@ CHECKS: Final[Sequence[Callable[[Review], list[str]]]] = (
     check_renewal_deadline,
     check_holder,
     check_form,
+    check_photo,
     check_period,
     check_list_row,
 )
@@ -232,6 +251,22 @@ def _select_for_client(review: Review, findings: list[Finding]) -> list[str]:
 def _demands_identity(review: Review) -> bool:
     tx = review.tx
     return review.case.item in tx.catalogue and is_required(tx.catalogue, review.case.item, tx.verified_identity)
+
+
+def _choose_person_warning(review: Review) -> str:
+    if is_company(review.case.applicant) and has_beneficiary(review.tx, review.item, review.draft.basis.found):
+        return EMPLOYEE
+    return OTHER_PERSON
+
+
+def _has_other_applicant(review: Review) -> bool:
+    """As with a payment, a form may name a company's handler, or somebody who is said to be dead."""
+    subject = find_subject(review.tx, review.draft.basis.found)
+    if is_company(review.case.applicant) and asks_for_handler(review.item):
+        return False
+    if subject.relation is Relation.DECEASED and subject.has_other_in_form:
+        return False
+    return subject.is_somebody_else
 
 
 def _names_other_person(tx: Transaction, item: ServiceItem, case: Case) -> bool:

@@ -20,6 +20,7 @@ PRINTED: Final = frozenset(
         warnings.PERIOD_OVER,
         warnings.FORM_MISSING,
         warnings.UNREAD_FORM,
+        warnings.PHOTO_MISSING,
         warnings.NEGATIVE,
         warnings.SHORTENS_LICENCE,
         warnings.EXTENDS_LICENCE,

@@ -201,6 +201,19 @@ def test_the_officer_is_asked_about_the_employee_and_not_about_the_verified_memb
     assert approval["details"] == {"other_person": "confirmed"}
 
 
+@pytest.mark.parametrize(
+    ("item", "typed", "warnings"),
+    [("silent", WORKER, ["employee"]), ("silent", {}, ["other-person"]), ("asking", WORKER, [])],
+    ids=["employee", "typing-error", "other-handler"],
+)
+def test_all_warnings_include_the_person_in_a_companys_form(hall, item, typed, warnings):
+    typed = typed | {"id_number": new_id_number()}
+    number = hall.file(item, hall.member, account=hall.verified(HANDLER), **HANDLER | typed)
+    with opened(hall.database, actor=OFFICER, catalogue=CATALOGUE) as tx:
+        act_or_decide(tx, number, "accept_and_approve", details={"confirmed": ["all-warnings", *warnings]})
+    assert hall.do(case_file.get_case_file, number, actor=OFFICER)["result"]["grounds"]["warnings"] == warnings
+
+
 @pytest.mark.parametrize("how", [{}, {"channel": "hall", "act": "clerk", "visitor": "member"}], ids=["web", "counter"])
 def test_staff_learn_that_the_member_who_filed_has_left(hall, how):
     number = hall.file("silent", replace(hall.member, **how), account=hall.verified(HANDLER), **HANDLER)
