@@ -2,12 +2,11 @@
 `onehall demo year`.
 
 Each step is one transaction, and is skipped if its data is there. So after an interruption, running the command again
-adds what is missing.
+adds what is missing, and a step is simply repeated if the platform was too busy for it.
 """
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from datetime import date
@@ -35,6 +34,7 @@ from cli.common.identity_context import call_directly, explaining_key_errors, id
 from cli.common.key_claims import open_file_store
 from cli.common.settings_and_databases import database_of, operator_settings
 from cli.demo import department_programs, sample_messages, sample_ratings, text_messages
+from cli.demo.retries import retry, wait_for
 from cli.demo.sample_applications import Person
 from cli.demo.sample_cases import Casework, Staff
 from cli.demo.sample_stories import MONTHS, Year
@@ -68,7 +68,6 @@ _GIVEN: Final = ("秀英", "国强", "丽华", "建平", "晓燕", "志远", "�
 _OFFICERS: Final = {
     str(account.department): account for account in ACCOUNTS if account.roles == ("officer",) and not account.hall
 }
-_WAIT_SECONDS: Final = 120
 _IS_COUNTED: Final = text(
     """
     SELECT NOT EXISTS (SELECT FROM outbox WHERE position IS NULL)
@@ -84,21 +83,29 @@ _HAVE_WRITTEN: Final = text("SELECT EXISTS (SELECT FROM matters WHERE kind = 'me
 
 
 def invent() -> None:
-    with explaining_key_errors(), identity_call().transaction() as tx:
-        people = _open_accounts(tx)
-    _invent(people)
+    _invent(retry("open the sample accounts", _open_people))
 
 
 def fill_unused() -> None:
     """Prepare a new demo for its first visitor. If it has other cases, only complete a year that was begun."""
+    people = retry("open the sample accounts", _open_people_if_unused)
+    retry("prepare the demo accounts", _prepare_demo_accounts)
+    _invent(people)
+
+
+def _open_people() -> list[Person]:
+    with explaining_key_errors(), identity_call().transaction() as tx:
+        return _open_accounts(tx)
+
+
+def _open_people_if_unused() -> list[Person]:
     with explaining_key_errors(), identity_call().transaction() as tx:
         people = _open_accounts(tx)
         if _has_other_cases(people) and not _has_begun(people):
             click.echo("This platform has cases already, so none were invented. `onehall demo year` adds them.")
             # this also rolls the new accounts back
             raise click.exceptions.Exit
-    _prepare_demo_accounts()
-    _invent(people)
+    return people
 
 
 def _has_other_cases(people: list[Person]) -> bool:
@@ -112,14 +119,17 @@ def _has_begun(people: list[Person]) -> bool:
 
 
 def _invent(people: list[Person]) -> None:
-    staff = _find_staff()
-    _use_inbox_only(people)
-    last = _invent_cases(people, staff)
-    _invent_ratings(people, staff)
-    _invent_messages(people, staff, last)
-    _wait_for(_count_cases)
+    staff = retry("find the demo's staff", _find_staff)
+    retry("turn off the sample accounts' emails", lambda: _use_inbox_only(people))
+    last = retry("invent the sample cases", lambda: _invent_cases(people, staff))
+    ratings = retry("plan the sample ratings", lambda: _plan_ratings(people))
+    wait_for("rate the sample cases", lambda: _are_invited(ratings))
+    retry("rate the sample cases", lambda: _give_ratings(ratings, staff))
+    retry("write the sample messages", lambda: _invent_messages(people, staff, last))
+    wait_for("count the sample cases", _count_cases)
     base = operator_settings().base_url
-    department_programs.read_events_about(base, CLIENT_SECRET, {person.account for person in people})
+    accounts = {person.account for person in people}
+    retry("read the sample events", lambda: department_programs.read_events_about(base, CLIENT_SECRET, accounts))
     click.echo(f"Sign in as `supervisor`, and open {base}/work/mend")
 
 
@@ -201,15 +211,17 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
     return last
 
 
-def _invent_ratings(people: list[Person], staff: Staff) -> None:
+def _plan_ratings(people: list[Person]) -> list[sample_ratings.Rating]:
     with _in_cases() as cases:
-        ratings = sample_ratings.plan(cases, people)
+        return sample_ratings.plan(cases, people)
 
-    def are_invited() -> bool:
-        with _database("rating").transaction() as session:
-            return sample_ratings.are_invited(session, ratings)
 
-    _wait_for(are_invited)
+def _are_invited(ratings: list[sample_ratings.Rating]) -> bool:
+    with _database("rating").transaction() as session:
+        return sample_ratings.are_invited(session, ratings)
+
+
+def _give_ratings(ratings: list[sample_ratings.Rating], staff: Staff) -> None:
     # a transaction for each, because a visitor's rating needs the same counters
     for rating, praise in zip(ratings, cycle(sample_ratings.PRAISE)):
         with _in_rating() as tx:
@@ -246,14 +258,6 @@ def _invent_messages(people: list[Person], staff: Staff, last: date) -> None:
         if not have_written(tx.session, people):
             sample_messages.write(tx, people, staff, last)
     group_month(_in_rating, call_directly, last, day_of(clock.now()))
-
-
-def _wait_for(is_done: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + _WAIT_SECONDS
-    while not is_done():
-        if time.monotonic() > deadline:
-            raise click.ClickException("the platform does not count the cases. See `onehall status`")
-        time.sleep(0.2)
 
 
 def _lock(session: Session) -> None:
