@@ -11,6 +11,7 @@ import httpx2
 
 from cli.demo import texts
 from cli.demo.oidc_client import Client, exchange, sign_in
+from cli.demo.story_steps import step
 from services.identity.demo import PARTICULARS
 
 ITEM = "birth-registration"
@@ -39,23 +40,30 @@ class CrossRegionStory:
 
 def play(base: str, web: Client, hall: Client, officer: httpx2.Client, password: str) -> CrossRegionStory:
     with (
+        step("the staff in Chengdu sign in"),
         closing(sign_in(base, hall, CLERK, password)) as clerk,
         closing(sign_in(base, web, STRANGER, password)) as stranger,
     ):
-        number = _file(base, hall, clerk)
+        with step("the clerk in Chengdu files the application"):
+            number = _file(base, hall, clerk)
 
         def act(person: httpx2.Client, action: str, **fields: object) -> httpx2.Response:
             payload = {"action": action, **fields}
             return person.post(f"/api/v1/cases/{number}/actions", json=payload, headers={"If-Match": "*"})
 
-        act(clerk, "pass_on", papers=PAPER_DOCUMENTS, note=texts.BY_COURIER).raise_for_status()
-        refused = act(stranger, "receive_papers").status_code
-        for action in ("receive_papers", "accept", "approve", "pass_on"):
-            act(officer, action).raise_for_status()
-        act(clerk, "receive_papers").raise_for_status()
-        act(clerk, "deliver", way="counter").raise_for_status()
-        history = clerk.get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
-        case = clerk.get(f"/api/v1/cases/{number}").raise_for_status().json()
+        with step("the clerk sends the papers to Guang'an"):
+            act(clerk, "pass_on", papers=PAPER_DOCUMENTS, note=texts.BY_COURIER).raise_for_status()
+        with step("an officer in Chengdu tries to act, and is refused"):
+            refused = act(stranger, "receive_papers").status_code
+        with step("the officer in Guang'an approves, and sends the result back"):
+            for action in ("receive_papers", "accept", "approve", "pass_on"):
+                act(officer, action).raise_for_status()
+        with step("the clerk hands the result over"):
+            act(clerk, "receive_papers").raise_for_status()
+            act(clerk, "deliver", way="counter").raise_for_status()
+        with step("the clerk reads the history"):
+            history = clerk.get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
+            case = clerk.get(f"/api/v1/cases/{number}").raise_for_status().json()
     return CrossRegionStory(number, [entry for entry in history if _is_of_trail(entry)], refused, case)
 
 
@@ -76,21 +84,9 @@ def _is_of_trail(entry: dict[str, Any]) -> bool:
 
 
 def print_story(story: CrossRegionStory) -> None:
-    case = story.case
-    print(
-        f"\nCase {story.number}: filed at {case['filed_hall']}, decided by {case['department']} in {case['region']}\n"
-    )
-    for entry in story.trail:
-        details = entry.get("details") or {}
-        hands = f"{details.get('giver', 'applicant')} -> {details.get('taker', entry.get('hall'))}"
-        print(f"  {entry['event']:<24}{entry['actor']:<9}{hands:<36}{_describe(entry, details)}")
-    print(
-        f"\n  An officer in Chengdu tried to act and was refused ({story.refused})."
-        " The citizen got the result at the counter there."
-    )
-
-
-def _describe(entry: dict[str, Any], details: dict[str, Any]) -> str:
-    papers = [f"{paper['copies']} {paper['form']} of {paper['document']}" for paper in details.get("papers", ())]
-    checks = [f"identity: {check}" for check in details.get("checks", ())]
-    return "; ".join([*checks, *papers, *([entry["note"]] if entry["note"] else [])])
+    print(f"  A clerk in Chengdu checked the citizen's ID card, and filed the case {story.number} for Guang'an.")
+    print("  The clerk sent the papers there by courier.")
+    print(f"  An officer in Chengdu tried to act on the case, and got the HTTP status {story.refused}.")
+    print(f"  An officer in Guang'an received the papers, {story.case['decision']} the case, and sent the result back.")
+    print("  The citizen collected it at the counter in Chengdu.")
+    print(f"  In {len(story.trail)} entries, the case's history says who has passed what to whom.")

@@ -11,7 +11,7 @@ import secrets
 import threading
 from collections.abc import Callable, Collection, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
@@ -20,7 +20,7 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.topology import subscription_queue
 from onehall.departments.api import Api
 from onehall.departments.credentials import ClientCredentials
-from onehall.departments.errors import QueueNotFound
+from onehall.departments.errors import BusError, QueueNotFound
 from onehall.departments.feed import Delivery, Feed
 from onehall.departments.subscriber import Subscriber
 from services.identity.demo import DEPARTMENTS
@@ -56,8 +56,30 @@ class Program:
         api.create_subscription({"name": name})
         try:
             yield name
+        except BaseException:
+            # if the platform is down, this fails too, and must not hide the first error
+            with suppress(BusError):
+                api.end_subscription(name)
+            raise
+        api.end_subscription(name)
+
+    def receive_event(self, subscription: str, number: str, timeout: float) -> Envelope | None:
+        """Return the next event about a case, or None after the timeout. Events about other cases are discarded."""
+        queue = subscription_queue(self.department, subscription).name
+        feed = Feed(self.amqp_uri, queue, 1, self._broker_credentials)
+        feed.open()
+        timer = threading.Timer(timeout, feed.wake)
+        timer.start()
+        try:
+            while delivery := feed.get():
+                feed.acknowledge(delivery)
+                event = Envelope.from_json(delivery.body)
+                if event.subject == number:
+                    return event
+            return None
         finally:
-            api.end_subscription(name)
+            timer.cancel()
+            feed.close()
 
     def read_events(self, is_wanted: Callable[[Delivery], bool]) -> int:
         """Read the wanted events of the subscription `cases`, and return how many. The others return to the queue.

@@ -12,6 +12,7 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities
 from cli.common.identity_context import identity_call
+from cli.demo.story_steps import step
 from services.identity.authentication.upstreams import commands, store
 from services.identity.authentication.upstreams.providers.registry import KINDS
 from services.identity.demo_external_logins import WECOM, ZHELIBAN, logins, posts
@@ -45,11 +46,14 @@ def connect(url: str) -> None:
 
 
 def play(base: str) -> LoginsStory:
-    """Connect both logins, and sign both people in. Raise an error of `httpx2` or `LookupError` if one of them does not
-    get to their page."""
+    """Connect both logins, and sign both people in. Raise `StoryBroken` if one of them does not get to their page."""
     url = os.environ["ONEHALL_DEMO_LOGINS_URL"]
-    connect(url)
-    presses = {name: _sign_in(base, name, *_PAGES[name]) for name in (CITIZEN, OFFICER)}
+    with step("the operator connects both logins"):
+        connect(url)
+    presses = {}
+    for name, (login, target) in _PAGES.items():
+        with step(f"{name} signs in with {login}"):
+            presses[name] = _sign_in(base, name, login, target)
     return LoginsStory(presses, f"{base}/login/start", f"{url}/contacts")
 
 
@@ -74,8 +78,7 @@ def _sign_in(base: str, name: str, login: str, target: str) -> int:
 
 
 def print_story(story: LoginsStory) -> None:
-    print("\nTwo people signed in with logins that they have already, and typed nothing\n")
-    for name, presses in story.presses.items():
-        print(f"  {name}  pressed {presses} times")
-    print(f"\nWithin half a minute, both buttons are at {story.sign_in}")
-    print(f"Whoever leaves the office at {story.contacts} has no roles here five minutes later")
+    print(f"  The citizen {CITIZEN} signed in with 浙里办 in {story.presses[CITIZEN]} clicks, and typed nothing.")
+    print(f"  The new officer {OFFICER} signed in with the office's WeCom in {story.presses[OFFICER]} clicks.")
+    print(f"  Within half a minute, {story.sign_in} shows the buttons of both logins.")
+    print(f"  Whoever is removed from the staff at {story.contacts} loses their roles within five minutes.")

@@ -15,6 +15,7 @@ from chassis.domain.working_days import day_of
 from chassis.net.ca_bundle import authorities
 from chassis.util import clock
 from cli.demo.oidc_client import Client, exchange, sign_in
+from cli.demo.story_steps import StoryBroken, step
 from services.identity.demo import CLIENT_SECRET, PARTICULARS, PASSWORD
 
 ITEM: Final = "residence-permit"
@@ -32,7 +33,7 @@ def play(base: str) -> HallStory:
     today = day_of(clock.now())
     try:
         return _play(base)
-    except (LookupError, httpx2.HTTPStatusError):
+    except StoryBroken:
         if day_of(clock.now()) == today:
             raise
     # tickets and counters end at midnight
@@ -42,20 +43,29 @@ def play(base: str) -> HallStory:
 def _play(base: str) -> HallStory:
     web, hall = Client("web", f"{base}/callback", CLIENT_SECRET), Client("hall", f"{base}/hall/callback", CLIENT_SECRET)
     card = {"id_number": str(PARTICULARS["citizen"].id_number)}
-    with closing(sign_in(base, web, "citizen", PASSWORD)) as citizen:
+    with step("the citizen begins the form at home"), closing(sign_in(base, web, "citizen", PASSWORD)) as citizen:
         form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
         draft = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": form}).raise_for_status().json()["id"]
-    with _browser(base, "/login/start", "citizen") as home, _browser(base, "/hall/", "clerk") as counter:
-        starts_at = _book(home, draft)
-        number = _find(r'id="arrived">(\w+)', counter.post("/hall/bookings", data={"person": card["id_number"]}))
-        ticket = _call(counter, number)
-        if draft not in counter.post("/hall/visits", data=card).url.path:
-            raise LookupError("the card has not opened the draft")
-        with closing(sign_in(base, hall, "clerk", PASSWORD)) as clerk:
+    with (
+        step("the citizen and the clerk sign in"),
+        _browser(base, "/login/start", "citizen") as home,
+        _browser(base, "/hall/", "clerk") as counter,
+    ):
+        with step("the citizen books a time"):
+            starts_at = _book(home, draft)
+        with step("the citizen checks in"):
+            number = _find(r'id="arrived">(\w+)', counter.post("/hall/bookings", data={"person": card["id_number"]}))
+        with step("the clerk calls the citizen"):
+            ticket = _call(counter, number)
+        with step("the citizen's card opens the form"):
+            if draft not in counter.post("/hall/visits", data=card).url.path:
+                raise LookupError("the card has not opened the draft")
+        with step("the clerk files the form"), closing(sign_in(base, hall, "clerk", PASSWORD)) as clerk:
             proof = clerk.post("/api/v1/presence", json=card).raise_for_status().json()
             with closing(exchange(base, hall, clerk, proof["presence_token"])) as visit:
                 case = visit.post(f"/api/v1/drafts/{draft}/submission").raise_for_status().json()["number"]
-        counter.post("/hall/queue", data={"action": "finish", "ticket": ticket}).raise_for_status()
+        with step("the clerk ends the visit"):
+            counter.post("/hall/queue", data={"action": "finish", "ticket": ticket}).raise_for_status()
     return HallStory(starts_at, number, case)
 
 
@@ -104,6 +114,6 @@ def _find(pattern: str, page: httpx2.Response) -> str:
 
 
 def print_story(story: HallStory) -> None:
-    print(f"\nCase {story.case}: begun at home, filed in the hall\n")
-    print(f"  The citizen booked {story.starts_at[11:16]}, checked in by card, and was called as {story.ticket}.")
-    print("  The card opened the form at the counter, and the clerk filed it without typing.")
+    print(f"  The citizen began a form at home, and booked {story.starts_at[11:16]} at the hall.")
+    print(f"  They checked in with their ID card, and were called as {story.ticket}.")
+    print(f"  The card opened the form at the counter, and the clerk filed the case {story.case} without typing.")

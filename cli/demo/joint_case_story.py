@@ -12,6 +12,7 @@ import httpx2
 
 from cli.demo import texts
 from cli.demo.oidc_client import Client, sign_in
+from cli.demo.story_steps import step
 
 ITEM = "birth"
 REGISTRATION, INSURANCE, CARD = "birth-registration", "newborn-insurance", "newborn-social-card"
@@ -44,20 +45,27 @@ def play(base: str, web: Client, citizen: httpx2.Client, officer: httpx2.Client,
     The citizen sends one form and one file. One department refuses the insurance, and another approves the registration
     of the child. The platform then starts the third part, the social security card, which needs the registration.
     """
-    filed = _file(citizen)
+    with step("the parents file the combined application"):
+        filed = _file(citizen)
     number = filed["number"]
     with (
+        step("the officers of the other two departments sign in"),
         closing(sign_in(base, web, OFFICERS[INSURANCE], password)) as insurer,
         closing(sign_in(base, web, OFFICERS[CARD], password)) as maker,
     ):
         numbers = _numbers(filed)
-        files = {
-            item: _files(reader, numbers[item]) for item, reader in ((REGISTRATION, officer), (INSURANCE, insurer))
-        }
-        _decide(insurer, numbers[INSURANCE], "refuse", texts.INSURED_ALREADY)
-        _decide(officer, numbers[REGISTRATION], "approve", texts.REGISTERED)
-        _decide(maker, _numbers(_read(citizen, number))[CARD], "approve", texts.CARD_MADE)
-    return JointStory(number, _states(filed), _read(citizen, number), files)
+        with step("two departments read the parents' identity cards"):
+            files = {
+                item: _files(reader, numbers[item]) for item, reader in ((REGISTRATION, officer), (INSURANCE, insurer))
+            }
+        with step("an officer refuses the insurance"):
+            _decide(insurer, numbers[INSURANCE], "refuse", texts.INSURED_ALREADY)
+        with step("an officer approves the registration"):
+            _decide(officer, numbers[REGISTRATION], "approve", texts.REGISTERED)
+        with step("an officer approves the social security card"):
+            _decide(maker, _numbers(_read(citizen, number))[CARD], "approve", texts.CARD_MADE)
+    with step("the parents read the decisions"):
+        return JointStory(number, _states(filed), _read(citizen, number), files)
 
 
 def _file(citizen: httpx2.Client) -> dict[str, Any]:
@@ -96,14 +104,13 @@ def _states(whole: dict[str, Any]) -> dict[str, str]:
 
 
 def print_story(story: JointStory) -> None:
-    """Print the state of each part of the combined application, as its page shows it."""
-    print(f"\nCombined application {story.number}: one form, three departments\n")
+    print(f"  After a birth, the parents filled in one form. That is the combined application {story.number}.")
     notes = {entry["item"]: entry["note"] for entry in story.whole["history"] if entry["note"]}
     for part in story.whole["parts"]:
-        transition = f"{story.before[part['item']]} -> {part['state']}"
-        print(f"  {part['item_name']['en']:<40}{part['department']:<20}{transition:<24}{notes.get(part['item'], '')}")
-    parts, files = len(story.files), {file for each in story.files.values() for file in each}
-    print(
-        f"\n  The parents' identity cards were handed in once: {parts} departments read {len(files)} file."
-        f" Everything is on one page: /joint/{story.number}"
-    )
+        waited = " waited for the registration, and then" if story.before[part["item"]] == "waiting" else ""
+        print(f'  The part "{part["item_name"]["en"]}"{waited} was {part["state"]}.')
+        if note := notes.get(part["item"]):
+            print(f"    The note says: {note}")
+    files = {file for each in story.files.values() for file in each}
+    print(f"  The parents handed in their identity cards once: {len(story.files)} departments read {len(files)} file.")
+    print(f"  They see everything on one page, at /joint/{story.number}.")

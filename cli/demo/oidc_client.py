@@ -144,7 +144,7 @@ def _discover(base: str) -> dict[str, Any]:
 def _request_json(method: str, url: str, **kwargs: Any) -> dict[str, Any]:
     # `trust_env=False` ignores a proxy for the internet that the environment may name, because the platform is reached
     # directly
-    response = httpx2.request(method, url, trust_env=False, verify=authorities(), **kwargs)
+    response = httpx2.request(method, url, timeout=30, trust_env=False, verify=authorities(), **kwargs)
     return dict(response.raise_for_status().json())
 
 

@@ -3,7 +3,6 @@ when the citizen says so."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from contextlib import closing
 from dataclasses import dataclass
 from typing import Any
@@ -13,6 +12,7 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from cli.demo import texts
 from cli.demo.oidc_client import Client, get_name, sign_in
+from cli.demo.story_steps import step, wait_until
 from services.identity.demo import ACCOUNTS, PARTICULARS
 
 ITEM = "residence-permit"
@@ -53,35 +53,30 @@ class RatingStory:
     history: list[dict[str, Any]]
 
 
-def play(
-    base: str,
-    web: Client,
-    officer: OAuth2Client,
-    password: str,
-    wait: Callable[[str, Callable[[], list[dict[str, Any]] | None]], list[dict[str, Any]]],
-) -> RatingStory:
-    """Play the story of the bad rating, and return what happened. `wait` is a function that polls another function
-    until it returns something."""
-    with closing(sign_in(base, web, CITIZEN, password)) as citizen:
-        number = _be_served(citizen, officer)
-        citizen.post(f"/api/v1/cases/{number}/rating", json=RATING).raise_for_status()
-        rating = citizen.get(f"/api/v1/cases/{number}/rating").raise_for_status().json()
-        path = f"/api/v1/rectifications/{rating['rectification']}"
+def play(base: str, web: Client, officer: OAuth2Client, password: str) -> RatingStory:
+    """Play the story of the bad rating, and return what happened."""
+    with step("the citizen signs in"), closing(sign_in(base, web, CITIZEN, password)) as citizen:
+        with step("the citizen applies, and the officer approves"):
+            number = _be_served(citizen, officer)
+        with step("the citizen gives a bad rating"):
+            citizen.post(f"/api/v1/cases/{number}/rating", json=RATING).raise_for_status()
+            rating = citizen.get(f"/api/v1/cases/{number}/rating").raise_for_status().json()
+            path = f"/api/v1/rectifications/{rating['rectification']}"
 
         def act(person: httpx2.Client, action: str, **fields: str) -> dict[str, Any]:
             payload = {"action": action, **fields}
             return dict(person.post(f"{path}/actions", json=payload).raise_for_status().json())
 
-        act(officer, "verify")
-        for action, note in STEPS.items():
-            act(officer, action, note=note)
-        return RatingStory(
-            number=number,
-            officer=get_name(base, officer),
-            asked=citizen.get(path).raise_for_status().json(),
-            ended=act(citizen, "satisfied"),
-            history=wait("the history of the rectification", lambda: _whole_history(citizen, number)),
-        )
+        with step("the officer verifies the complaint, and answers"):
+            name = get_name(base, officer)
+            act(officer, "verify")
+            for action, note in STEPS.items():
+                act(officer, action, note=note)
+        with step("the citizen says that they are satisfied"):
+            asked = citizen.get(path).raise_for_status().json()
+            ended = act(citizen, "satisfied")
+        history = wait_until("the history shows the follow-up", lambda: _whole_history(citizen, number))
+    return RatingStory(number, name, asked, ended, history)
 
 
 def _be_served(citizen: httpx2.Client, officer: httpx2.Client) -> str:
@@ -101,11 +96,10 @@ def _whole_history(citizen: httpx2.Client, number: str) -> list[dict[str, Any]] 
 
 
 def print_story(story: RatingStory) -> None:
-    print(f"\nCase {story.number}: a bad rating ({RATING['score']} of 5) and what followed\n")
-    for entry in story.history:
-        print(f"  {entry['sequence']:>2}  {entry['event']:<29}{entry['actor']}")
-    print(f"\n  Citizen: {RATING['comment']}")
+    print(f"  A citizen rated the case {story.number} with {RATING['score']} of 5, and wrote: {RATING['comment']}")
+    print(f"  The officer {story.officer} verified the complaint.")
     for entry in story.asked["history"]:
         if entry["action"] in STEPS:
-            print(f"  Department: {entry['text']}")
-    print(f"\n  Checked by {story.officer}. Asked again at the end, the citizen is {story.ended['outcome']}.")
+            print(f"  The department wrote: {entry['text']}")
+    print(f"  Asked again at the end, the citizen is {story.ended['outcome']}.")
+    print(f"  The case's history shows all {len(story.history)} steps, from the filing to the end of the follow-up.")

@@ -1,4 +1,4 @@
-"""Plays the stories of `onehall demo play` on a running platform, and prints what happened.
+"""Plays the stories of `onehall demo play` on a running platform, and prints each one as it ends.
 
 In the first story, a citizen uses all four channels for one case. At a counter, a clerk reads the citizen's card and
 files the application. An officer asks for a correction, and the citizen sends it with the app. At the end the citizen
@@ -16,9 +16,8 @@ import os
 import subprocess
 import sys
 import threading
-import time
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import ExitStack, closing
 from dataclasses import dataclass
 from typing import Any, TypeVar
 from urllib.parse import urlsplit
@@ -40,9 +39,9 @@ from cli.demo.cross_region_story import CrossRegionStory
 from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.joint_case_story import JointStory
 from cli.demo.mailbox import Mailbox
-from cli.demo.oidc_client import Client, SignInFailed, exchange, get_access_token, introspect, sign_in, sign_in_device
+from cli.demo.oidc_client import Client, exchange, get_access_token, introspect, sign_in, sign_in_device
 from cli.demo.rating_story import RatingStory
-from onehall.departments.errors import BusError
+from cli.demo.story_steps import WAIT_SECONDS, StoryBroken, step, wait_until, waited_in_vain
 from services.identity.demo import PARTICULARS
 
 T = TypeVar("T")
@@ -64,11 +63,15 @@ EXPECTED_ACCESSES = {("clerk", "hall", "look-up", "counter"), ("clerk", "hall", 
 """Entries that the citizen's access log must have from the time before the case was filed. The clerk has read the
 citizen's card, and got a token to act for the citizen. Each entry is (role, channel, data, purpose)."""
 KIOSK = "One-stop hall, kiosk 3"
-_WAIT_TIMEOUT_SECONDS = 30
-
-
-class StoryBroken(Exception):
-    """Something that the demo's story promises did not happen. The argument says what it was."""
+_HISTORY_SENTENCES = {
+    "case.submitted": "A clerk read the citizen's ID card at the counter, and filed the application for them.",
+    "case.accepted": "The clerk accepted it.",
+    "case.correction-requested": "An officer asked for a correction on the web.",
+    "case.corrected": "The citizen sent the correction with the app.",
+    "case.approved": "The officer approved the application.",
+    "case.closed": "That closed the case.",
+    "case.rated": "The citizen signed in to a kiosk with their phone, and rated the service.",
+}
 
 
 @dataclass(frozen=True)
@@ -101,23 +104,27 @@ class Cast:
 
 
 def play() -> None:
-    """Play all stories of the demo and print them. Exit with an error if something did not happen as expected."""
+    """Play all stories of the demo, and print each as it ends. Exit with an error at the first step that fails."""
     base = os.environ["ONEHALL_BASE_URL"]
-    try:
-        story = play_story(base)
-        birth, abroad = play_departments(base)
-        rated = play_bad_rating(base)
-        visit = hall_story.play(base)
-        signed_in = external_login_story.play(base)
-    except (StoryBroken, BusError, SignInFailed, LookupError, httpx2.HTTPError) as error:
-        sys.exit(f"the demo has failed: {error}")
-    print_story(story)
-    joint_case_story.print_story(birth)
-    cross_region_story.print_story(abroad)
-    rating_story.print_story(rated)
-    hall_story.print_story(visit)
-    external_login_story.print_story(signed_in)
+    story = _tell("One case in four channels", play_story, print_story, base)
+    _tell("One form for three departments", play_joint_case, joint_case_story.print_story, base)
+    _tell("One case in two regions", play_cross_region, cross_region_story.print_story, base)
+    _tell("A bad rating", play_bad_rating, rating_story.print_story, base)
+    _tell("A visit to the hall", hall_story.play, hall_story.print_story, base)
+    _tell("External logins", external_login_story.play, external_login_story.print_story, base)
     _print_summary(story)
+
+
+def _tell(title: str, play_one: Callable[[str], T], print_one: Callable[[T], None], base: str) -> T:
+    # a pipe would hold the text back until the demo ends
+    print(f"\n{title}\n", flush=True)
+    try:
+        story = play_one(base)
+    except StoryBroken as error:
+        sys.exit(f'The demo has stopped in the story "{title}". {error} `onehall status` shows what is down.')
+    print_one(story)
+    sys.stdout.flush()
+    return story
 
 
 def _print_summary(story: Story) -> None:
@@ -137,60 +144,75 @@ def play_story(base: str) -> Story:
     hall = Client("hall", f"{base}/hall/callback", SECRET)
     app = Client("app", "http://127.0.0.1:9777/callback")
     program = Program(DEPARTMENT, base, os.environ[BROKER_VARIABLE], SECRET)
-    with (
-        program.subscribe_temporarily() as subscription,
-        httpx2.Client(trust_env=False, verify=authorities()) as phone,
-        closing(sign_in(base, hall, "clerk", PASSWORD)) as clerk,
-        closing(sign_in(base, web, "officer", PASSWORD)) as officer,
-        closing(sign_in(base, web, "citizen", PASSWORD)) as at_home,
-        closing(sign_in(base, app, "citizen", PASSWORD, phone)) as on_the_phone,
-    ):
-        return _play_with(Cast(base, hall, clerk, officer, at_home, on_the_phone, phone), subscription)
+    with ExitStack() as opened:
+        phone = opened.enter_context(httpx2.Client(timeout=30, trust_env=False, verify=authorities()))
+        with step("the clerk, the officer and the citizen sign in"):
+            cast = Cast(
+                base=base,
+                hall=hall,
+                clerk=opened.enter_context(closing(sign_in(base, hall, "clerk", PASSWORD))),
+                officer=opened.enter_context(closing(sign_in(base, web, "officer", PASSWORD))),
+                at_home=opened.enter_context(closing(sign_in(base, web, "citizen", PASSWORD))),
+                app=opened.enter_context(closing(sign_in(base, app, "citizen", PASSWORD, phone))),
+                phone=phone,
+            )
+        with step("the department subscribes to its events"), program.subscribe_temporarily() as subscription:
+            return _play_with(cast, subscription)
 
 
-def play_departments(base: str) -> tuple[JointStory, CrossRegionStory]:
-    """Play the story of a combined application to several departments, and that of a case that two regions share."""
+def play_joint_case(base: str) -> JointStory:
+    web = Client("web", f"{base}/callback", SECRET)
+    with closing(_sign_in_on_web(base, "officer")) as officer, closing(_sign_in_on_web(base, "citizen")) as citizen:
+        return joint_case_story.play(base, web, citizen, officer, PASSWORD)
+
+
+def play_cross_region(base: str) -> CrossRegionStory:
     web = Client("web", f"{base}/callback", SECRET)
     hall = Client("hall", f"{base}/hall/callback", SECRET)
-    with (
-        closing(sign_in(base, web, "officer", PASSWORD)) as officer,
-        closing(sign_in(base, web, "citizen", PASSWORD)) as citizen,
-    ):
-        birth = joint_case_story.play(base, web, citizen, officer, PASSWORD)
-        return birth, cross_region_story.play(base, web, hall, officer, PASSWORD)
+    with closing(_sign_in_on_web(base, "officer")) as officer:
+        return cross_region_story.play(base, web, hall, officer, PASSWORD)
 
 
 def play_bad_rating(base: str) -> RatingStory:
     web = Client("web", f"{base}/callback", SECRET)
-    with closing(sign_in(base, web, "officer", PASSWORD)) as officer:
-        return rating_story.play(base, web, officer, PASSWORD, _wait)
+    with closing(_sign_in_on_web(base, "officer")) as officer:
+        return rating_story.play(base, web, officer, PASSWORD)
+
+
+def _sign_in_on_web(base: str, username: str) -> OAuth2Client:
+    with step(f"the {username} signs in"):
+        return sign_in(base, Client("web", f"{base}/callback", SECRET), username, PASSWORD)
 
 
 def _play_with(cast: Cast, subscription: str) -> Story:
     """Play the demo's first story, from the filing at the counter to the rating at a kiosk, and return what
     happened."""
     mails = Mailbox(state_folder() / "mail", only_new=True)
-    form = cast.at_home.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
-    number, exchanged = _file_at_the_counter(cast, form)
+    with step("the clerk files the application"):
+        form = cast.at_home.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
+        number, exchanged = _file_at_the_counter(cast, form)
 
-    def act(person: httpx2.Client, action: str, **fields: object) -> None:
-        person.post(f"/api/v1/cases/{number}/actions", json={"action": action, **fields}).raise_for_status()
+    def act(name: str, person: httpx2.Client, action: str, **fields: object) -> None:
+        with step(name):
+            person.post(f"/api/v1/cases/{number}/actions", json={"action": action, **fields}).raise_for_status()
 
-    act(cast.clerk, "accept")
-    act(cast.officer, "request_correction", note=texts.UNREADABLE)
+    act("the clerk accepts the application", cast.clerk, "accept")
+    act("the officer asks for a correction", cast.officer, "request_correction", note=texts.UNREADABLE)
     # wait for the email before sending the correction, because it is not sent if the correction has already arrived
-    _wait("the email that asks for a correction", lambda: _subjects(mails, number, 3))
-    act(cast.app, "correct", form=form)
-    act(cast.officer, "approve", note=texts.PERMIT_READY)
+    wait_until("the citizen gets the email about the correction", lambda: _subjects(mails, number, 3))
+    act("the citizen sends the correction", cast.app, "correct", form=form)
+    act("the officer approves", cast.officer, "approve", note=texts.PERMIT_READY)
+    with step("the citizen rates at a kiosk"):
+        rating = _rate_at_a_kiosk(cast, number)
     return Story(
         number=number,
         exchanged=exchanged,
-        rating=_rate_at_a_kiosk(cast, number),
-        history=_wait("the whole history", lambda: _whole_history(cast.app, number)),
-        inbox=_wait("the messages in the inbox", lambda: _inbox_of(cast.app, number)),
-        mails=_wait("the emails", lambda: _subjects(mails, number, 5)),
-        received=list(_received_by_department(cast.base, subscription, number)),
-        accesses=_wait("the access log", lambda: _access_log_of(cast.at_home)),
+        rating=rating,
+        history=wait_until("the history shows every action", lambda: _whole_history(cast.app, number)),
+        inbox=wait_until("the approval reaches the citizen's inbox", lambda: _inbox_of(cast.app, number)),
+        mails=wait_until("the citizen gets all five emails", lambda: _subjects(mails, number, 5)),
+        received=_receive_every_event(cast.base, subscription, number),
+        accesses=wait_until("the access log shows the visit", lambda: _access_log_of(cast.at_home)),
     )
 
 
@@ -253,6 +275,19 @@ def _subjects(mails: Mailbox, number: str, count: int) -> list[str] | None:
     return mine if len(mine) >= count else None
 
 
+def _receive_every_event(base: str, subscription: str, number: str) -> list[dict[str, Any]]:
+    name = "the department receives every event"
+    expected = [event for event, _, _ in EXPECTED]
+    with step(name):
+        received = list(_received_by_department(base, subscription, number))
+        types = [event["type"] for event in received]
+        if expected[-1] not in types:
+            raise waited_in_vain(name)
+        if types != expected:
+            raise LookupError(f"it has received {', '.join(types)}")
+    return received
+
+
 def _received_by_department(base: str, subscription: str, number: str) -> Iterator[dict[str, Any]]:
     """Run the department's own subscriber and yield the events of this case that it receives, until the last one has
     arrived. The subscriber signs in as the department's own client."""
@@ -263,8 +298,10 @@ def _received_by_department(base: str, subscription: str, number: str) -> Iterat
     # may not accept tokens
     credentials = {} if urlsplit(uri).username else {f"ONEHALL_{name}": value for name, value in client.items()}
     environment = os.environ | credentials | {"ONEHALL_AMQP_URI": uri}
-    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as subscriber:
-        timer = threading.Timer(_WAIT_TIMEOUT_SECONDS, subscriber.terminate)
+    # its log would interrupt the story
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, env=environment, stdout=pipe, stderr=pipe, text=True) as subscriber:
+        timer = threading.Timer(WAIT_SECONDS, subscriber.terminate)
         timer.start()
         try:
             for line in subscriber.stdout or ():
@@ -273,39 +310,24 @@ def _received_by_department(base: str, subscription: str, number: str) -> Iterat
                     yield event
                 if (event["subject"], event["type"]) == (number, "case.rated"):
                     return
+            log = subscriber.communicate()[1].splitlines()
+            if subscriber.returncode > 0 and log:
+                raise LookupError(log[-1])
         finally:
             timer.cancel()
             subscriber.terminate()
 
 
-def _wait(what: str, poll: Callable[[], T | None]) -> T:
-    deadline = time.monotonic() + _WAIT_TIMEOUT_SECONDS
-    while time.monotonic() < deadline:
-        found = poll()
-        if found is not None:
-            return found
-        time.sleep(0.1)
-    raise StoryBroken(f"still missing after {_WAIT_TIMEOUT_SECONDS} s: {what}")
-
-
 def print_story(story: Story) -> None:
-    print(f"\nCase {story.number}: one history for all channels\n")
+    print(f"  The case {story.number} has one history for all channels:")
     for entry in story.history:
-        print(
-            f"  {entry['sequence']}  {entry['event']:<28}{entry['channel']:<7}{entry['actor']:<9}{entry['note'] or ''}"
-        )
-    print("\nEmails to the citizen")
+        print(f"    {entry['sequence']}. {_HISTORY_SENTENCES[entry['event']]}")
+        if entry["note"]:
+            print(f"       The note says: {entry['note']}")
+    print(f"  The rating is {story.rating['score']} of 5.")
+    print(f"  The citizen has {len(story.inbox)} messages about the case in their inbox, and got these emails:")
     for subject in story.mails:
-        print(f"  {subject}")
-    acting = "the clerk" if story.exchanged.get("act") else "nobody"
-    print(f"\nThe token at the counter: for the citizen, used by {acting}, channel {story.exchanged['channel']}")
-    print("Who viewed the citizen's data last, as the citizen sees it")
-    for access in story.accesses[:5]:
-        print(f"  {access['role']:<9}{access['channel'] or '':<7}{access['what']:<12}{access['purpose']}")
-    print(f"\nMessages in the citizen's inbox: {len(story.inbox)}")
-    print(f"Rating: {story.rating['score']} of 5")
-    print(f"\nEvents that the program of {DEPARTMENT} received")
-    for event in story.received:
-        print(f"  {event['sequence']}  {event['type']}")
-    if [event["type"] for event in story.received] != [event for event, _, _ in EXPECTED]:
-        sys.exit("the department did not get an event for each step")
+        print(f"    {subject}")
+    print("  The citizen's access log shows that a clerk has read their card, and has acted for them.")
+    print(f"  The department's own system received these {len(story.received)} events, in this order:")
+    print(f"    {', '.join(event['type'] for event in story.received)}")

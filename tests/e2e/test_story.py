@@ -8,7 +8,15 @@ import pytest
 from cli.demo import rating_story, texts
 from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.joint_case_story import CARD, INSURANCE, REGISTRATION
-from cli.demo.stories import EXPECTED, EXPECTED_ACCESSES, SECRET, play_bad_rating, play_departments, play_story
+from cli.demo.stories import (
+    EXPECTED,
+    EXPECTED_ACCESSES,
+    SECRET,
+    play_bad_rating,
+    play_cross_region,
+    play_joint_case,
+    play_story,
+)
 from tests.support.factories.demo_users import department
 from tests.support.rating.nightly_jobs import let_night_come
 from tests.support.servers.processes import wait_until
@@ -32,7 +40,8 @@ def story(platform):
 
 @pytest.fixture(scope="module")
 def departments(platform):
-    return play_departments(platform.environment["ONEHALL_BASE_URL"])
+    base = platform.environment["ONEHALL_BASE_URL"]
+    return play_joint_case(base), play_cross_region(base)
 
 
 @pytest.mark.slow
