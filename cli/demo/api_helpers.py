@@ -1,7 +1,9 @@
-"""Lets a developer try the API of a local platform: returns an access token of a demo account, and files a case."""
+"""Lets a developer try the API of a local platform: returns an access token and the documents of a demo account, files
+a case, and receives an event."""
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 
@@ -11,10 +13,15 @@ from authlib.integrations.httpx_client import OAuth2Client
 
 from chassis.diagnostics.next_steps import pasteable, start
 from chassis.net.ca_bundle import authorities
+from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.oidc_client import Client, SignInFailed, exchange, get_access_token, sign_in, sign_in_device
+from onehall.contracts.envelope import Envelope
+from onehall.departments.errors import BusError
 from services.identity.demo import ACCOUNTS, CLIENT_SECRET, PARTICULARS, PASSWORD
 
 ITEM = "residence-permit"
+_DEPARTMENT = "civil-affairs"
+_EVENT_SECONDS = 30
 _AT_THE_COUNTER = {account.username for account in ACCOUNTS if "clerk" in account.roles}
 _STAFF = {account.username for account in ACCOUNTS if account.roles}
 _SCOPE = "openid profile cases"
@@ -39,6 +46,31 @@ def file_case(base: str, *, closed: bool) -> str:
             for action in ("accept", "approve"):
                 officer.post(f"/api/v1/cases/{number}/actions", json={"action": action}).raise_for_status()
     return number
+
+
+def draw_specimen(username: str, document: str) -> bytes:
+    """Return the account's ID card (`identity`) or its `photo`, as a JPEG."""
+    # Pillow would slow down every sign-in
+    from gateway.printing import fonts, specimens
+
+    fonts.wait_for_fonts()
+    if document == "photo":
+        return specimens.draw_portrait()
+    name = next(account.name for account in ACCOUNTS if account.username == username)
+    return specimens.draw_identity_card(str(name), str(PARTICULARS[username].id_number))
+
+
+def receive_event(base: str, subscription: str, number: str) -> Envelope:
+    if BROKER_VARIABLE not in os.environ:
+        raise click.ClickException(f"{BROKER_VARIABLE} is missing: only a platform on this machine has it")
+    program = Program(_DEPARTMENT, base, os.environ[BROKER_VARIABLE], CLIENT_SECRET)
+    try:
+        event = program.receive_event(subscription, number, _EVENT_SECONDS)
+    except BusError as error:
+        raise click.ClickException(str(error)) from error
+    if event is None:
+        raise click.ClickException(f"no event about the case {number} has arrived within {_EVENT_SECONDS} seconds")
+    return event
 
 
 def _sign_in_on_web(base: str, username: str) -> OAuth2Client:

@@ -3,6 +3,7 @@ prints the emails that were sent."""
 
 from __future__ import annotations
 
+import sys
 from dataclasses import asdict
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -113,6 +114,37 @@ def case(closed: bool) -> None:
     from cli.demo import api_helpers  # this loads slowly, too
 
     click.echo(api_helpers.file_case(base, closed=closed))
+
+
+@demo.command()
+@click.argument("username", type=Choice([account.username for account in ACCOUNTS]), metavar="ACCOUNT")
+@click.argument("document", type=Choice(["identity", "photo"]), metavar="DOCUMENT")
+def specimen(username: str, document: str) -> None:
+    """Write a sample document of a demo account to standard output, to try uploads with.
+
+    DOCUMENT is `identity` for the ID card, or `photo`. Each is a JPEG that is marked as a specimen:
+    onehall demo specimen citizen photo >photo.jpg
+    """
+    if sys.stdout.isatty():
+        raise click.ClickException(f"this writes a picture, so send it to a file or a pipe: add >{document}.jpg")
+    from cli.demo import api_helpers  # this loads slowly, too
+
+    click.echo(api_helpers.draw_specimen(username, document), nl=False)
+
+
+@demo.command()
+@click.argument("subscription")
+@click.argument("number")
+def event(subscription: str, number: str) -> None:
+    """Print the next event about the case NUMBER from a SUBSCRIPTION of Civil Affairs.
+
+    This reads the queue as the department's own system would, and discards earlier events about other cases. It does
+    not work in production.
+    """
+    base = _local_base()
+    from cli.demo import api_helpers  # this loads slowly, too
+
+    click.echo(api_helpers.receive_event(base, subscription, number).to_json())
 
 
 @demo.command()

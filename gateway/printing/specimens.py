@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Sequence
+from datetime import date
 from functools import cache
 from typing import Final
 
@@ -33,6 +34,11 @@ def draw_document(title: str, lines: Sequence[str] = ()) -> bytes:
         _write_line(drawing, line, top=165 + index * _LINE_HEIGHT, size=30)
     _stamp(drawing, (width - 260, height - 90), size=44)
     return _to_jpeg(picture)
+
+
+def draw_identity_card(name: str, id_number: str) -> bytes:
+    born = date.fromisoformat(id_number[6:14])
+    return draw_document("居民身份证 Identity card", (name, born.isoformat(), id_number))
 
 
 def draw_portrait(variant: int = 0, *, blur: int = 0) -> bytes:

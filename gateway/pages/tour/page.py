@@ -71,7 +71,7 @@ def _draw_specimen(document: str) -> bytes:
     from gateway.printing import specimens
 
     if document == "identity":
-        return specimens.draw_document("居民身份证 Identity card", ("陈晓明", "1890-01-01", ID_NUMBER))
+        return specimens.draw_identity_card("陈晓明", ID_NUMBER)
     if document == "photo":
         return specimens.draw_portrait()
     raise NotFound("page")

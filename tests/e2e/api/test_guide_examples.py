@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import io
 import json
 import os
 import re
@@ -14,11 +15,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from PIL import Image
+from pypdf import PdfReader
 
 from cli.local.health_check import accepts
 from cli.local.platform import Platform
 from cli.local.state import ROOT
-from services.identity.demo import CASE_SYSTEM
+from gateway.printing.specimens import draw_portrait
+from services.identity.demo import CASE_SYSTEM, PARTICULARS
 from tests.harness.variants import long
 from tests.support.browsers.page_client import browsing
 from tests.support.factories.demo_users import department
@@ -129,16 +133,40 @@ def test_the_quick_start_prints_what_it_shows_twice_in_a_row(platform: Platform,
         (number,) = re.findall(r'"number":"(\d+)"', printed)
         assert f'"subject":"{number}"' in printed
     assert "warnings: []" not in second
-    assert (checkout / "card.pdf").read_bytes().startswith(b"%PDF-")
+    assert not re.search("other-person|photo-missing", first + second)
+    (card,) = PdfReader(checkout / "card.pdf").pages
+    assert "唐建华" in card.extract_text()
+    portrait = Image.open(io.BytesIO(draw_portrait()))
+    assert pytest.approx(portrait.width / portrait.height, abs=0.05) in [
+        picture.image.width / picture.image.height for picture in card.images if picture.image
+    ]
     counter = re.compile(r"^onehall_acts_total\S+ (\d+)", re.MULTILINE)
-    for before, after in zip(counter.findall(first), counter.findall(second), strict=True):
-        assert int(after) == int(before) + 1
+    shown = counter.findall("".join(outputs))
+    for before, after, added in zip(counter.findall(first), counter.findall(second), shown, strict=True):
+        assert int(after) == int(before) + int(added)
+
+
+def test_the_quick_start_needs_no_other_program_of_the_checkout_than_onehall() -> None:
+    """Beside the demo in Docker, `onehall` is a shell function, and there is no `.venv`."""
+    script = "".join(read_blocks("docs/quick-start.md", "sh")).removeprefix(". .venv/bin/activate\n")
+    assert not re.search(r"onehall-|python|\.venv|127\.0\.0\.1", script)
 
 
 def test_the_request_in_the_readme_prints_what_it_shows(platform: Platform, checkout: Path) -> None:
     (example,) = [block for block in read_blocks("README.md", "sh") if "curl" in block]
     (output,) = read_blocks("README.md", "text")
-    assert mask_numbers(run_shell(platform, example, checkout)) == mask_numbers(output)
+    printed = run_shell(platform, example, checkout)
+    assert mask_numbers(printed) == mask_numbers(output)
+    with browsing(platform.environment["ONEHALL_BASE_URL"], "officer") as officer:
+        assert "陈晓明" in officer.get(f"/cases/{json.loads(printed)['number']}").text
+    assert PARTICULARS["citizen"].id_number in example
+
+
+def test_the_request_in_the_readme_shows_an_error_in_english(platform: Platform, checkout: Path) -> None:
+    (example,) = [block for block in read_blocks("README.md", "sh") if "curl" in block]
+    problem = json.loads(run_shell(platform, re.sub(r"\$\(onehall demo token .*?\)", "expired", example), checkout))
+    assert problem["status"] == 401
+    assert problem["title"].isascii()
 
 
 def test_the_readmes_example_list_only_adds_services(platform: Platform) -> None:

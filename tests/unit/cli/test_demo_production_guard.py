@@ -29,6 +29,7 @@ def asked(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[str]:
     urls: list[str] = []
     monkeypatch.setattr(api_helpers, "get_token", lambda base, *_: urls.append(base) or "a token")
     monkeypatch.setattr(api_helpers, "file_case", lambda base, **_: urls.append(base) or "a number")
+    monkeypatch.setattr(api_helpers, "receive_event", lambda base, *_: urls.append(base))
     monkeypatch.setenv("ONEHALL_STATE", str(tmp_path))
     write(tmp_path, LOCAL)
     return urls
@@ -38,7 +39,7 @@ def write(state: Path, settings: dict[str, str]) -> None:
     (state / "environment").write_text("".join(f"{name}={value}\n" for name, value in settings.items()))
 
 
-@pytest.mark.parametrize("command", [("token", "officer"), ("case",), ("case", "--closed")])
+@pytest.mark.parametrize("command", [("token", "officer"), ("case",), ("case", "--closed"), ("event", "cases", "1")])
 @pytest.mark.parametrize(
     ("changed", "message"),
     [
