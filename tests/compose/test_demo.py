@@ -22,7 +22,12 @@ from tests.support.e2e.tour import play_tour, taking_tour
 from tests.support.repository import ROOT
 from tests.support.servers.processes import SLOW
 
-pytestmark = pytest.mark.long
+HAS_ONLY_THE_OTHER_IMAGE = bool(os.environ.get("ONEHALL_TEST_IMAGE")) and not os.environ.get("ONEHALL_TEST_DEMO_IMAGE")
+
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.skipif(HAS_ONLY_THE_OTHER_IMAGE, reason="with IMAGE nothing is built, so give DEMO_IMAGE, too"),
+]
 
 FILE = "deploy/demo/compose.yaml"
 PROJECT = "onehall-test-demo"
@@ -90,7 +95,7 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
         yield demo
     finally:
         print(demo.compose("logs"))
-        demo.compose("down", "--volumes")
+        demo.compose("down", "--volumes", "--rmi", "local")
 
 
 def test_it_prints_a_link_and_urls_that_work_outside_the_container(demo: Demo) -> None:
