@@ -130,7 +130,11 @@ delete_previous() {
 }
 
 stop_platform() {
-	docker compose down
+	# Docker can miscount a network's containers, and then refuses to remove it until its own restart. Only containers matter here
+	if ! docker compose down; then
+		left=$(docker compose ps --all --quiet)
+		[ -z "$left" ] || fail "the platform could not be stopped"
+	fi
 	# rabbitmq.sh refuses to start with this file, and every service waits for the broker
 	in_container sh rabbitmq -c 'echo "$1" >"$2" && sync "$2"' sh "$recovery" /var/lib/rabbitmq/onehall-restore
 }

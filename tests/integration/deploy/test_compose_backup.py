@@ -235,3 +235,13 @@ def test_a_backup_that_cannot_copy_your_own_files_leaves_no_folder(composed, tmp
     assert failed.returncode == 1
     assert not (tmp_path / "backup").exists()
     assert "deploy/compose/own was not copied" in failed.stderr
+
+
+@pytest.mark.parametrize(("containers_left", "goes_on"), [("", True), ("0123abcd", False)])
+def test_a_restore_needs_the_containers_removed_but_not_their_networks(
+    composed, tmp_path, containers_left, goes_on
+) -> None:
+    assert script("backup.sh", tmp_path / "copy-one", composed).returncode == 0
+    restored = script("restore.sh", tmp_path / "copy-one", composed | {"CONTAINERS_LEFT": containers_left})
+    assert (restored.returncode == 0) == goes_on, restored.stderr
+    assert (tmp_path / "is-restored").exists() == goes_on

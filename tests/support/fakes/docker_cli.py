@@ -65,5 +65,9 @@ match sys.argv[1:]:
     case docker_arguments:
         with (folder / "asked").open("a") as note:
             note.write(f"{shlex.join(docker_arguments)}\n")
+        if docker_arguments == ["compose", "ps", "--all", "--quiet"]:
+            print(os.environ.get("CONTAINERS_LEFT", ""))
         if docker_arguments == ["compose", "down"] and is_server_running():
             sys.exit(control_server("-m", "fast", "stop"))
+        if docker_arguments == ["compose", "down"] and "CONTAINERS_LEFT" in os.environ:
+            sys.exit("error while removing network: it has active endpoints")
