@@ -9,8 +9,8 @@ from cli.common.identity_context import vault
 from cli.common.settings_and_databases import database_of
 from services.identity.people.staff.queries import find
 from services.notify.domain import DEFAULT_CHANNELS
+from services.notify.kinds.topics import ACTION, PROGRESS
 from services.notify.preferences import commands as preferences
-from services.notify.preferences.topics import ACTION, PROGRESS
 from services.notify.settings import DEFAULT_ZONE
 
 _TOPICS: Final = (ACTION, PROGRESS)

@@ -17,7 +17,7 @@ from chassis.db.database import Database
 from services.notify.contact_and_case_client import Contact
 from services.notify.domain import EXTRA_CHANNELS
 from services.notify.gateway_api_client import ApiUnavailable
-from services.notify.preferences.topics import REMINDERS, REQUESTS
+from services.notify.kinds.table import REMINDERS, REQUESTS
 
 log = logging.getLogger(__name__)
 
@@ -126,7 +126,7 @@ class Directory(Protocol):
 
 def report_changes(database: Database, report: Callable[[Mapping[str, str]], None]) -> bool:
     """Call `report` with the requests' changed results, by case number. Return whether there may be more."""
-    values = {"asking": list(REQUESTS), "reminders": list(REMINDERS), "extra": list(EXTRA_CHANNELS), "batch": BATCH}
+    values = {"asking": REQUESTS, "reminders": list(REMINDERS), "extra": list(EXTRA_CHANNELS), "batch": BATCH}
     with database.transaction() as session:
         changed = session.execute(_CHANGED, values).all()
     if not changed:

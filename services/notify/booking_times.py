@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from onehall.contracts.events import TicketChanged
-from services.notify.preferences.topics import CALLED_OFF, PLEASE_COME
+from services.notify.kinds.table import CALLED_OFF, PLEASE_COME
 
 # the events of a booking arrive in any order, and a cancellation is final
 _SAVE = text(
@@ -40,7 +40,7 @@ def is_outdated(delivery: str) -> str:
     `delivery` is the name of its row in the statement."""
     named = f"CAST({delivery}.ticket ->> 'starts_at' AS timestamptz)"
     return f"""
-    CASE WHEN {delivery}.event IN {PLEASE_COME} THEN coalesce({named} < now() OR (
+    CASE WHEN {delivery}.event IN {tuple(PLEASE_COME)} THEN coalesce({named} < now() OR (
         SELECT starts_at IS DISTINCT FROM {named} FROM bookings WHERE bookings.ticket = {delivery}.ticket ->> 'id'
     ), false) ELSE false END
     """  # noqa: S608 - no value of a user is in it

@@ -46,9 +46,7 @@ from onehall.contracts.events import (
 )
 from services.notify import recipients, store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
-from services.notify.locales import LOCALES
-from services.notify.preferences import commands as preference_commands
-from services.notify.preferences.topics import (
+from services.notify.kinds.table import (
     APPOINTMENT_MADE,
     APPOINTMENT_MOVED,
     APPOINTMENT_OFF,
@@ -58,6 +56,8 @@ from services.notify.preferences.topics import (
     REQUESTS,
     REVOKED_RESTORED,
 )
+from services.notify.locales import LOCALES
+from services.notify.preferences import commands as preference_commands
 from services.notify.settings import DEFAULT_ZONE
 
 JOINT_FILINGS: Final = uuid.UUID("0c1f4a52-7f3b-4d0e-9a6e-52c1f0d7b3a8")

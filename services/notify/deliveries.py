@@ -10,7 +10,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS, FALLBACKS, MAIL
-from services.notify.preferences.topics import DIGEST, PROGRESS, SUPERSEDED_BY, URGENT_LETTERS, events_of
+from services.notify.kinds.table import KINDS, URGENT_LETTERS, events_of
+from services.notify.kinds.topics import DIGEST, PROGRESS
 
 PENDING, SENT, FAILED = "pending", "sent", "failed"
 
@@ -199,13 +200,13 @@ def _wait_for_repair(session: Session, failed: Sequence[str]) -> None:
 
 
 def is_superseded(delivery: str) -> str:
-    """Return an SQL condition that is true if a later notification has superseded that of a delivery (`SUPERSEDED_BY`).
+    """Return an SQL condition that is true if a later notification has superseded that of a delivery.
     `delivery` is the name of its row in the statement.
 
     The condition is a scalar subquery, because for an `EXISTS` PostgreSQL would read all messages, and keep them in a
     hash table.
     """
-    pairs = ", ".join(f"('{event}', '{by}')" for event, others in SUPERSEDED_BY.items() for by in others)
+    pairs = ", ".join(f"('{kind.name}', '{by}')" for kind in KINDS.values() for by in kind.superseded_by)
     return f"""
     coalesce((
         SELECT true FROM messages AS told

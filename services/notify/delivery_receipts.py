@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from services.notify import metrics
 from services.notify.channels.base import Receipt
 from services.notify.deliveries import FAILED, OF_ACCOUNTS, DeliveryType, fall_back, lock_notifications, settle_listed
-from services.notify.preferences.topics import DIGESTS
+from services.notify.kinds.topics import DIGESTS
 
 log = logging.getLogger(__name__)
 

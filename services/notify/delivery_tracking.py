@@ -20,8 +20,9 @@ from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
 from services.notify.deliveries import has_left_digest
 from services.notify.domain import EXTRA_CHANNELS, MAIL
+from services.notify.kinds.table import kind_of
+from services.notify.kinds.topics import DIGEST
 from services.notify.preferences.store import LISTED_WORK
-from services.notify.preferences.topics import DIGEST
 from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN
 from services.notify.sender.rejected_templates import list_refused
 
@@ -51,7 +52,6 @@ _WAITS_FOR_PEOPLE = ("printing", "printed")
 """Reasons that mean that a letter waits for an officer. They are shown as they are, like those in `_SHOWN_REASONS`. Any
 other reason is shown as `fault`, and its cause is in the log."""
 
-_ABOUT_RATINGS = ("rating.", "rectification.", "rater.")
 _EVENTS = {
     CODE: "code.issued",
     NOTICE: "account.security-changed",
@@ -163,7 +163,7 @@ def list_of_case(session: Session, actor: Actor, number: str, case: CaseView | N
     recipient = None if is_at_work or actor.has_role("operator") else actor.subject
     sent = find(session, Filters(number, recipient))
     if actor.is_for_another:
-        sent = [row for row in sent if not row.event.startswith(_ABOUT_RATINGS)]
+        sent = [row for row in sent if not kind_of(row.event).is_about_rating]
     return {"items": [_view(row) for row in sent]}
 
 
@@ -177,7 +177,7 @@ def get_case_messages(session: Session, actor: Actor, number: str) -> CaseMessag
     messages = load_case_messages(session, number)
     return {
         "progress": progress,
-        "messages": [message for message in messages if not message["event"].startswith(_ABOUT_RATINGS)],
+        "messages": [message for message in messages if not kind_of(message["event"]).is_about_rating],
         "is_complete": len(messages) < MAX_ROWS,
     }
 

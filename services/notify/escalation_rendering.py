@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Final
+from typing import Any
 
 from services.notify.domain import Form
+from services.notify.kinds.definition import Audience, DigestPart, NotificationKind, Reference
 from services.notify.rendering import (
     ItemNames,
     Text,
@@ -17,11 +18,6 @@ from services.notify.rendering import (
     templates_of,
 )
 
-_OF_SUPERVISORS: Final = "case.escalated"
-_OF_OPERATORS: Final = ("escalated-further", "escalated-unattended")
-"""The endings of events that are listed for operators. Operators cannot see cases, so there is one text for cases,
-messages and ratings together."""
-
 Entry = tuple[Topic, ItemNames]
 
 
@@ -30,7 +26,7 @@ def render_work(entries: Sequence[Entry], locale: str, base_url: str, name: str,
     link."""
     words = templates_of(locale).work
     parts = _in_parts(entries, tuple(words.parts))
-    is_for_operators = parts.keys() <= set(_OF_OPERATORS)
+    is_for_operators = all(_is_for_operators(listed[0]) for listed in parts.values())
     link = f"{base_url}/{'operator/staff' if is_for_operators else 'work'}"
     subject = words.subject.render(count=sum(map(len, parts.values())))
     if form is not Form.MAIL:
@@ -42,18 +38,22 @@ def render_work(entries: Sequence[Entry], locale: str, base_url: str, name: str,
     return as_mail(Text(subject, body), locale, link, name)
 
 
-def _in_parts(entries: Iterable[Entry], order: Sequence[str]) -> dict[str, list[Entry]]:
+def _in_parts(entries: Sequence[Entry], order: Sequence[str]) -> dict[str, list[Entry]]:
     """Divide the entries of the daily list by what is to be done, with the most overdue ones first. A case is listed
     only in the first part to which it belongs."""
-    parts: dict[str, list[Entry]] = {part: [] for part in order}
-    for entry in entries:
-        event = entry[0].event
-        parts[next((part for part in _OF_OPERATORS if event.endswith(part)), event)].append(entry)
+    parts: dict[str, list[Entry]] = {}
+    for part in order:
+        parts[part] = [(topic, names) for topic, names in entries if topic.kind.digest_part == part]
     seen: set[str] = set()
     for part, listed in parts.items():
         parts[part] = sorted((each for each in listed if each[0].number not in seen), key=_days_late, reverse=True)
         seen |= {topic.number for topic, _ in listed if topic.number}
     return {part: listed for part, listed in parts.items() if listed}
+
+
+def _is_for_operators(entry: Entry) -> bool:
+    topic, _ = entry
+    return topic.kind.audience is Audience.OPERATORS
 
 
 def _days_late(entry: Entry) -> int:
@@ -69,19 +69,28 @@ def _list(entries: Sequence[Entry], locale: str, base_url: str) -> Iterable[str]
         by_link.setdefault(entry[0].link(base_url), []).append(entry)
     for link, listed in by_link.items():
         lines = [templates_of(locale).work.entry.render(_facts(entry, locale)) for entry in listed]
-        if listed[0][0].event.endswith(_OF_OPERATORS):
+        if _is_for_operators(listed[0]):
             yield "\n".join(f"- {line}" for line in lines)
         else:
             # mails show these words as the link
             yield "\n".join([*lines, f"{listed[0][0].number or mail_words(locale).button}: {link}"])
 
 
+def _name_overdue_work(kind: NotificationKind) -> str:
+    """Return the word by which the template of an entry knows what is overdue."""
+    if kind.is_about_rating:
+        return "rectification"
+    if kind.reference is Reference.MESSAGE:
+        return "message"
+    return "case"
+
+
 def _facts(entry: Entry, locale: str) -> Mapping[str, Any]:
     topic, names = entry
-    case_state, is_for_operators = topic.case_state, topic.event.endswith(_OF_OPERATORS)
-    is_known = topic.event == _OF_SUPERVISORS and case_state is not None
+    case_state, is_for_operators = topic.case_state, _is_for_operators(entry)
+    is_known = topic.kind.digest_part is DigestPart.DEPARTMENT_CASES and case_state is not None
     return {
-        "kind": topic.event.partition(".")[0],
+        "kind": _name_overdue_work(topic.kind),
         "item": " ".join((in_language(names, locale) or topic.item or "").split()),
         "days": _days_late(entry),
         "officer": case_state.officer if is_known and case_state else "",

@@ -15,18 +15,19 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
+from onehall.contracts.events import WorkShared
 from services.notify import template_versions
+from services.notify.kinds.table import TO_APPLICANTS
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import TO_APPLICANTS
 from services.notify.queries import HelpersOf, decode_cursor, encode_cursor, find_helpers, find_names, present_message
-from services.notify.rendering import SHARED, ItemNames, Topic, name_of, what_happened
+from services.notify.rendering import ItemNames, Topic, name_of, what_happened
 from services.notify.template_versions import LocalizedText
 
 MAX_PAGE_SIZE: Final = 50
 MAX_OLDER: Final = 20
 """How many older messages of a thread are shown behind the newest one at most."""
 
-_SAME_CASE: Final = f"{{a}}.number = {{b}}.number AND '{SHARED}' NOT IN ({{a}}.event, {{b}}.event)"
+_SAME_CASE: Final = f"{{a}}.number = {{b}}.number AND '{WorkShared.type}' NOT IN ({{a}}.event, {{b}}.event)"
 """The SQL condition that two messages are about the same case. Messages that several cases were assigned to an officer
 are left out, because their `number` is not that of a case, but a count."""
 
@@ -37,7 +38,7 @@ _SAME_THREAD: Final = f"""(
 _THREAD: Final = f"""
     CASE
         WHEN change IS NOT NULL THEN 'account'
-        WHEN number IS NULL OR event = '{SHARED}' THEN CAST(id AS text) ELSE number
+        WHEN number IS NULL OR event = '{WorkShared.type}' THEN CAST(id AS text) ELSE number
     END
     """
 """The SQL expression for the thread of a message. All messages of a thread have the same value."""
@@ -133,7 +134,7 @@ def mark_all_read(session: Session, recipient: str) -> None:
 def mark_cases_read(session: Session, recipient: str, seen: dict[str, float]) -> None:
     """Mark what the page of each case showed at its Unix time. Replies to a rating have pages of their own."""
     values = {"recipient": recipient, "numbers": list(seen), "times": list(seen.values())}
-    session.execute(_READ_CASES, {**values, "events": list(TO_APPLICANTS)})
+    session.execute(_READ_CASES, {**values, "events": TO_APPLICANTS})
 
 
 def count_unread(session: Session, recipient: str) -> int:
@@ -173,8 +174,8 @@ def _present(
         }
     return {
         "name": {locale: name_of(topic, locale, called) for locale in LOCALES} if front.item else None,
-        "number": front.number if topic.is_of_case else None,
-        "message": front.number if front.event.startswith("message.") else None,
+        "number": topic.case_number,
+        "message": topic.message_id,
         "is_new": any(not message["read"] for message in messages),
         "messages": messages,
     }

@@ -96,7 +96,7 @@ def present_message(
         "id": str(row.id),
         "at": time_view(row.at),
         "event": row.event,
-        "number": row.number if topic.is_of_case else None,
+        "number": topic.case_number,
         "page": topic.link(""),
         "item": row.item,
         "subject": {locale: text.subject for locale, text in texts.items()},

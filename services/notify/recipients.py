@@ -26,14 +26,14 @@ from onehall.contracts.envelope import Envelope
 from onehall.contracts.events import CaseSubmitted, CompanyChanged, CompanyMembersChanged
 from services.notify import store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
-from services.notify.preferences.topics import (
-    ACTION,
+from services.notify.kinds.table import (
     COMPANY_INVITED,
     MEMBER_REMOVED,
     NEW_REPRESENTATIVE,
     REPRESENTATIVE_REPLACED,
-    topic_of,
+    kind_of,
 )
+from services.notify.kinds.topics import ACTION
 
 HELD_DAYS: Final = 30
 
@@ -160,4 +160,4 @@ def _notify_member(session: Session, notice: store.Notice, account: str, channel
 
 
 def _channels_of(notice: store.Notice, channels: Sequence[str]) -> Sequence[str]:
-    return channels if topic_of(notice.event) == ACTION else [INBOX]
+    return channels if kind_of(notice.event).topic == ACTION else [INBOX]

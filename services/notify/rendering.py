@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from functools import cache, lru_cache
 from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
 from jinja2 import Environment, StrictUndefined, Template
 
@@ -20,25 +20,13 @@ from onehall.contracts.events import CertificateEnding
 from onehall.contracts.responses.bookings import BookingNotice
 from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
+from services.notify.kinds.definition import NotificationKind, Reference
+from services.notify.kinds.fields import RATE
+from services.notify.kinds.table import CALLED_OFF, OF_TICKETS, PLEASE_COME, REVOKED_RESTORED, kind_of
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
-from services.notify.preferences.topics import (
-    CALLED_OFF,
-    ITEM_WITHDRAWN,
-    OF_CASES,
-    OF_GUARDIANSHIPS,
-    OF_TICKETS,
-    PLEASE_COME,
-    RECORD_READ,
-    REVOKED_RESTORED,
-    STAFF_ADDED,
-    UNSTAFFED,
-    WEBHOOK_FAILED,
-)
 
 _TEMPLATES = Path(__file__).with_name("templates")
 _MAX_NAME_LENGTH = 80
-
-_OPERATORS = ("escalated-further", "escalated-unattended", "unstaffed-further")
 
 CODE, NOTICE, RECOVERY, TAKEN, REQUEST = "code", "notice", "recovery", "taken", "request"
 """The subjects of messages that are about no event: a one-time code, a security notice, setting a new password, an
@@ -118,42 +106,14 @@ class CaseState:
     remedy: Remedy | None = None
 
 
-SHARED: Final = "work.shared"
-"""The event that several cases were assigned to an officer at once. In this event, `number` is how many cases there
-are."""
-
-_WORKLISTS: Final = {SHARED: "mine", "work.opinion-ended": "opinions", "work.opinion-ended-department": "opinions"}
-"""Events whose link leads to a worklist. Whoever was asked for an opinion may no longer open the case."""
-
-_LISTS: Final = {
-    "rectification.escalated": "work/rectifications",
-    STAFF_ADDED: "department/new-staff",
-    WEBHOOK_FAILED: "department/",
-    "account.renamed": "account",
-    RECORD_READ: "account/access-log",
-    **dict.fromkeys(OF_TICKETS, "bookings"),
-    **dict.fromkeys(OF_GUARDIANSHIPS, "account/mandates"),
-}
-
-APPLY_NOW: Final = "reminder.apply-now"
-OFFER_MADE: Final = "offer.made"
-"""The event for a person who has asked to be notified when they can apply for a service. It names the service item, and
-no case."""
-
-
 @dataclass(frozen=True, slots=True)
 class Topic:
-    """What a message is about: the type of an event, and the case to which it belongs. Events of accounts have neither
-    `number` nor `item`.
+    """What a message is about. `event` is the name of its kind, whose `reference` says what `number` identifies.
 
-    For a message to a department, `number` is the id of that message, and there is no item. If several cases were
-    assigned to an officer, `number` is how many there are. For a withdrawn item, it is the code of its successor.
-    For the review of a paper form, it is the SHA-256 of the blank.
-
-    `department` is the one that handles the case, for texts that name it. Links for operators lead to the list of
-    staff, because operators may not see cases. In the inbox there is no `case_state`, because a message there keeps its
-    text when the case changes. `is_without_sign_in` says that the recipient may be unable to sign in.
-    `company_name` is the company as whose member they get the message, and `on_behalf_of` its account.
+    `department` is the one that handles the case, for texts that name it. In the inbox there is no `case_state`,
+    because a message there keeps its text when the case changes. `is_without_sign_in` says that the applicant may be
+    unable to sign in. `company_name` is the company as whose member they get the message, and `on_behalf_of` its
+    account.
     """
 
     event: str
@@ -171,73 +131,28 @@ class Topic:
     """The day that was saved with the message. For a certificate that ends, it is the legal deadline to renew it."""
 
     @property
+    def kind(self) -> NotificationKind:
+        return kind_of(self.event)
+
+    @property
+    def case_number(self) -> str | None:
+        return self._number_of(Reference.CASE)
+
+    @property
+    def message_id(self) -> str | None:
+        return self._number_of(Reference.MESSAGE)
+
+    @property
     def successor(self) -> str | None:
-        return self.number if self.event == ITEM_WITHDRAWN else None
+        return self._number_of(Reference.SUCCESSOR)
+
+    def _number_of(self, reference: Reference) -> str | None:
+        return self.number if self.kind.reference is reference else None
 
     def link(self, base_url: str) -> str:
-        url = self._url(base_url)
-        # these pages name no case, so they would open as the member's own
-        if self.on_behalf_of and (
-            self.event.startswith("draft.") or self.event in (*OF_TICKETS, APPLY_NOW, OFFER_MADE)
-        ):
-            return f"{url}?for-company={self.on_behalf_of}"
-        return url
-
-    def _url(self, base_url: str) -> str:
-        if self.event.startswith("draft."):
-            page = f"items/{self.successor or self.item}" if self.event == ITEM_WITHDRAWN else "cases"
-            return f"{base_url}/{page}"
-        if self.is_for_operators:
-            return f"{base_url}/operator/staff"
-        if self.event.startswith("rater."):
-            return f"{base_url}/rate/answer"
-        if self.event in _LISTS:
-            return f"{base_url}/{_LISTS[self.event]}"
-        if self.event.startswith("rectification."):
-            return f"{base_url}/cases/{self.number}/rectification"
-        if self.event in _WORKLISTS:
-            return f"{base_url}/work?shown={_WORKLISTS[self.event]}"
-        if self.is_of_review:
-            reviewed = f"online-forms/{self.number}" if self.number else f"items/{self.item}"
-            return f"{base_url}/department/{reviewed}/review"
-        if not self.is_of_case:
-            return f"{base_url}/{'work/' if self.event == 'message.escalated' else ''}messages/{self.number}"
-        return _progress(self, base_url) if self.is_without_sign_in else f"{base_url}/{self._page}"
-
-    @property
-    def _page(self) -> str:
-        if self.event.startswith("company."):
-            return "account/companies"
-        if self.event == UNSTAFFED:
-            return f"items/{self.item}"
-        if self.event == OFFER_MADE:
-            return "offers"
-        if self.event == APPLY_NOW:
-            return f"items/{self.item}/apply"
-        return f"cases/{self.number}" if self.number else ""
-
-    @property
-    def is_of_review(self) -> bool:
-        return self.event.startswith("work.item-")
-
-    @property
-    def has_quotable_number(self) -> bool:
-        """Whether `number` fits into a provider's approved text. A blank's hash and a subscription's name do not."""
-        return not self.is_of_review and self.event != WEBHOOK_FAILED
-
-    @property
-    def is_for_operators(self) -> bool:
-        return self.event.endswith(_OPERATORS)
-
-    @property
-    def is_for_staff(self) -> bool:
-        return self.event not in OF_CASES and (self.event.startswith("work.") or ".escalat" in self.event)
-
-    @property
-    def is_of_case(self) -> bool:
-        """Whether `number`, if there is one, is the number of a case."""
-        others = (SHARED, ITEM_WITHDRAWN, WEBHOOK_FAILED)
-        return not self.event.startswith(("message.", "work.item-")) and self.event not in others
+        if self.is_without_sign_in:
+            return _progress(self, base_url)
+        return base_url + self.kind.page.build_path(self.number, self.item, self.on_behalf_of)
 
 
 @dataclass(frozen=True, slots=True)
@@ -288,10 +203,6 @@ class LocaleTemplates:
     helped: Mapping[str, Template]
     booking: Mapping[str, Template]
     renewal: Mapping[str, Template]
-
-
-RATE: Final = tuple(f"rate_{score}" for score in range(5, 0, -1))
-"""The names of the fields that a text can use for the links to rate a case, one for each score."""
 
 
 def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapping[str, str] | None = None) -> Text:
@@ -348,7 +259,7 @@ def department_label(topic: Topic, locale: str) -> str | None:
 def _item_label(topic: Topic, locale: str, names: ItemNames) -> str:
     """Return the name of the service item. For the applicant, add a part of the name of the person whom the case is
     about."""
-    named = topic.case_state.named if topic.case_state and not topic.is_for_staff else ""
+    named = topic.case_state.named if topic.case_state and not topic.kind.audience.is_staff else ""
     item_name = name_of(topic, locale, names)
     if not (named and item_name):
         return item_name
@@ -482,7 +393,7 @@ def render_mail(
     """Render a message as a mail: a greeting, the text, a link and the sender. `name` is the recipient's name and may
     be empty."""
     # staff sign in, so they need no link that works without it
-    case_state = None if topic.is_for_staff else topic.case_state
+    case_state = None if topic.kind.audience.is_staff else topic.case_state
     progress = _progress(topic, base_url) if case_state and case_state.progress_link else ""
     text = _add_remedy(render(topic, locale, names, base_url, own), topic, locale)
     if topic.booking and (details := _describe_booking(topic.event, topic.booking, locale)):

@@ -42,10 +42,12 @@ from services.notify.escalations import digests as escalation_digests
 from services.notify.escalations import unstaffed_offices
 from services.notify.escalations.digests import Mornings
 from services.notify.gateway_api_client import ApiUnavailable
+from services.notify.kinds import table as kinds
+from services.notify.kinds import topics
 from services.notify.letters import queries as letters
 from services.notify.letters.service import LetterEntrypoints
 from services.notify.preferences import commands as preference_commands
-from services.notify.preferences import digests, topics
+from services.notify.preferences import digests
 from services.notify.sender.store import count_pending
 
 
@@ -57,11 +59,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
         inspection = table_checks.Inspection(self.database, self.actor)
         return FindingList(findings=inspection.run(table_checks.list_common(self.name)))
 
-    @on_event(*topics.OF_CASES)
+    @on_event(*kinds.OF_CASES)
     def on_case_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_applicant(session, envelope)
 
-    @on_event(*topics.OF_RATINGS)
+    @on_event(*kinds.OF_RATINGS)
     def on_rectification(self, session: Session, envelope: Envelope) -> None:
         commands.notify_rater(session, envelope)
 
@@ -77,7 +79,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_message_escalated(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_message(session, envelope)
 
-    @on_event(*topics.OF_MESSAGES)
+    @on_event(*kinds.OF_MESSAGES)
     def on_message_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_writer(session, envelope)
 
@@ -101,11 +103,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_item_review_ended(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_review(session, envelope)
 
-    @on_event(topics.STAFF_ADDED)
+    @on_event("work.staff-added")
     def on_staff_added(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_new_staff(session, envelope)
 
-    @on_event(topics.WEBHOOK_FAILED)
+    @on_event("work.webhook-failed")
     def on_webhook_failed(self, session: Session, envelope: Envelope) -> None:
         escalations.save_of_webhook(session, envelope)
 
@@ -134,7 +136,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def _mornings(self) -> Mornings:
         return Mornings(published(self.settings.calendar_file), self.settings.time_zone)
 
-    @on_event(*topics.REMINDERS)
+    @on_event(*kinds.REMINDERS)
     def on_reminder(self, session: Session, envelope: Envelope) -> None:
         commands.remind(session, envelope)
 
@@ -152,27 +154,27 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_agent_notice_due(self, session: Session, due: Due) -> None:
         ticket_notices.notify_agent(session, due, directory_of(self.settings))
 
-    @on_event(*topics.OF_ITEMS)
+    @on_event(*kinds.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_item(session, envelope)
 
-    @on_event(topics.RECORD_READ)
+    @on_event("record.read-at-counter")
     def on_record_read_at_counter(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_record(session, envelope)
 
-    @on_event(topics.COMPANY_STATED)
+    @on_event("company.stated")
     def on_company_stated(self, session: Session, envelope: Envelope) -> None:
         commands.notify_stated_company(session, envelope)
 
-    @on_event(*topics.OF_DRAFTS)
+    @on_event(*kinds.OF_DRAFTS)
     def on_draft_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_of_draft(session, envelope)
 
-    @on_event(topics.WELCOME)
+    @on_event("account.registered")
     def on_account_registered(self, session: Session, envelope: Envelope) -> None:
         commands.welcome(session, envelope)
 
-    @on_event(*topics.OF_ACCOUNTS)
+    @on_event(*kinds.OF_ACCOUNTS)
     def on_account_event(self, session: Session, envelope: Envelope) -> None:
         commands.notify_account(session, envelope)
 

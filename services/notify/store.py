@@ -35,9 +35,10 @@ from chassis.util import request_context
 from onehall.contracts import security
 from services.notify import template_versions
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS, TicketFacts
+from services.notify.kinds.table import kind_of
+from services.notify.kinds.topics import ACTION
 from services.notify.preferences import digests
 from services.notify.preferences import store as preference_store
-from services.notify.preferences.topics import ACTION, IN_WORK_DIGEST, is_by_letter, topic_of
 
 CODE_MAIL = "code-mail"
 CODE_SMS = "code-sms"
@@ -219,19 +220,19 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
     Return whether there are new deliveries.
 
     `mail` in `channels` also stands for other channels that the recipient has chosen, such as text messages. Repeated
-    calls add nothing. Deliveries about an event of `IN_WORK_DIGEST` are not sent by themselves, but listed in a daily
+    calls add nothing. Deliveries about an escalation are not sent by themselves, but listed in a daily
     message by `services.notify.escalations`.
     """
     row = {name: getattr(notice, name) for name in _NOTICE_FIELDS}
-    topic = topic_of(notice.event)
+    kind = kind_of(notice.event)
     about = {
-        "topic": topic,
+        "topic": kind.topic,
         "ticket": json.dumps(notice.ticket) if notice.ticket else None,
-        "is_urgent": topic == ACTION,
-        "is_gathered": notice.event in IN_WORK_DIGEST,
+        "is_urgent": kind.topic == ACTION,
+        "is_gathered": kind.is_in_work_digest,
         "listed": preference_store.LISTED_MAIL,
         "gathered": preference_store.LISTED_WORK,
-        "is_by_letter": is_by_letter(notice.event),
+        "is_by_letter": kind.is_by_letter,
         "wording": template_versions.version_in_use(notice.event),
         "correlation_id": request_context.correlation_id.get(),
         "traceparent": tracing.current(),
@@ -249,11 +250,11 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
 def add_department_notification(session: Session, notice: Notice) -> None:
     """Add a pending delivery to the group chat of a department's staff. `notice.recipient` is the department.
 
-    If the department has no chat, this delivery ends at once. Events of `IN_WORK_DIGEST` wait for the daily message, as
+    If the department has no chat, this delivery ends at once. Escalations wait for the daily message, as
     in `add_notification`.
     """
     names = ("event_id", "event", "recipient", "number", "item")
-    channel = preference_store.LISTED_CHAT if notice.event in IN_WORK_DIGEST else STAFF_ROBOTS
+    channel = preference_store.LISTED_CHAT if kind_of(notice.event).is_in_work_digest else STAFF_ROBOTS
     row = {name: getattr(notice, name) for name in names} | {"channel": channel, "traceparent": tracing.current()}
     session.execute(insert(deliveries).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
 

@@ -17,7 +17,7 @@ from onehall.contracts.responses.bookings import BookingNotice
 from services.notify import booking_times, recipients, store
 from services.notify.contact_and_case_client import Contact
 from services.notify.domain import EXTRA_CHANNELS, INBOX, NOTIFICATION_CHANNELS, TicketFacts
-from services.notify.preferences.topics import TURN_LIFETIME, YOUR_TURN
+from services.notify.kinds.table import TURN_LIFETIME, YOUR_TURN
 
 AGENT_NOTICE: Final = "booking-agent-notice"
 

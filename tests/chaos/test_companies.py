@@ -9,7 +9,7 @@ import pytest
 from cli.demo.oidc_client import Client, exchange, sign_in
 from cli.demo.stories import PASSWORD, SECRET
 from services.identity.demo import PARTICULARS
-from services.notify.preferences.topics import NEW_REPRESENTATIVE, REPRESENTATIVE_REPLACED
+from services.notify.kinds.table import NEW_REPRESENTATIVE, REPRESENTATIVE_REPLACED
 from tests.chaos.support.faults import readiness, replaced_process
 from tests.support.factories.companies import new_credit_code
 from tests.support.servers.processes import SLOW, Failpoint, kill, wait_until

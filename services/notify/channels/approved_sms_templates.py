@@ -17,39 +17,31 @@ from pydantic import AfterValidator, Field
 
 from chassis.config.settings import ProcessSettings
 from services.notify.channels.base import Message, NobodyThere, Refused
+from services.notify.kinds.table import ABOUT_OWN_MATTERS, KINDS
 from services.notify.locales import LOCALES, closest
-from services.notify.preferences import topics
 from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, format_short_date
 
 _MAINLAND = "+86"
 _NOTIFICATION, _ANSWER = "news_", "answer_"
+_OWN_PREFIXES = {kind.name: f"{kind.sms_template}_" for kind in KINDS.values() if kind.sms_template}
 _PREFIXES = {
     CODE: "",
     NOTICE: "notice_",
     RECOVERY: "recovery_",
     TAKEN: "taken_",
     REQUEST: "request_",
-    topics.OFFER_MADE: "offer_",
-    topics.COMPANY_STATED: "company_",
-    topics.RECORD_READ: "record_",
-    **dict.fromkeys(topics.ABOUT_OWN_MATTERS, _NOTIFICATION),
+    **_OWN_PREFIXES,
+    **dict.fromkeys(ABOUT_OWN_MATTERS, _NOTIFICATION),
 }
 """For each kind of message, the part of a setting's name that says so: `notice_` in `sms_notice_templates`. Providers
 demand that a template says what a message is really about, so other kinds have one only if an operator has named it."""
-_CASE_PREFIXES = {
-    **dict.fromkeys(("case.submitted", "case.corrected", "case.supplied"), "received_"),
-    **dict.fromkeys(("case.approved", "case.refused", "case.not-accepted", *topics.OF_OUTCOMES), "decided_"),
-    **dict.fromkeys(("case.withdrawn", "case.lapsed"), "decided_"),
-    **dict.fromkeys(("collection.announced", "reminder.result-waiting"), "collect_"),
-    **dict.fromkeys(("question.asked", "case.photo-requested", *topics.REQUESTS), "question_"),
-    **dict.fromkeys(topics.OF_APPOINTMENTS, "appointment_"),
-    **dict.fromkeys(("rating.invited", "rating.reminded"), "rating_"),
-}
-"""The optional templates that say what has happened to a case, for numbers in the mainland. Phones are shared, so all
-decisions have one text: otherwise the neutral one would reveal a refusal."""
+_CASE_PREFIXES = {name: prefix for name, prefix in _OWN_PREFIXES.items() if name in ABOUT_OWN_MATTERS}
+"""The optional templates that say what has happened to a case, for numbers in the mainland. They come before the one
+for all notifications. Phones are shared, so all decisions have one text: otherwise the neutral one would reveal a
+refusal."""
 _NUMBER_DIGITS = 4
 """Tencent Cloud allows six characters in a parameter, so these templates get the end of the case number."""
-_REQUIRED = (CODE, NOTICE, RECOVERY, *topics.ABOUT_OWN_MATTERS)
+_REQUIRED = (CODE, NOTICE, RECOVERY, *ABOUT_OWN_MATTERS)
 
 _PAIR = re.compile(r"[A-Za-z-]+\s*=\s*\S+")
 

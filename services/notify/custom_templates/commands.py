@@ -15,8 +15,8 @@ from services.notify.channels.sms_segments import split
 from services.notify.custom_templates import store, validation
 from services.notify.custom_templates.store import EVERYWHERE, Text
 from services.notify.domain import CHANNELS, INBOX, MAIL, SMS
+from services.notify.kinds.table import OF_NOBODY, kind_of
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY
 from services.notify.rendering import CaseState, ItemNames, Topic, events, render_as, shipped
 
 EDITABLE_CHANNELS = (EVERYWHERE, *(name for name, channel in CHANNELS.items() if channel.has_own_texts))
@@ -68,13 +68,14 @@ def get_text(session: Session, actor: Actor, event: str, channel: str) -> dict[s
     newest = store.find(session, event, versions[0].version) if versions else None
     published = _in_use(store.list_published(session), event)
     in_use = published.get(channel)
+    kind = kind_of(event)
     # operators can still withdraw a text for all channels that was published before this event was sent in a list
-    channels = [INBOX, *({EVERYWHERE} & published.keys())] if event in IN_WORK_DIGEST else EDITABLE_CHANNELS
+    channels = [INBOX, *({EVERYWHERE} & published.keys())] if kind.is_in_work_digest else EDITABLE_CHANNELS
     return {
         "channels": list(channels),
         "texts": newest.texts if newest else _beginning(event, channel),
         "approved": newest.approved if newest else {},
-        "fields": list(validation.fields_of(event)),
+        "fields": list(kind.fields),
         "in_use": in_use.version if in_use else None,
         "versions": [
             {"version": row.version, "saved_at": row.saved_at.isoformat(), "is_in_use": row.version == _version(in_use)}
@@ -221,9 +222,9 @@ def _version(text: Text | None) -> int | None:
 def _in_use(published: Mapping[tuple[str, str], Text], event: str) -> dict[str, Text]:
     """Return the operators' texts about an event that are really used, by channel."""
     own = {channel: text for (name, channel), text in published.items() if name == event}
-    return {
-        channel: text for channel, text in own.items() if event not in IN_WORK_DIGEST or channel in (EVERYWHERE, INBOX)
-    }
+    if not kind_of(event).is_in_work_digest:
+        return own
+    return {channel: text for channel, text in own.items() if channel in (EVERYWHERE, INBOX)}
 
 
 def _require_editable(actor: Actor, event: str, channel: str) -> None:
@@ -237,7 +238,7 @@ def _require_editable(actor: Actor, event: str, channel: str) -> None:
 def _require_own_words(event: str, channel: str) -> None:
     """Raise `InvalidInput` if a text for this event and channel would never be sent. Events that are listed in a daily
     message have a text of their own only in the inbox."""
-    if event in IN_WORK_DIGEST and channel not in (EVERYWHERE, INBOX):
+    if kind_of(event).is_in_work_digest and channel not in (EVERYWHERE, INBOX):
         raise InvalidInput([Fault(pointer="/channel", rule="enum", value=[INBOX])])
 
 

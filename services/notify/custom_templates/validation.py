@@ -14,31 +14,12 @@ from jinja2 import TemplateSyntaxError, meta, nodes
 
 from onehall.contracts.errors import Fault, InvalidInput
 from services.notify.domain import TicketFacts
+from services.notify.kinds.table import kind_of
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import (
-    APPOINTMENT_NEAR,
-    COMPANY_STATED,
-    ITEM_WITHDRAWN,
-    OF_APPOINTMENTS,
-    STAFF_ADDED,
-    WEBHOOK_FAILED,
-    YOUR_TURN,
-)
-from services.notify.rendering import APPLY_NOW, ENVIRONMENT, OFFER_MADE, RATE, CaseState, Topic, render
+from services.notify.rendering import ENVIRONMENT, CaseState, Topic, render
 
 MAX_SUBJECT: Final = 200
 MAX_BODY: Final = 5_000
-
-OF_A_CASE: Final = (
-    *("number", "item", "link", "progress", "missing", "until", "by", "due", "checked_by", "delivery", "valid_until"),
-    *("step", "later_step", "collection"),
-    *RATE,
-)
-OF_AN_APPOINTMENT: Final = ("time", "place", "who")
-OF_A_DRAFT: Final = ("item", "link")
-OF_AN_ACCOUNT: Final = ("link",)
-OF_A_MESSAGE: Final = ("number", "link")
-OF_AN_OVERDUE_RATING: Final = ("item", "link", "department")
 
 EXAMPLE: Final = CaseState(
     "correction_requested",
@@ -61,26 +42,6 @@ _ALLOWED: Final = (
     *(nodes.Output, nodes.TemplateData, nodes.Name, nodes.Const, nodes.If, nodes.CondExpr),
     *(nodes.Compare, nodes.Operand, nodes.And, nodes.Or, nodes.Not),
 )
-
-
-def fields_of(event: str) -> tuple[str, ...]:
-    """Return the names of the fields, such as `number`, that a text about this event may contain."""
-    if event.startswith(("account.", "rater.", "record.")) or event == STAFF_ADDED:
-        return OF_AN_ACCOUNT
-    if event.startswith(("rectification.escalated", "work.unstaffed")):
-        return OF_AN_OVERDUE_RATING
-    if event in YOUR_TURN:
-        return (*OF_A_DRAFT, "hall", "queue_number", "counter")
-    if event.startswith("ticket."):
-        return (*OF_A_DRAFT, "hall", "starts_at")
-    if event == ITEM_WITHDRAWN:
-        return (*OF_A_DRAFT, "successor")
-    if event.startswith(("draft.", "work.item-")) or event in (APPLY_NOW, OFFER_MADE, COMPANY_STATED):
-        return OF_A_DRAFT
-    about = OF_A_MESSAGE if event.startswith("message.") or event == WEBHOOK_FAILED else OF_A_CASE
-    if event in OF_APPOINTMENTS or event == APPOINTMENT_NEAR:
-        about = (*about, *OF_AN_APPOINTMENT)
-    return (*about, "department") if ".escalated" in event else about
 
 
 def require_texts(event: str, texts: object) -> dict[str, dict[str, str]]:
@@ -121,7 +82,7 @@ def _errors(event: str, text: str, max_length: int, part: str) -> Iterator[tuple
         return
     if strange := next((node for node in _nodes(tree) if not isinstance(node, _ALLOWED)), None):
         yield "template", strange.lineno
-    elif unknown := sorted(meta.find_undeclared_variables(tree) - set(fields_of(event))):
+    elif unknown := sorted(meta.find_undeclared_variables(tree) - set(kind_of(event).fields)):
         yield "field", unknown
 
 

@@ -27,14 +27,9 @@ from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
 from services.notify.gateway_api_client import ApiUnavailable
-from services.notify.preferences.topics import (
-    IN_WORK_DIGEST,
-    OF_NOBODY,
-    STAFF_ADDED,
-    UNSTAFFED,
-    WEBHOOK_FAILED,
-    WORK_DIGEST,
-)
+from services.notify.kinds.definition import Audience
+from services.notify.kinds.table import OF_NOBODY, UNSTAFFED, kind_of
+from services.notify.kinds.topics import WORK_DIGEST
 
 log = logging.getLogger(__name__)
 
@@ -107,7 +102,7 @@ def save_of_new_staff(session: Session, envelope: Envelope) -> None:
     event = envelope.data
     if not isinstance(event, StaffAdded):
         raise TypeError(f"{envelope.type} is not about new staff")
-    store.add(session, Escalation(envelope.id, "", "", event.department, SUPERVISOR, envelope.time, told=STAFF_ADDED))
+    store.add(session, Escalation(envelope.id, "", "", event.department, SUPERVISOR, envelope.time, told=envelope.type))
 
 
 def notify_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
@@ -149,8 +144,7 @@ def _notify_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> 
     try:
         for each in map(_readdress, due):
             subject, people = _recipients(each, staff_of)
-            if people or subject.endswith(TO_DEPARTMENT) or subject in (UNSTAFFED, WEBHOOK_FAILED, STAFF_ADDED):
-                # a department without officers still has the case in its worklist
+            if people or _can_go_to_nobody(subject):
                 _notify(database, each, subject, people, mornings)
             else:
                 _postpone(database, {each.event_id}, NOBODY_SECONDS)
@@ -167,17 +161,24 @@ def _notify_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> 
     return len(due)
 
 
+def _can_go_to_nobody(subject: str) -> bool:
+    if kind_of(subject).audience is Audience.DEPARTMENT:
+        # a department without officers still has the case in its worklist
+        return True
+    return subject in (UNSTAFFED, WebhookFailed.type, StaffAdded.type)
+
+
 def _readdress(escalation: Escalation) -> Escalation:
     """Return the message for the department that has the work today."""
     # a department can still be asked for its opinion on a service that has moved away from it
-    item = None if escalation.told.startswith("work.opinion-") else escalation.item
+    item = None if kind_of(escalation.told).is_about_opinion else escalation.item
     return replace(escalation, department=current_successors().current(escalation.department, escalation.region, item))
 
 
 def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[str]]:
     """Return which text is sent about an escalation, and to whom: to the staff of the department with the right role,
     or to operators if there is nobody."""
-    if escalation.told.endswith(TO_DEPARTMENT):
+    if kind_of(escalation.told).audience is Audience.DEPARTMENT:
         return escalation.told, staff_of(escalation.role, escalation.department, escalation.region)
     if escalation.role == OPERATOR:
         return escalation.told + FURTHER, staff_of(OPERATOR, None, None)
@@ -186,10 +187,10 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         return UNSTAFFED, staff_of(escalation.role, escalation.department, None)
     people = staff_of(escalation.role, escalation.department, escalation.region)
     # operators add staff themselves, so they cannot check new staff in the place of supervisors
-    if people or escalation.told == STAFF_ADDED:
+    if people or escalation.told == StaffAdded.type:
         return escalation.told, people
-    if escalation.told == WEBHOOK_FAILED:
-        return WEBHOOK_FAILED, staff_of(OFFICER, escalation.department, None)
+    if escalation.told == WebhookFailed.type:
+        return WebhookFailed.type, staff_of(OFFICER, escalation.department, None)
     log.warning(
         "the department %s has nobody with the role %s, so operators are told that its work is overdue",
         escalation.department,
@@ -223,7 +224,7 @@ def _notify_one(
 def _plan(
     session: Session, notice: messages.Notice, region: str | None, mornings: Mornings, *, is_department: bool
 ) -> None:
-    if notice.event in IN_WORK_DIGEST:
+    if kind_of(notice.event).is_in_work_digest:
         planned = partial(
             digests.plan, recipient=notice.recipient, region=region, mornings=mornings, is_department=is_department
         )

@@ -21,9 +21,9 @@ from chassis.domain.calendars import MAINLAND, Calendars
 from chassis.util import clock
 from services.notify import store
 from services.notify.domain import MAIL
+from services.notify.kinds.topics import WORK_DIGEST
 from services.notify.preferences.domain import DAY, next_digest
 from services.notify.preferences.store import LISTED_CHAT, LISTED_WORK
-from services.notify.preferences.topics import WORK_DIGEST
 
 _LISTED = "listed"
 

@@ -19,7 +19,7 @@ from onehall.contracts.city import Unstaffed
 from services.notify import metrics
 from services.notify.escalations import store
 from services.notify.escalations.store import Escalation
-from services.notify.preferences.topics import UNSTAFFED
+from services.notify.kinds.table import UNSTAFFED
 
 POLL_SECONDS: Final = 120
 GRACE: Final = timedelta(minutes=1)

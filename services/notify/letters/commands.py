@@ -24,9 +24,9 @@ from services.notify.custom_templates import store as texts
 from services.notify.custom_templates.cache import chosen
 from services.notify.custom_templates.store import Text
 from services.notify.domain import LETTER, Form
+from services.notify.kinds.table import kind_of
 from services.notify.letters import store
 from services.notify.letters.domain import CAME_BACK, MAX_BATCH_SIZE, Office, number_of, office_of, range_of
-from services.notify.preferences.topics import is_still_true
 from services.notify.rendering import CaseState, ItemNames, Topic, known_locale, render_as
 
 
@@ -212,7 +212,7 @@ def _sort(rows: Sequence[Any], case_states: Mapping[str, CaseState]) -> tuple[li
 
 
 def _is_true(event: str, case_state: CaseState | None) -> bool:
-    return case_state is not None and is_still_true(event, case_state.status, case_state.decision)
+    return case_state is not None and kind_of(event).is_still_true(case_state.status, case_state.decision)
 
 
 def _hall_name(office: Office, case_state: CaseState) -> ItemNames | None:

@@ -27,8 +27,9 @@ from onehall.contracts.successors import ANY_REGION
 from services.notify.city import list_inherited
 from services.notify.deliveries import is_superseded
 from services.notify.domain import LETTER
+from services.notify.kinds.table import events_of
+from services.notify.kinds.topics import PROGRESS
 from services.notify.letters.domain import PRINTED, PRINTING, Office
-from services.notify.preferences.topics import PROGRESS, events_of
 from services.notify.store import deliveries, messages, preferences
 
 _ROW = deliveries.c

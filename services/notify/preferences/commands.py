@@ -14,8 +14,9 @@ from typing import Any
 from chassis.db.database import Session
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, INBOX, MAIL
+from services.notify.kinds.table import events_of
+from services.notify.kinds.topics import ACTION, DIGEST, OPTIONAL, TOPICS
 from services.notify.preferences import digests, store
-from services.notify.preferences.topics import ACTION, DIGEST, OPTIONAL, TOPICS, events_of
 from services.notify.preferences.validation import find_errors
 
 Preferences = dict[str, Any]

@@ -14,9 +14,9 @@ from sqlalchemy import text
 
 from chassis.db import job_scheduler
 from chassis.db.database import Session
+from services.notify.kinds.topics import DIGEST, DIGESTS
 from services.notify.preferences.domain import DAY, next_digest
 from services.notify.preferences.store import LISTED_MAIL
-from services.notify.preferences.topics import DIGEST, DIGESTS
 
 DIGEST_MAIL = "digest-mail"
 

@@ -8,9 +8,9 @@ from typing import Any
 
 from chassis.util import time_zones
 from onehall.contracts.errors import Fault
+from services.notify.kinds.topics import ACTION, TOPICS, channels_for
 from services.notify.locales import LOCALES
 from services.notify.preferences.domain import FREQUENCIES
-from services.notify.preferences.topics import ACTION, TOPICS, channels_for
 
 _CLOCK = ("from", "until")
 

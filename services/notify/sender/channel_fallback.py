@@ -16,7 +16,8 @@ from chassis.db.database import Session
 from services.notify.channels.base import Provider
 from services.notify.deliveries import LONG_OUTAGE, TRY_LOCK, fall_back
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS
-from services.notify.preferences.topics import ACTION, URGENT_LETTERS, events_of
+from services.notify.kinds.table import URGENT_LETTERS, events_of
+from services.notify.kinds.topics import ACTION
 from services.notify.sender.circuit_breaker import ProviderState
 
 BATCH_SIZE = 500

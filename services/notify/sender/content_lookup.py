@@ -29,18 +29,10 @@ from services.notify.custom_templates.store import Text as OwnText
 from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER, EXAMPLE_TICKET
 from services.notify.domain import CHANNELS, LETTER, MAIL, SMS, Form
 from services.notify.escalation_rendering import render_work
+from services.notify.kinds.table import TURN_LIFETIME, YOUR_TURN, kind_of
+from services.notify.kinds.topics import DIGESTS, WORK_DIGEST
 from services.notify.locales import DEFAULT_LOCALE
 from services.notify.otp_client import AddressTaken, Code, MandateRequest
-from services.notify.preferences.topics import (
-    DIGESTS,
-    IN_WORK_DIGEST,
-    REQUESTS,
-    TURN_LIFETIME,
-    WORK_DIGEST,
-    YOUR_TURN,
-    is_by_letter,
-    is_still_true,
-)
 from services.notify.rating_invitation_lookup import INVITATIONS
 from services.notify.rendering import (
     CODE,
@@ -159,8 +151,9 @@ class Notifications:
     async def find(self, claim: Claim) -> Message:
         if claim.is_over:
             raise NotWanted
+        kind = kind_of(claim.event)
         # a request does not wait for the morning without an address, so that an officer is asked to call at once
-        if claim.event not in REQUESTS:
+        if not kind.is_request:
             require_awake(claim, self._night)
         # requested before the rest, because each of them waits for another service
         pending = self._contacts.submit(claim.recipient)
@@ -168,7 +161,7 @@ class Notifications:
         contact = await pending
         channel = CHANNELS[claim.delivery_type.channel]
         address = contact.address_of(channel) if contact else ""
-        if contact and not address and not contact.has_address and is_by_letter(claim.event):
+        if contact and not address and not contact.has_address and kind.is_by_letter:
             (piece,) = pieces
             address = _address_of_case(piece.topic.case_state, channel.name)
             pieces = [replace(piece, topic=replace(piece.topic, is_without_sign_in=True))]
@@ -222,11 +215,11 @@ class Notifications:
         is_whole = own is not None and own.channel == channel.name
         text = render_as(channel.form, topic, locale, piece.names, self._base_url, name, custom_text, is_whole)
         version = own.version if own else None
-        values = (claim.number,) if claim.number and channel.has_number and topic.has_quotable_number else ()
+        values = (claim.number,) if claim.number and channel.has_number and topic.kind.reference.is_quotable else ()
         desk = Desk(case_state.department, tuple(case_state.halls)) if case_state and case_state.department else None
         about = (text, claim.created_at, claim.event, values, approved, version)
         may_reply = channel.name == SMS and claim.event in INVITATIONS and not is_whole
-        last = case_state.answer_by if case_state and claim.event in REQUESTS else None
+        last = case_state.answer_by if case_state and topic.kind.is_request else None
         return Message(
             claim.id,
             address,
@@ -235,7 +228,7 @@ class Notifications:
             desk=desk,
             how_to_reply=how_to_rate(locale) if may_reply else "",
             day=last,
-            number=claim.number if topic.is_of_case else None,
+            number=topic.case_number,
             expires_at=claim.created_at + TURN_LIFETIME if claim.event in YOUR_TURN else None,
         )
 
@@ -257,11 +250,11 @@ class Notifications:
         if topic.successor:
             topic = replace(topic, successor_names=await self._names.get(topic.successor) or {})
         case_state = None
-        if claim.number and topic.is_of_case:
-            case_state = await self._case_states.get(claim.number)
-        elif claim.number and claim.event in IN_WORK_DIGEST:
-            case_state = await self._messages.get(claim.number)
-        if case_state is not None and not is_still_true(claim.event, case_state.status, case_state.decision):
+        if topic.case_number:
+            case_state = await self._case_states.get(topic.case_number)
+        elif topic.message_id and topic.kind.is_in_work_digest:
+            case_state = await self._messages.get(topic.message_id)
+        if case_state is not None and not topic.kind.is_still_true(case_state.status, case_state.decision):
             raise NotWanted
         topic = replace(topic, case_state=case_state)
         if not is_still_with(topic, claim.recipient):

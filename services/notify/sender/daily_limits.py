@@ -20,7 +20,7 @@ from chassis.db.database import Database
 from chassis.domain.working_days import LOCAL
 from chassis.util import clock
 from services.notify.channels.base import DailyLimitReached, Interrupted, Message, NotSent
-from services.notify.preferences.topics import OF_ITEMS, OF_TICKETS
+from services.notify.kinds.table import OF_ITEMS, OF_TICKETS
 
 log = logging.getLogger(__name__)
 

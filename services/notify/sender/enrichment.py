@@ -13,8 +13,9 @@ from chassis.db.database import Session
 from services.notify.booking_times import is_outdated
 from services.notify.deliveries import has_left_digest
 from services.notify.domain import MAIL
+from services.notify.kinds.table import kind_of
+from services.notify.kinds.topics import ACTION, DIGEST, DIGESTS
 from services.notify.preferences.store import tokens_of
-from services.notify.preferences.topics import ACTION, DIGEST, DIGESTS, topic_of
 from services.notify.sender.delivery_attempt_types import Claim, Listed
 
 # a digest that an operator sends again leaves out the notifications that have gone on another channel since
@@ -47,7 +48,7 @@ def _optional_topic(claim: Claim) -> str | None:
     switch off: for notifications that demand action, for one-time codes and for security notices."""
     if claim.event == DIGEST:
         return DIGEST
-    topic = topic_of(claim.event)
+    topic = kind_of(claim.event).topic
     return topic if claim.channel == MAIL and topic != ACTION else None
 
 

@@ -21,8 +21,8 @@ from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.commands import TEST
 from services.notify.deliveries import NOTIFICATION
 from services.notify.gateway_api_client import open_api
+from services.notify.kinds.topics import DIGEST
 from services.notify.otp_client import CodeClient
-from services.notify.preferences.topics import DIGEST
 from services.notify.security_notice_client import NoticeClient
 from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Notices, Notifications, TemplateTests
 from services.notify.sender.cross_post_content import Bulletins

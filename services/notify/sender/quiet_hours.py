@@ -12,17 +12,10 @@ from typing import Final
 from chassis.util import clock
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import BY_HAND, SILENT_CHANNELS
+from services.notify.kinds.definition import AtNight
+from services.notify.kinds.table import kind_of
+from services.notify.kinds.topics import ACTION, DIGEST, DIGESTS, WORK_DIGEST
 from services.notify.preferences.domain import QuietHours
-from services.notify.preferences.topics import (
-    ACTION,
-    AUTOMATIC,
-    DIGEST,
-    DIGESTS,
-    OWN_ACTS,
-    URGENT,
-    WORK_DIGEST,
-    topic_of,
-)
 from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.night_hours import Night
 
@@ -86,19 +79,20 @@ def _zone_of(claim: Claim) -> str | None:
 def _waits_at_night(claim: Claim, now: datetime) -> bool:
     """Whether a message waits for the morning if it is night now. One-time codes, security notices and letters never
     do."""
+    rule = AtNight.WAITS if claim.event in DIGESTS else kind_of(claim.event).at_night
     if (
         claim.delivery_type.kind not in (NOTIFICATION, DIGEST, STAFF)
         or claim.delivery_type.channel in BY_HAND
-        or claim.event in URGENT
+        or rule is AtNight.URGENT
     ):
         return False
     # the row may be younger than its event, if another channel has failed before
     is_late = now - (claim.happened_at or claim.created_at) >= JUST_NOW
-    if is_late or claim.event in AUTOMATIC:
+    if is_late or rule is AtNight.WAITS:
         return True
-    return claim.event not in OWN_ACTS and claim.delivery_type.channel not in SILENT_CHANNELS
+    return rule is AtNight.SILENT and claim.delivery_type.channel not in SILENT_CHANNELS
 
 
 def _waits_in_quiet_hours(claim: Claim) -> bool:
     is_loud = claim.delivery_type.kind == NOTIFICATION and claim.delivery_type.channel not in BY_HAND
-    return claim.event in DIGESTS or (is_loud and topic_of(claim.event) != ACTION)
+    return claim.event in DIGESTS or (is_loud and kind_of(claim.event).topic != ACTION)

@@ -15,24 +15,18 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.notify.domain import SMS
-from services.notify.preferences.topics import (
-    ACTION,
-    OF_APPOINTMENTS,
-    OF_CASES,
-    OF_OUTCOMES,
-    OF_REVOCATIONS,
-    OWN_ACTS,
-    REQUESTS,
-)
+from services.notify.kinds.definition import AtNight
+from services.notify.kinds.table import OF_APPOINTMENTS, OF_CASES, OF_OUTCOMES, OF_REVOCATIONS, REQUESTS, kind_of
+from services.notify.kinds.topics import ACTION
 from services.notify.sender.delivery_attempt_types import Claim
 
 HOLD_SECONDS: Final = 3
 """How long a text message waits for the other events of its request, which arrive one by one."""
 HELD: Final = "deferred coalescing"
 
-_TOPICS: Final = OF_CASES | OF_APPOINTMENTS | OF_OUTCOMES | OF_REVOCATIONS
+_KINDS: Final = OF_CASES | OF_APPOINTMENTS | OF_OUTCOMES | OF_REVOCATIONS
 _ESSENTIAL: Final = [*REQUESTS, *OF_OUTCOMES, "question.asked", "case.approved", "case.refused", "case.not-accepted"]
-_URGENT: Final = [event for event, topic in _TOPICS.items() if topic == ACTION]
+_URGENT: Final = [kind.name for kind in _KINDS.values() if kind.topic == ACTION]
 
 # Of two equally important messages, the earlier one is sent. A timer keeps the correlation id of the request that has
 # set it, so the times are compared, too
@@ -60,12 +54,12 @@ def coalesce(session: Session, claims: Sequence[Claim]) -> Sequence[Claim]:
     if not ids:
         return claims
     by_id = {claim.id: claim for claim in claims}
-    values = {"ids": ids, "hold": HOLD_SECONDS, "events": list(_TOPICS), "essential": _ESSENTIAL, "urgent": _URGENT}
+    values = {"ids": ids, "hold": HOLD_SECONDS, "events": list(_KINDS), "essential": _ESSENTIAL, "urgent": _URGENT}
     for row in session.execute(_COMPARE, values):
         claim = by_id[row.id]
         if row.is_outranked:
             by_id[row.id] = replace(claim, is_over=True)
-        elif claim.event not in OWN_ACTS:
+        elif kind_of(claim.event).at_night is not AtNight.OWN_ACT:
             by_id[row.id] = replace(claim, held_until=row.held_until)
     return list(by_id.values())
 
@@ -73,4 +67,4 @@ def coalesce(session: Session, claims: Sequence[Claim]) -> Sequence[Claim]:
 def _can_be_replaced(claim: Claim) -> bool:
     if claim.channel != SMS or claim.correlation_id is None:
         return False
-    return claim.event in _TOPICS and claim.event not in _ESSENTIAL
+    return claim.event in _KINDS and claim.event not in _ESSENTIAL

@@ -6,15 +6,15 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from chassis.util import clock
+from onehall.contracts.events import StepDue
 from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import EXTRA_CHANNELS
-from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, STEP_DUE, TURN_LIFETIME, YOUR_TURN
+from services.notify.kinds.definition import Audience, DigestPart
+from services.notify.kinds.table import TURN_LIFETIME, YOUR_TURN
 from services.notify.rendering import Topic
 from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.quiet_hours import STAFF
-
-_OF_THE_OFFICER = ("work.escalated", "work.escalating")
 
 NOTICE_AGE: Final = timedelta(days=1)
 """How old a notification may be that is sent on an extra channel, or to a group chat."""
@@ -33,24 +33,25 @@ def is_too_late(claim: Claim, now: datetime | None = None) -> bool:
 def is_still_with(topic: Topic, recipient: str) -> bool:
     """Whether a case is still with the staff who are notified about it. For a text to one officer, this is the officer
     `recipient`. For other texts, it is the department. A step of the applicant must still be theirs to confirm."""
+    kind = topic.kind
     case_state = topic.case_state
-    if topic.event == STEP_DUE:
+    if topic.event == StepDue.type:
         return case_state is None or case_state.step != {}
-    if topic.event not in IN_WORK_DIGEST or case_state is None:
+    if not kind.is_in_work_digest or case_state is None:
         return True
-    if topic.event in _OF_THE_OFFICER:
+    if kind.audience is Audience.OFFICER:
         return case_state.assignee == recipient
-    if topic.event == OF_NOBODY and case_state.assignee is not None:
+    if kind.digest_part is DigestPart.UNCLAIMED and case_state.assignee is not None:
         return False
     # operators look after cases wherever they are
-    return topic.event.endswith("-further") or case_state.handled_by == topic.department
+    return kind.digest_part is DigestPart.FURTHER or case_state.handled_by == topic.department
 
 
 def is_still_for(topic: Topic, contact: Contact) -> bool:
     """Whether the recipient still has the role and the department for which this message is meant."""
-    if topic.event not in IN_WORK_DIGEST:
+    if not topic.kind.is_in_work_digest:
         return True
-    if topic.is_for_operators:
+    if topic.kind.audience is Audience.OPERATORS:
         return "operator" in contact.roles
     # supervisors are officers, too
     return "officer" in contact.roles and topic.department in (None, contact.department)

@@ -12,7 +12,8 @@ from chassis.db.prepared_statements import Prepared
 from services.notify.booking_times import is_outdated
 from services.notify.deliveries import is_superseded, settle_listed
 from services.notify.domain import SMS
-from services.notify.preferences.topics import DIGESTS, PLEASE_COME, SUPERSEDED_BY
+from services.notify.kinds.table import PLEASE_COME, kind_of
+from services.notify.kinds.topics import DIGESTS
 from services.notify.rendering import CODE
 from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.enrichment import enrich
@@ -179,7 +180,7 @@ def claim(session: Session, slots: Mapping[str, int], lease_seconds: int) -> lis
     """
     values = {"words": list(slots), "places": list(slots.values()), "lease": lease_seconds}
     found = _CLAIM.execute(session, values).mappings().all()
-    passing = [row["id"] for row in found if row["event"] in SUPERSEDED_BY or row["event"] in PLEASE_COME]
+    passing = [row["id"] for row in found if kind_of(row["event"]).superseded_by or row["event"] in PLEASE_COME]
     over = session.execute(_OVER, {"ids": passing}).scalars().all() if passing else ()
     claims = enrich(session, [Claim(**row, is_over=row["id"] in over) for row in found])
     return sorted(_with_codes_ahead(session, coalesce(session, claims)), key=lambda claimed: claimed.created_at)

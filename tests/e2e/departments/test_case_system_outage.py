@@ -26,7 +26,8 @@ from cli.demo.mailbox import Mailbox
 from cli.demo.stories import PASSWORD
 from cli.local.platform import Platform
 from services.cases.core.handling import deadline_timers
-from services.notify.preferences.topics import OF_NOBODY, WORK_DIGEST
+from services.notify.kinds.table import OF_NOBODY
+from services.notify.kinds.topics import WORK_DIGEST
 from tests.chaos.support.faults import replaced_process
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.demo_users import People

@@ -4,9 +4,9 @@ import uuid
 
 from cli.demo import text_messages
 from services.notify.domain import INBOX, MAIL
+from services.notify.kinds.topics import ACTION, PROGRESS
 from services.notify.preferences import commands as preferences
 from services.notify.preferences import store
-from services.notify.preferences.topics import ACTION, PROGRESS
 from services.notify.settings import DEFAULT_ZONE
 
 

@@ -19,9 +19,9 @@ from services.notify.channels.base import Receipt, TextRefused, Unavailable
 from services.notify.deliveries import FAILED
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.gateway_api_client import ApiUnavailable
+from services.notify.kinds.topics import TOPICS
 from services.notify.letters import commands as letters
 from services.notify.preferences import commands as preferences
-from services.notify.preferences.topics import TOPICS
 from services.notify.sender import store as deliveries
 from services.notify.sender.delivery_attempt_types import Claim, Outcome
 from services.notify.sender.worker import Attempt

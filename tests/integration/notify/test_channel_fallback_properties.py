@@ -15,8 +15,9 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from services.notify.channels.base import Unavailable
 from services.notify.domain import LETTER, MAIL, SMS
+from services.notify.kinds.table import kind_of
+from services.notify.kinds.topics import ACTION
 from services.notify.letters import commands as letters
-from services.notify.preferences.topics import ACTION, topic_of
 from tests.support.notify.recipients import ASKED, OFFICER, REFUSED, REOPENED, Town
 
 CHANNELS = (MAIL, SMS, LETTER)
@@ -37,7 +38,7 @@ STEPS = (
 )
 """What may happen to a case: the event, the states before it, the state after it, and the decision."""
 
-DEMANDING = {event for event, *_ in STEPS if topic_of(event) == ACTION}
+DEMANDING = {event for event, *_ in STEPS if kind_of(event).topic == ACTION}
 
 
 @dataclass

@@ -15,7 +15,7 @@ from services.notify.custom_templates import commands
 from services.notify.custom_templates.cache import TemplateCache
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import INBOX, MAIL
-from services.notify.preferences.topics import IN_WORK_DIGEST
+from services.notify.kinds.table import kind_of
 from services.notify.rendering import LOCALES, shipped
 from services.notify.sender.content_lookup import Notifications, TemplateTests
 from tests.support.checks.sql_counter import counting
@@ -173,7 +173,7 @@ def test_sms_preview_renders_the_template_and_counts_segments():
     assert long["zh-Hans"]["parts"] == 2
 
 
-@pytest.mark.parametrize("event", [event for event in commands.offered() if event not in IN_WORK_DIGEST])
+@pytest.mark.parametrize("event", [event for event in commands.offered() if not kind_of(event).is_in_work_digest])
 def test_every_shipped_text_can_become_a_text_message(desk, event):
     beginning = desk.do(commands.get_text, event, "sms")["texts"]
     assert desk.save(beginning, "sms", event) == 1

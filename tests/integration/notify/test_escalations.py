@@ -33,8 +33,8 @@ from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.escalations import commands, digests, unstaffed_offices
 from services.notify.escalations.digests import Mornings
+from services.notify.kinds.topics import WORK_DIGEST
 from services.notify.preferences import commands as preferences
-from services.notify.preferences.topics import WORK_DIGEST
 from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
 from services.notify.sender.content_lookup import ForStaff, Notifications, NotWanted

@@ -23,9 +23,10 @@ from services.notify.bounces import store as bounces
 from services.notify.bounces.dsn_parser import Report
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS, NOTIFICATION_CHANNELS
+from services.notify.kinds.table import KINDS
+from services.notify.kinds.topics import ACTION, DIGEST, OPTIONAL, TOPICS
 from services.notify.preferences import commands as preferences
 from services.notify.preferences import digests
-from services.notify.preferences.topics import ACTION, DIGEST, IN_WORK_DIGEST, OPTIONAL, TOPIC_OF_EVENT, TOPICS
 from services.notify.sender import store as deliveries
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.digest_rendering import Digests
@@ -214,7 +215,7 @@ everything = st.fixed_dictionaries(
 )
 # escalations have tests of their own, because one message a day lists all of them
 demanding = st.sampled_from(
-    [event for event, topic in TOPIC_OF_EVENT.items() if topic == ACTION and event not in IN_WORK_DIGEST]
+    [kind.name for kind in KINDS.values() if kind.topic == ACTION and not kind.is_in_work_digest]
 )
 
 

@@ -19,8 +19,9 @@ from onehall.contracts.actors import Actor
 from services.notify import queries, store, template_versions
 from services.notify.custom_templates import commands as texts
 from services.notify.domain import INBOX
+from services.notify.kinds.fields import RATE
 from services.notify.locales import LOCALES
-from services.notify.rendering import ENVIRONMENT, RATE
+from services.notify.rendering import ENVIRONMENT
 from tests.released.release_data import restore
 from tests.support.checks.sql_counter import counting
 from tests.support.repository import ROOT

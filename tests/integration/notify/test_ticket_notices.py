@@ -13,7 +13,7 @@ from chassis.db.job_scheduler import Due
 from services.notify import deliveries, queries, ticket_notices
 from services.notify.channels.approved_sms_templates import approved_for
 from services.notify.contact_and_case_client import Contact
-from services.notify.preferences.topics import DIGEST
+from services.notify.kinds.topics import DIGEST
 from services.notify.sender import store
 from services.notify.sender.content_lookup import Notifications, NotWanted
 from services.notify.sender.delivery_attempt_types import Claim

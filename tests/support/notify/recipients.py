@@ -21,10 +21,10 @@ from services.notify.channels.letter import Letter
 from services.notify.contact_and_case_client import Contact
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
+from services.notify.kinds.topics import DIGEST
 from services.notify.letters import commands as letters
 from services.notify.preferences import commands as preferences
 from services.notify.preferences import digests
-from services.notify.preferences.topics import DIGEST
 from services.notify.rendering import CaseState
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.digest_rendering import Digests

@@ -59,9 +59,9 @@ from services.cases.rules.workflow.states import (
 )
 from services.notify.bulletins import cross_posts
 from services.notify.custom_templates.commands import offered
-from services.notify.custom_templates.validation import fields_of
 from services.notify.domain import FALLBACKS
-from services.notify.preferences import topics
+from services.notify.kinds import topics
+from services.notify.kinds.table import kind_of
 from services.notify.preferences.domain import FREQUENCIES
 from services.rating.encounters import burst_detection
 from services.rating.rectifications import domain as rectifications
@@ -391,5 +391,5 @@ def test_a_counter_has_one_name_in_traditional_characters() -> None:
 
 
 def test_the_editor_of_notifications_can_explain_every_field():
-    fields = {field for event in offered() for field in fields_of(event)}
+    fields = {field for event in offered() for field in kind_of(event).fields}
     assert {field for field in fields if f"texts.field-{field}" not in CATALOGUES[DEFAULT]} == set()

@@ -9,7 +9,9 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from services.notify.preferences.topics import AUTOMATIC, DIGEST, OWN_ACTS, TOPIC_OF_EVENT, URGENT
+from services.notify.kinds.definition import AtNight
+from services.notify.kinds.table import KINDS
+from services.notify.kinds.topics import DIGEST
 from services.notify.sender.delivery_attempt_types import Claim
 from services.notify.sender.night_hours import NEVER, Night, require_hours
 from services.notify.sender.quiet_hours import NIGHT, QUIET, Quiet, require_awake
@@ -49,7 +51,7 @@ def test_automatic_events_wait_until_morning_on_every_channel(event: str, channe
 
 def test_an_officer_who_works_late_makes_no_phone_ring() -> None:
     evening, night = at("19:30"), at("23:00")
-    for event in TOPIC_OF_EVENT.keys() - {*AUTOMATIC, *OWN_ACTS, *URGENT}:
+    for event in [kind.name for kind in KINDS.values() if kind.at_night is AtNight.SILENT]:
         for channel in RINGING:
             assert waits(claim(event, evening, channel), evening) is None
             assert waits(claim(event, night, channel), night) == (at("08:00") + timedelta(days=1), NIGHT)

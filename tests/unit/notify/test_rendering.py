@@ -12,13 +12,12 @@ from chassis.domain.city_replica import COPY
 from chassis.domain.places import Places
 from gateway.i18n import CATALOGUES
 from onehall.contracts import security
-from onehall.contracts.events import EVENTS
 from services.notify.account_rendering import render_code, render_invitation, render_security, render_security_mail
 from services.notify.bulletins.item_change_rendering import texts_of_change
 from services.notify.domain import Form
 from services.notify.escalation_rendering import render_work
-from services.notify.preferences import topics
-from services.notify.preferences.topics import OWN_ACTS, TOPIC_OF_EVENT
+from services.notify.kinds import table as kinds
+from services.notify.kinds.table import KINDS
 from services.notify.rendering import (
     LOCALES,
     Appointment,
@@ -32,11 +31,10 @@ from services.notify.rendering import (
     render_mail,
     shipped,
 )
-from services.notify.service import NotifyService
 
 BASE_URL = "https://hall.example"
 NAMES = {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}
-MAILED = (*topics.OF_CASES, *topics.OF_APPOINTMENTS, *topics.OF_OUTCOMES, *topics.OF_REVOCATIONS, *topics.REMINDERS)
+MAILED = (*kinds.OF_CASES, *kinds.OF_APPOINTMENTS, *kinds.OF_OUTCOMES, *kinds.OF_REVOCATIONS, *kinds.REMINDERS)
 ESCALATED = "case.escalated"
 TO_OPERATORS = ("case.escalated-further", "case.escalated-unattended")
 GIVEN = (
@@ -46,7 +44,7 @@ GIVEN = (
     *("work.call-wanted", "work.call-wanted-department", "work.renewal-due", "work.renewal-due-department"),
 )
 NO_LONGER_ASKED = ("work.opinion-ended", "work.opinion-ended-department")
-OF_MESSAGES = tuple(event for event in TOPIC_OF_EVENT if event.startswith("message."))
+OF_MESSAGES = tuple(event for event in KINDS if event.startswith("message."))
 RATED = ("rectification.answered", "rectification.settled", "rectification.closed")
 
 
@@ -74,28 +72,8 @@ def test_mail_to_an_applicant_with_a_step_names_the_step(event: str, fact: str, 
     assert not re.search("do anything|不用再?做", body)
 
 
-def test_every_event_has_a_topic_that_people_can_choose() -> None:
-    assert set(TOPIC_OF_EVENT) == set(events())
-    assert {event for event in events() if topic(event).is_for_staff} == set(topics.TO_STAFF)
-
-
 def topic(event: str) -> Topic:
     return Topic(event, "330100-2026-000017", "elderly-card", "civil-affairs")
-
-
-def test_service_handles_every_event_that_it_notifies_of() -> None:
-    published = {event.type for event in EVENTS}
-    handlers = [getattr(handler, "nameko_entrypoints", ()) for handler in vars(NotifyService).values()]
-    handled = {event for entrypoints in handlers for each in entrypoints for event in getattr(each, "types", ())}
-    assert TOPIC_OF_EVENT.keys() & published <= handled
-    assert TOPIC_OF_EVENT.keys() - published <= {
-        *topics.TO_STAFF,
-        *topics.OF_APPOINTMENTS,
-        *topics.OF_OUTCOMES,
-        *topics.OF_REVOCATIONS,
-        *topics.OF_COMPANIES,
-        *topics.OF_TICKETS,
-    }
 
 
 @pytest.mark.parametrize("locale", LOCALES)
@@ -103,7 +81,7 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
 def test_a_mail_names_the_item_the_case_and_its_page(event: str, locale: str) -> None:
     text = render_mail(topic(event), locale, NAMES, BASE_URL, "Wang")
     assert "330100-2026-000017" in text.body
-    assert ("330100-2026-000017" in text.subject) == (event in topics.TO_STAFF), (
+    assert ("330100-2026-000017" in text.subject) == (event in kinds.TO_STAFF), (
         "subjects for citizens have the item's name instead of the number"
     )
     assert NAMES[locale] in text.subject
@@ -114,7 +92,9 @@ def test_a_mail_names_the_item_the_case_and_its_page(event: str, locale: str) ->
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-@pytest.mark.parametrize("event", [*OWN_ACTS[:4], "case.rated-by-phone"])
+@pytest.mark.parametrize(
+    "event", ["case.submitted", "case.corrected", "case.supplied", "case.withdrawn", "case.rated-by-phone"]
+)
 def test_whoever_has_acted_for_the_applicant_is_named_after_the_first_paragraph(event: str, locale: str) -> None:
     helped = replace(topic(event), case_state=CaseState("submitted", helpers={event: "陈晓明\n"}))
     own = {"subject": "x", "body": "A text that operators have written\n\nAnd what follows"}
@@ -150,7 +130,7 @@ def test_a_mail_leads_to_the_progress_without_signing_in(locale: str) -> None:
     assert "secret" not in on_paper.body
 
 
-@pytest.mark.parametrize("event", TOPIC_OF_EVENT)
+@pytest.mark.parametrize("event", KINDS)
 def test_every_event_is_translated_into_each_language(event: str) -> None:
     texts = [render(topic(event), locale, {}, BASE_URL) for locale in LOCALES]
     assert len({text.subject for text in texts}) == len({text.body for text in texts}) == len(LOCALES)
@@ -166,11 +146,11 @@ def test_mail_to_operators_names_the_department_and_links_to_staff(event: str, l
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-@pytest.mark.parametrize("event", topics.OF_DRAFTS)
+@pytest.mark.parametrize("event", kinds.OF_DRAFTS)
 def test_a_mail_about_a_draft_leads_to_where_drafts_are(event: str, locale: str) -> None:
     text = render_mail(Topic(event, None, "elderly-card"), locale, NAMES, BASE_URL, "Wang")
     assert NAMES[locale] in text.subject
-    page = "items/elderly-card" if event == topics.ITEM_WITHDRAWN else "cases"
+    page = "items/elderly-card" if event == "draft.item-withdrawn" else "cases"
     assert f"\nhttps://hall.example/{page}\n" in text.body
     assert "None" not in text.subject + text.body
 
@@ -186,7 +166,7 @@ def test_notification_about_a_message_links_to_where_its_reader_can_act(event: s
     }.get(event, "messages/k7mq-4xhd-w2pn")
     assert f"\nhttps://hall.example/{page}\n" in text.body
     assert "k7mq-4xhd-w2pn" in text.body
-    assert ("k7mq-4xhd-w2pn" in text.subject) == (event in topics.TO_STAFF)
+    assert ("k7mq-4xhd-w2pn" in text.subject) == (event in kinds.TO_STAFF)
 
 
 @pytest.mark.parametrize("locale", LOCALES)
@@ -199,7 +179,7 @@ def test_who_has_rated_is_led_to_what_happens_to_the_rating(event: str, locale: 
 
 @pytest.mark.parametrize("locale", LOCALES)
 def test_the_welcome_needs_no_case(locale: str) -> None:
-    text = render(Topic(topics.WELCOME, None, None), locale, {}, BASE_URL)
+    text = render(Topic("account.registered", None, None), locale, {}, BASE_URL)
     assert text.subject
     assert "None" not in text.subject + text.body
 
@@ -289,7 +269,7 @@ def test_request_for_documents_names_them_with_deadline_and_link(event, locale, 
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-@pytest.mark.parametrize("event", [event for event in TOPIC_OF_EVENT if event not in topics.TO_STAFF])
+@pytest.mark.parametrize("event", [event for event in KINDS if event not in kinds.TO_STAFF])
 def test_sms_reveals_neither_item_nor_person(event, locale):
     """Families share phones, so the text does not say what it is about."""
     about = replace(topic(event), case_state=CORRECTION_REQUESTED)
@@ -415,7 +395,7 @@ def test_a_message_names_a_department_as_the_directory_does(monkeypatch: pytest.
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-@pytest.mark.parametrize("event", topics.IN_WORK_DIGEST)
+@pytest.mark.parametrize("event", [kind.name for kind in KINDS.values() if kind.is_in_work_digest])
 def test_overdue_work_digest_lists_each_kind_with_its_link(event: str, locale: str) -> None:
     case_status = CaseState("accepted", late_days=3, officer="Li Na", department_name={locale: "Parks"})
     entries = [(replace(topic(event), number=number, case_state=case_status), NAMES) for number in ("N-1", "N-2")]

@@ -9,4 +9,4 @@ from services.notify.rendering import Topic
 def test_the_link_opens_the_review_of_the_item_or_of_its_form(file, page):
     topic = Topic("work.item-review-wanted", file, "pond")
     assert topic.link("") == f"/department/{page}/review"
-    assert not topic.is_of_case
+    assert topic.case_number is None

@@ -10,7 +10,7 @@ import pytest
 from gateway.pages.account import notification_preferences
 from onehall.contracts.errors import InvalidInput, NotFound
 from services.notify.domain import DEFAULT_CHANNELS
-from services.notify.preferences import topics
+from services.notify.kinds import topics
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
 
 TOPICS = {topic: ["inbox", "mail"] for topic in topics.TOPICS}

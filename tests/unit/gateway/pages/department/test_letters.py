@@ -17,8 +17,8 @@ from gateway.pages.department import letters as pages
 from gateway.printing import pdf, templates
 from gateway.printing.letters import postal_addresses, template_context
 from onehall.contracts.errors import InvalidInput, NotFound, NotPermitted
+from services.notify.kinds import topics
 from services.notify.letters import domain
-from services.notify.preferences import topics
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.fakes import FakeRpc, web_session
 from tests.support.gateway.sessions import signed_in
