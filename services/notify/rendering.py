@@ -22,7 +22,7 @@ from services.notify.city import current_site, department_name, hall_name
 from services.notify.domain import Form, TicketFacts
 from services.notify.kinds.definition import NotificationKind, Reference
 from services.notify.kinds.fields import RATE
-from services.notify.kinds.table import CALLED_OFF, OF_TICKETS, PLEASE_COME, REVOKED_RESTORED, kind_of
+from services.notify.kinds.table import CALLED_OFF, PLEASE_COME, REVOKED_RESTORED, kind_of
 from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
 
 _TEMPLATES = Path(__file__).with_name("templates")
@@ -210,17 +210,7 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
 
     `own` has the subject and the body of an operators' text, which replaces the text of the release.
     """
-    variables = _facts(topic.case_state or CaseState(""), locale) | {
-        "number": topic.number,
-        "item": _item_label(topic, locale, names),
-        "successor": _one_line(in_language(topic.successor_names, locale)) or topic.successor or "",
-        "department": department_label(topic, locale),
-        "link": topic.link(base_url),
-        "progress": _progress(topic, base_url),
-    }
-    if topic.event in OF_TICKETS:
-        variables |= _ticket_fields(topic.ticket, locale)
-    variables |= _rating_links(topic, base_url)
+    variables = _fill_fields(topic, locale, names, base_url)
     source = own or shipped(topic.event, locale)
     subject, body = (_template(source[part]).render(variables) for part in ("subject", "body"))
     # if a text leaves out a part, the empty lines around it are still there
@@ -239,6 +229,23 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
         # this is no part of the template, so that operators' own texts name the company, too
         subject = f"{topic.company_name} · {subject}"
     return Text(_one_line(subject), body)
+
+
+def _fill_fields(topic: Topic, locale: str, names: ItemNames, base_url: str) -> dict[str, Any]:
+    variables = _facts(topic.case_state or CaseState(""), locale) | {
+        "number": topic.number,
+        "item": _item_label(topic, locale, names),
+        "successor": _one_line(in_language(topic.successor_names, locale)) or topic.successor or "",
+        "department": department_label(topic, locale),
+        "link": topic.link(base_url),
+        "progress": _progress(topic, base_url),
+    }
+    variables |= _ticket_fields(topic.ticket, locale)
+    variables |= _rating_links(topic, base_url)
+    # a text that operators published earlier may use a field that its kind does not offer any more
+    for name in variables.keys() - topic.kind.fields:
+        variables[name] = ""
+    return variables
 
 
 def _describe_renewal_deadline(day: date, locale: str) -> Text:
@@ -551,8 +558,17 @@ def _one_line(text: str) -> str:
     return " ".join(text.split())
 
 
-# the output is plain text and JSON, not markup, so nothing is escaped
-ENVIRONMENT = Environment(undefined=StrictUndefined, autoescape=False, trim_blocks=True, lstrip_blocks=True)  # noqa: S701
+def _blank_if_none(value: object) -> object:
+    return "" if value is None else value
+
+
+ENVIRONMENT = Environment(
+    undefined=StrictUndefined,
+    autoescape=False,  # noqa: S701 - the output is plain text and JSON, not markup
+    trim_blocks=True,
+    lstrip_blocks=True,
+    finalize=_blank_if_none,
+)
 
 
 @cache

@@ -244,7 +244,7 @@ OF_MESSAGES: Final = _by_name(
 OF_ACCOUNTS: Final = _by_name(
     Kind("account.details-claimed", ACTION, Audience.PERSON, pages.HOME, fields.LINK, Reference.NOTHING,
          at_night=AtNight.URGENT),
-    Kind("account.look-answered", ACTION, Audience.PERSON, pages.HOME, fields.LINK, Reference.NOTHING),
+    Kind("account.look-answered", ACTION, Audience.PERSON, pages.ACCESS_LOG, fields.LINK, Reference.NOTHING),
     Kind("account.renamed", ACTION, Audience.PERSON, pages.ACCOUNT, fields.LINK, Reference.NOTHING),
     Kind("account.guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
     Kind("account.co-guardian-added", ACTION, Audience.PERSON, pages.MANDATES, fields.LINK, Reference.NOTHING),
@@ -252,10 +252,10 @@ OF_ACCOUNTS: Final = _by_name(
 )
 
 OF_COMPANIES: Final = _by_name(
-    Kind(COMPANY_INVITED, ACTION, Audience.PERSON, pages.COMPANIES, fields.CASE, Reference.NOTHING),
-    Kind(NEW_REPRESENTATIVE, ACTION, Audience.PERSON, pages.COMPANIES, fields.CASE, Reference.NOTHING),
-    Kind(REPRESENTATIVE_REPLACED, ACTION, Audience.PERSON, pages.COMPANIES, fields.CASE, Reference.NOTHING),
-    Kind(MEMBER_REMOVED, ACTION, Audience.PERSON, pages.COMPANIES, fields.CASE, Reference.NOTHING),
+    Kind(COMPANY_INVITED, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
+    Kind(NEW_REPRESENTATIVE, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
+    Kind(REPRESENTATIVE_REPLACED, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
+    Kind(MEMBER_REMOVED, ACTION, Audience.PERSON, pages.COMPANIES, fields.LINK, Reference.NOTHING),
 )
 """The one event `company.members-changed` causes all of these."""
 

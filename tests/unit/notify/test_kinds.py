@@ -8,9 +8,11 @@ import pytest
 from jinja2 import meta
 
 from gateway.server.app import ROUTE_INDEX
+from onehall.contracts.errors import InvalidInput
 from onehall.contracts.events import EVENTS
+from services.notify.custom_templates.validation import require_texts
 from services.notify.kinds import table
-from services.notify.kinds.definition import DigestPart
+from services.notify.kinds.definition import DigestPart, Reference
 from services.notify.kinds.table import KINDS, kind_of
 from services.notify.kinds.topics import ACTION, TOPICS
 from services.notify.locales import LOCALES
@@ -73,3 +75,27 @@ def test_a_stored_row_of_an_unlisted_kind_is_read_as_one_about_a_case() -> None:
     text = render(topic, "en", {}, "https://hall.example", stored)
     assert (text.subject, text.body) == ("News of 7", "https://hall.example/cases/7")
     assert kind_of(topic.event).topic == ACTION
+
+
+def test_an_auditors_answer_links_to_the_page_that_it_names() -> None:
+    assert Topic("account.look-answered", None, None).link("") == "/account/access-log"
+
+
+def test_operators_cannot_put_a_number_into_a_kind_that_has_none() -> None:
+    texts = {locale: {"subject": "News", "body": "News of {{ number }}"} for locale in LOCALES}
+    for kind in KINDS.values():
+        if kind.reference is Reference.NOTHING:
+            with pytest.raises(InvalidInput):
+                require_texts(kind.name, texts)
+
+
+@pytest.mark.parametrize("event", table.OF_COMPANIES)
+def test_a_published_text_is_sent_without_the_fields_that_are_no_longer_offered(event: str) -> None:
+    published = {"subject": "News {{ number }}", "body": "[{{ progress }}{{ delivery }}{{ rate_5 }}] {{ link }}"}
+    text = render(Topic(event, None, None), "en", {}, "https://hall.example", published)
+    assert (text.subject, text.body) == ("News", "[] https://hall.example/account/companies")
+
+
+def test_a_field_without_a_value_is_empty() -> None:
+    published = {"subject": "Late", "body": "[{{ department }}{{ collection }}]"}
+    assert render(Topic("work.escalated", "7", "elderly-card"), "en", {}, "", published).body == "[]"
