@@ -103,11 +103,11 @@ spec:
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: ScheduledBackup
-metadata: { name: weekly, namespace: onehall-database }
+metadata: { name: daily, namespace: onehall-database }
 spec:
   cluster: { name: postgres }
-  # the first field is the second. This is Sunday at 2:00 in Beijing
-  schedule: "0 0 18 * * 6"
+  # the first field is the second. This is 2:00 in Beijing. report-backup.sh tells OneHall of each backup
+  schedule: "0 0 18 * * *"
   immediate: true
   method: plugin
   pluginConfiguration: { name: barman-cloud.cloudnative-pg.io }
