@@ -12,6 +12,7 @@ from chassis.diagnostics import (
     clock_skew,
     delivery_checks,
     dependency_reports,
+    file_checks,
     impact,
     next_steps,
     process_status,
@@ -61,6 +62,7 @@ def about_work(statuses: Sequence[ProcessStatus]) -> list[Finding]:
         *_about_seals(statuses),
         *_about_calendar(statuses),
         *_about_proxies(statuses),
+        *file_checks.find(statuses),
         *queue_checks.find(statuses),
         *delivery_checks.find(statuses),
     ]

@@ -22,6 +22,7 @@ _PORTS = {"https": 443, "amqps": 5671}
 _INTERVAL_SECONDS = 3_600.0
 
 _expiry = Gauge("onehall_certificate_ends_timestamp", "When the certificate of a server ends", ["name"])
+_unread = Gauge("onehall_certificate_unread", "1 until this process has read the certificate of a server", ["name"])
 
 
 def tls_servers(urls: Iterable[str]) -> dict[str, tuple[str, int]]:
@@ -56,6 +57,8 @@ def watch(*urls: str) -> None:
 
 
 def _measure(servers: dict[str, tuple[str, int]]) -> None:
+    for name in servers:
+        _unread.labels(name).set(1)
     while True:
         for name, (host, port) in servers.items():
             try:
@@ -63,4 +66,6 @@ def _measure(servers: dict[str, tuple[str, int]]) -> None:
             except (OSError, ValueError) as error:
                 # some networks do not let a server reach its own public IP address
                 log.info("nobody can see here when the certificate of %s ends: %s", name, type(error).__name__)
+            else:
+                _unread.labels(name).set(0)
         time.sleep(_INTERVAL_SECONDS)

@@ -35,6 +35,12 @@ CONFLICTS = "conflicts"
 DISK_FREE = "disk_free"
 """The entry that says what is free on the disk of the process (`chassis.observability.disk_space.FreeSpace`)."""
 
+LOST_FILE = "lost_file"
+"""The entry that says that a stored file was missing or damaged. Its time is when that was last noticed."""
+
+SIGNATURES = "signatures"
+"""The entry with the date of the virus signatures. It is null if the scanner names none."""
+
 UNSENT = "unsent"
 QUEUES = "queues"
 MESSAGES = "messages"
@@ -83,6 +89,10 @@ def remove_entry(key: str) -> None:
 def show_measurement(key: str, value: Any, measured_at: datetime | None = None) -> None:
     """Show a value, and in the entry `<key>_at` when it was measured. By default that is now."""
     _measurements[key] = (value, measured_at or clock.now())
+
+
+def has_measurement(key: str) -> bool:
+    return key in _measurements
 
 
 def is_watched() -> bool:

@@ -303,6 +303,27 @@ ROWS = (
         ),
     ),
     Row(
+        "Backups and files",
+        (
+            Panel(
+                "Age of the last backup and of the virus signatures",
+                "A backup is late after two days, and signatures after ten. Without a line, the age is unknown.",
+                "s",
+                (
+                    Query("min(onehall_backup_age_seconds)", "last good backup", may_be_empty=True),
+                    Query("min(onehall_backup_missing_seconds) > 0", "time without any backup", may_be_empty=True),
+                    Query("max(onehall_signatures_age_seconds)", "virus signatures", may_be_empty=True),
+                ),
+            ),
+            Panel(
+                "Lost files",
+                "How many reads in a minute find a stored file missing or damaged.",
+                "short",
+                (Query(f"sum(rate(onehall_files_lost_total[{WINDOW}])) * 60", "reads"),),
+            ),
+        ),
+    ),
+    Row(
         "The charts of the Platform page",
         (
             Panel(

@@ -9,6 +9,9 @@
 #
 # `X_total and time() - X_created < …` finds a new counter that was above 0 at its first scrape, which `increase` misses.
 # Only the process knows that a counter is new: after a gap in Prometheus' data, an old one looks the same.
+#
+# A rule is silent while its series is absent. So a gauge that may never get a value has a second one that says so, with an
+# alert of its own, such as BackupMissing.
 groups:
   - name: known
     rules:
@@ -164,12 +167,19 @@ groups:
           summary: "The replica of {{ $labels.process }} at {{ $labels.instance }} does not answer"
           runbook: docs/operate/run/runbook.md#processdown
 
-      # The failures of a database outage stay in the range for five minutes, even if it was too short for an alert
+      # The failures of a database outage stay in the range for five minutes, even if it was too short for an alert.
+      # A timer that runs once an hour never fails for five minutes on end, and the gauges that it should set stay at 0. So
+      # the second half finds what has failed hours ago and again now, and has not worked in between
       - alert: EntrypointsFailing
         expr: >
           sum by (service, entrypoint) (rate(onehall_entrypoint_total{outcome="failed"}[5m]))
           / sum by (service, entrypoint) (rate(onehall_entrypoint_total[5m])) > 0.05
           unless on (service) min_over_time(onehall_database_writable[5m]) == 0
+          or (group by (service, entrypoint) (increase(onehall_entrypoint_total{outcome="failed"}[65m]) > 0)
+          and group by (service, entrypoint) (increase(onehall_entrypoint_total{outcome="failed"}[65m] offset 2h) > 0)
+          unless sum by (service, entrypoint) (increase(onehall_entrypoint_total{outcome!="failed"}[185m])) > 0
+          unless on (service, entrypoint) time() - onehall_entrypoint_created{outcome!="failed"} < 11100
+          unless on (service) min_over_time(onehall_database_writable[185m]) == 0)
         for: 5m
         labels: { severity: ticket, process: "{{ $labels.service }}" }
         annotations:
@@ -218,6 +228,34 @@ groups:
           summary: "The gateway cannot use its {{ $labels.part }}, so no new upload can be read"
           runbook: docs/operate/run/runbook.md#filesunavailable
 
+      # The store works, so FilesUnavailable does not fire. A loss is noticed only when somebody reads the file
+      - alert: FilesLost
+        expr: >
+          sum(increase(onehall_files_lost_total[2h])) > 0
+          or sum(onehall_files_lost_total and time() - onehall_files_lost_created < 7200) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "In the last two hours, stored files were found to be missing or damaged"
+          runbook: docs/operate/run/runbook.md#fileslost
+
+      # Without internet access, they are copied once a week. ClamAV's image starts with those of the day on which it was
+      # built, and then downloads newer ones
+      - alert: SignaturesTooOld
+        expr: max(onehall:known{metric="onehall_signatures_age_seconds"}) > 10 * 86400
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The virus signatures are {{ $value | humanizeDuration }} old, so newer viruses are not found"
+          runbook: docs/operate/run/runbook.md#signaturestooold
+
+      - alert: SignaturesUndated
+        expr: max(onehall:known{metric="onehall_signatures_undated"}) == 1
+        for: 2h
+        labels: { severity: ticket }
+        annotations:
+          summary: "The virus scanner names no date for its signatures, so it may lack the official ones"
+          runbook: docs/operate/run/runbook.md#signaturesundated
+
       # With Compose this is the disk with all data, on Kubernetes that of a node
       - alert: DiskFilling
         expr: min(onehall:known{metric="onehall_disk_free_ratio"}) < 0.1
@@ -234,6 +272,15 @@ groups:
         annotations:
           summary: "In {{ $value | humanizeDuration }}, nobody can connect to {{ $labels.name }}: its certificate ends"
           runbook: docs/operate/run/runbook.md#certificateends
+
+      # A gateway tries once an hour, and one that succeeds is enough
+      - alert: CertificateUnread
+        expr: min by (name) (onehall:known{metric="onehall_certificate_unread"}) == 1
+        for: 3h
+        labels: { severity: ticket }
+        annotations:
+          summary: "No gateway can read the certificate of {{ $labels.name }}, so its end would not be noticed"
+          runbook: docs/operate/run/runbook.md#certificateunread
 
       # People who mistype reach a limit now and then. So many at once mean an attack
       - alert: LimitsReached
@@ -434,6 +481,14 @@ groups:
           summary: "The last good backup is {{ $value | humanizeDuration }} old"
           runbook: docs/operate/run/runbook.md#backuptooold
 
+      - alert: BackupMissing
+        expr: min(onehall:known{metric="onehall_backup_missing_seconds"}) > 48 * 3600
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "No good backup was reported in the {{ $value | humanizeDuration }} since the installation"
+          runbook: docs/operate/run/runbook.md#backupmissing
+
       # The next year's days off are announced in autumn
       - alert: CalendarEnds
         expr: min by (country) (onehall:known{metric="onehall_calendar_known_days"}) < 31
@@ -496,8 +551,12 @@ groups:
       # one broken record are not enough
       - alert: RecordEnquiriesFailing
         expr: >
-          (sum by (registry) (increase(onehall_record_enquiries_total{outcome=~"invalid|wrong-holder|unavailable|paused|busy|late"}[15m])) > 10)
-          / sum by (registry) (increase(onehall_record_enquiries_total[15m])) > 0.2
+          (sum by (registry) (
+          onehall_record_enquiries_total{outcome=~"invalid|wrong-holder|unavailable|paused|busy|late"}
+          and time() - onehall_record_enquiries_created < 900
+          or increase(onehall_record_enquiries_total{outcome=~"invalid|wrong-holder|unavailable|paused|busy|late"}[15m])) > 10)
+          / sum by (registry) (onehall_record_enquiries_total and time() - onehall_record_enquiries_created < 900
+          or increase(onehall_record_enquiries_total[15m])) > 0.2
         for: 2m
         labels: { severity: ticket }
         annotations:
@@ -516,8 +575,13 @@ groups:
       # People can still sign in with their password. Somebody who tries a wrong code does not count
       - alert: UpstreamFails
         expr: >
-          sum by (upstream, outcome) (increase(onehall_upstream_sign_ins_total{outcome=~"away|slow|unreadable|refuses-us|wrong-token"}[15m])) > 2
-          unless on (upstream) sum by (upstream) (increase(onehall_upstream_sign_ins_total{outcome="answered"}[15m])) > 0
+          sum by (upstream, outcome) (
+          onehall_upstream_sign_ins_total{outcome=~"away|slow|unreadable|refuses-us|wrong-token"}
+          and time() - onehall_upstream_sign_ins_created < 900
+          or increase(onehall_upstream_sign_ins_total{outcome=~"away|slow|unreadable|refuses-us|wrong-token"}[15m])) > 2
+          unless on (upstream) sum by (upstream) (
+          onehall_upstream_sign_ins_total{outcome="answered"} and time() - onehall_upstream_sign_ins_created < 900
+          or increase(onehall_upstream_sign_ins_total{outcome="answered"}[15m])) > 0
         labels: { severity: ticket, process: logout-identity }
         annotations:
           summary: "Nobody can sign in with {{ $labels.upstream }}: {{ $labels.outcome }}"

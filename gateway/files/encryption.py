@@ -24,7 +24,7 @@ _READ_BYTES: Final = 256 * 1024
 
 
 class ObjectDamaged(OSError):
-    """The store responds, but this object is truncated or changed."""
+    """The store responds, but this object is truncated or changed. Its argument is the id of the file."""
 
 
 class StoredObject(NamedTuple):
@@ -59,7 +59,8 @@ def _context(stored: StoredObject) -> bytes:
 class DecryptingReader:
     """Reads an encrypted object in constant memory. The format cannot seek, so this only skips forward."""
 
-    def __init__(self, source: IO[bytes], decryptor: Cobblestone256Decryptor) -> None:
+    def __init__(self, source: IO[bytes], decryptor: Cobblestone256Decryptor, file_id: str) -> None:
+        self._file_id = file_id
         self._source = source
         self._decryptor = decryptor
         self._pending = bytearray()
@@ -73,7 +74,7 @@ class DecryptingReader:
             try:
                 self._pending += self._decryptor.update(encrypted) if encrypted else self._decryptor.finalize()
             except InvalidTag as error:
-                raise ObjectDamaged("an object is not as it was written") from error
+                raise ObjectDamaged(self._file_id) from error
             self._has_ended = not encrypted
         piece = bytes(self._pending[:size])
         del self._pending[:size]

@@ -38,7 +38,7 @@ def reencrypt(store: FileStore, original: StoredObject, require_lock: Callable[[
     if is_new:
         store.remove_object(copy)
     if size is not None:
-        raise ObjectDamaged("the copy of an object differs from it")
+        raise ObjectDamaged(original.file_id)
     return False
 
 

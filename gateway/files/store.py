@@ -13,7 +13,6 @@ from __future__ import annotations
 import asyncio
 import errno
 import io
-import logging
 import os
 import re
 import shutil
@@ -33,13 +32,12 @@ from fsspec.implementations.local import LocalFileSystem
 
 from chassis.observability import dependency_health
 from chassis.util import clock, durable_files
+from gateway.files import lost_files
 from gateway.files.encryption import DecryptingReader, FileKeys, ObjectDamaged, StoredObject
 from gateway.files.object_writer import BLOCK, UNFINISHED, ObjectWriter
 from gateway.files.settings import FileSettings
 from onehall.contracts.errors import ServiceError, ServiceUnavailable
 from onehall.contracts.files import MAX_BYTES
-
-log = logging.getLogger(__name__)
 
 CHUNK = 256 * 1024
 _THREADS = 8
@@ -70,6 +68,18 @@ class ObjectMissing(FileNotFoundError):
     """The store responds and has other files, but not this object. Its argument is the id of the file."""
 
 
+class StoreEmpty(FileNotFoundError):
+    """The store responds, but has no files at all. Its argument is the id of the file that was asked for."""
+
+
+def report_loss(error: Exception) -> None:
+    """Report the file as lost if the error says so. The health check only writes, so it does not notice a loss."""
+    if isinstance(error, ObjectMissing | StoreEmpty):
+        lost_files.report(str(error), "missing")
+    elif isinstance(error, ObjectDamaged):
+        lost_files.report(str(error), "damaged")
+
+
 async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
     """Run a function in a thread and return its result, so that a slow disk or S3 does not delay other requests. Files
     have a thread pool of their own, with a limited number of threads."""
@@ -90,9 +100,10 @@ def translate_store_errors() -> Iterator[None]:
                 # the store itself works
                 missing = error
     except STORE_ERRORS as error:
+        report_loss(error)
         raise ServiceUnavailable("files") from error
     if missing is not None:
-        log.error("the file %s is missing in the store; restore it from a backup", missing)
+        report_loss(missing)
         raise FileMissing from missing
 
 
@@ -189,7 +200,7 @@ class FileStore:
             has_files = first is not None and not first.startswith(f"{_PROBES}/")
         else:
             has_files = self._system.exists(self._root)
-        return ObjectMissing(file_id) if has_files else FileNotFoundError(errno.ENOENT, "the store is empty")
+        return ObjectMissing(file_id) if has_files else StoreEmpty(file_id)
 
     def keep_only(self, file_id: str, part: str) -> None:
         """Remove all objects of a file except this one."""
@@ -250,7 +261,7 @@ class FileStore:
                 yield chunk
 
     def _join(self, file_id: str, parts: Parts, open_part: Callable[[str], Reader]) -> io.BufferedReader:
-        return io.BufferedReader(_Joined(parts, open_part, partial(self._not_found, _require(_ID, file_id))), CHUNK)
+        return io.BufferedReader(_Joined(_require(_ID, file_id), parts, open_part, self._not_found), CHUNK)
 
     def _open_part(self, file_id: str, part: str) -> Reader:
         return self._under_any_name(self._open_object, file_id, part)
@@ -263,7 +274,7 @@ class FileStore:
 
     def _decrypt(self, stored: StoredObject, source: IO[bytes]) -> Reader:
         decryptor = self.keys.decryptor(stored)
-        return DecryptingReader(source, decryptor) if decryptor else source
+        return DecryptingReader(source, decryptor, stored.file_id) if decryptor else source
 
     def check_health(self) -> None:
         """Test the store. Raise one of the errors in `STORE_ERRORS` if nothing can be written now."""
@@ -357,7 +368,10 @@ class _BrokenResponse(ConnectionError):
 class _Joined(io.RawIOBase):
     """Several objects that are read as one file. Only one of them is open at a time."""
 
-    def __init__(self, parts: Parts, open_part: Callable[[str], Reader], not_found: Callable[[], OSError]) -> None:
+    def __init__(
+        self, file_id: str, parts: Parts, open_part: Callable[[str], Reader], not_found: Callable[[str], OSError]
+    ) -> None:
+        self._file_id = file_id
         self._open_part = open_part
         self._not_found = not_found
         self._parts: list[tuple[int, int, str]] = []
@@ -393,9 +407,9 @@ class _Joined(io.RawIOBase):
                 try:
                     read = self._read(part, self._position - begin, min(len(buffer), end - self._position))
                 except FileNotFoundError as error:
-                    raise self._not_found() from error
+                    raise self._not_found(self._file_id) from error
                 if not read:
-                    raise ObjectDamaged("an object is shorter than it was written")
+                    raise ObjectDamaged(self._file_id)
                 buffer[: len(read)] = read
                 self._position += len(read)
                 return len(read)

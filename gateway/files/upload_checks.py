@@ -19,7 +19,8 @@ from chassis.formats.images.conversion import convert_to_fit
 from chassis.formats.pdf import placeholder_detection, validation
 from gateway import metrics
 from gateway.files.certificate_photo import MIN_PHOTO_SIDE, printable_jpeg
-from gateway.files.store import STORE_ERRORS, FileStore, Parts, in_thread
+from gateway.files.encryption import ObjectDamaged
+from gateway.files.store import STORE_ERRORS, FileStore, Parts, in_thread, report_loss
 from gateway.files.upload_streaming import part_name
 from gateway.files.virus_scanner import Scanner, ScannerUnavailable
 from gateway.rpc.calls import InternalError
@@ -45,6 +46,7 @@ class Checker:
         self._scanner = scanner
         self._slots = asyncio.Semaphore(CONCURRENCY)
         self._tasks: set[asyncio.Task[bool]] = set()
+        self._unreadable: set[str] = set()
 
     async def check(self, file: dict[str, Any]) -> dict[str, Any] | None:
         """Check and scan a file. Return the outcome for `cases`, or `None` if the file could not be checked.
@@ -69,9 +71,18 @@ class Checker:
             except (ScannerUnavailable, *STORE_ERRORS) as error:
                 metrics.files_checked.labels("unknown").inc()
                 log.warning("an uploaded file could not be checked; trying again later: %s", type(error).__name__)
+                self._note_failure(file["id"], error)
                 return None
         metrics.files_checked.labels("clean").inc()
         return found
+
+    def _note_failure(self, file_id: str, error: Exception) -> None:
+        """A file may be removed during its check. It is lost only if it is to be checked again, and is still gone."""
+        if not isinstance(error, FileNotFoundError | ObjectDamaged):
+            return
+        if file_id in self._unreadable:
+            report_loss(error)
+        self._unreadable.add(file_id)
 
     async def _inspect_and_scan(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         """Inspect and scan a file, and return its type and checksum. Return `None` for a picture that must first be

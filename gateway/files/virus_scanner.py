@@ -7,10 +7,12 @@ import asyncio
 import logging
 from collections.abc import AsyncIterator
 from contextlib import suppress
+from datetime import UTC, datetime
 from typing import Protocol
 
 from chassis.formats.errors import FileRefused
 from chassis.observability import dependency_health
+from gateway.files import signature_age
 
 CONNECT_SECONDS = 5
 SCAN_SECONDS = 60
@@ -26,6 +28,9 @@ log = logging.getLogger(__name__)
 
 class ScannerUnavailable(Exception):
     """The scanner does not respond, or has no result. Nobody may read the file until a later scan has succeeded."""
+
+
+_SCAN_ERRORS = (*_CONNECTION_ERRORS, ScannerUnavailable)
 
 
 class Scanner(Protocol):
@@ -47,6 +52,9 @@ class NoScanner:
     async def check_health(self) -> None:
         dependency_health.mark_down(dependency_health.SCANNER, "not-set-up")
 
+    async def check_signatures(self) -> None:
+        """There are none."""
+
 
 class Clamd:
     """Asks the scanner clamd by its command INSTREAM (clamd(8)). Each chunk is sent after its length, which has four
@@ -59,25 +67,35 @@ class Clamd:
     async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
         try:
             with (
-                dependency_health.tracking(dependency_health.SCANNER, _CONNECTION_ERRORS),
-                dependency_health.timed(dependency_health.SCANNER, _CONNECTION_ERRORS),
+                dependency_health.tracking(dependency_health.SCANNER, _SCAN_ERRORS),
+                dependency_health.timed(dependency_health.SCANNER, _SCAN_ERRORS),
             ):
                 async with asyncio.timeout(SCAN_SECONDS):
-                    response = await self._instream(chunks)
+                    return _verdict(await self._instream(chunks))
         except _CONNECTION_ERRORS as error:
             raise ScannerUnavailable(str(error)) from error
-        return _verdict(response)
 
     async def check_health(self) -> None:
-        """Test whether the scanner responds (PING in clamd(8)), and record the result for the platform's status."""
-        with suppress(*_CONNECTION_ERRORS), dependency_health.tracking(dependency_health.SCANNER, _CONNECTION_ERRORS):
+        """Scan a few bytes, and record the result for the platform's status. clamd responds to PING even if it fails
+        every scan, as it does when its disk is full."""
+        with suppress(*_SCAN_ERRORS), dependency_health.tracking(dependency_health.SCANNER, _SCAN_ERRORS):
+            async with asyncio.timeout(SCAN_SECONDS):
+                _verdict(await self._instream(_probe()))
+
+    async def check_signatures(self) -> None:
+        """Ask for the date of the signatures (VERSION in clamd(8)), and record it for the platform's status."""
+        try:
             async with asyncio.timeout(CONNECT_SECONDS):
                 reader, writer = await self._connect()
                 try:
-                    writer.write(b"zPING\0")
-                    await reader.readuntil(b"\0")
+                    writer.write(b"zVERSION\0")
+                    response = await _read_response(reader)
                 finally:
                     writer.close()
+        except _CONNECTION_ERRORS:
+            signature_age.show_no_answer()
+        else:
+            signature_age.show(_parse_signature_date(response))
 
     async def _instream(self, chunks: AsyncIterator[bytes]) -> str:
         reader, writer = await self._connect()
@@ -93,7 +111,7 @@ class Clamd:
                 # if a file is over its limit, clamd says so and closes the connection while we still write, so read its
                 # response anyway
                 pass
-            return (await reader.readuntil(b"\0")).rstrip(b"\0").decode("utf-8", "replace")
+            return await _read_response(reader)
         finally:
             writer.close()
 
@@ -103,6 +121,23 @@ class Clamd:
                 return await asyncio.open_unix_connection(self._address, limit=_MAX_RESPONSE_BYTES)
             host, _, port = self._address.rpartition(":")
             return await asyncio.open_connection(host.strip("[]"), int(port), limit=_MAX_RESPONSE_BYTES)
+
+
+async def _probe() -> AsyncIterator[bytes]:
+    yield b"This is a health check of the virus scanner."
+
+
+async def _read_response(reader: asyncio.StreamReader) -> str:
+    return (await reader.readuntil(b"\0")).rstrip(b"\0").decode("utf-8", "replace")
+
+
+def _parse_signature_date(version: str) -> datetime | None:
+    """Read a response such as `ClamAV 1.4.3/27800/Mon Jan  4 08:24:01 2027`. Without the official signatures, it ends
+    after the version. The time is the scanner's local one, which is exact enough for an age in days."""
+    try:
+        return datetime.strptime(version.rpartition("/")[2].strip(), "%a %b %d %H:%M:%S %Y").replace(tzinfo=UTC)
+    except ValueError:
+        return None
 
 
 def _verdict(response: str) -> str | None:

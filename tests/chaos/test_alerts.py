@@ -179,10 +179,12 @@ ONLY_IN_THEIR_FAULT = {
     "onehall_unstaffed_services",
     "onehall_office_reads_total",
     "onehall_backup_age_seconds",
+    "onehall_signatures_age_seconds",
+    "onehall_certificate_unread",
 }
-"""These have no series before a provider refuses a text, an office lacks officers, an office's staff is read, or a
-backup is reported outside the demo. Their process must still declare them, and `make check` compares their labels with
-the declaration."""
+"""These have no series before a provider refuses a text, an office lacks officers, an office's staff is read, a server
+uses TLS, or a backup or signatures are reported outside the demo. Their process must still declare them, and
+`make check` compares their labels with the declaration."""
 
 
 @pytest.mark.usefixtures("demo_output")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -29,6 +30,7 @@ from tests.support.servers.debian_servers import require_command
 
 RULES = ROOT / "deploy" / "prometheus" / "alerts.yml"
 QUEUE = "dept.parks.all"
+SCANNER = "virus scanner"
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,11 +93,15 @@ INCIDENTS: Mapping[str, Incident] = {
     "FilesUnavailable": Incident(
         {series("gateway", "onehall_dependency_up", part="virus scanner"): since(BEGIN, 0, before=1)}, 6, "gateway"
     ),
+    "FilesLost": Incident({series("gateway", "onehall_files_lost_total"): steps((BEGIN, 1))}, 2),
+    "SignaturesTooOld": Incident(gauge("gateway", "onehall_signatures_age_seconds", 11 * 86_400, part=SCANNER), 32),
+    "SignaturesUndated": Incident(gauge("gateway", "onehall_signatures_undated", 1), 122),
     "DiskFilling": Incident({series("cases", "onehall_disk_free_ratio"): since(BEGIN, 0.05, before=0.4)}, 12),
     "CertificateEnds": Incident(
         {series("gateway", "onehall_certificate_ends_timestamp", name="hall.example"): since(BEGIN, 9e5, before=9e6)},
         12,
     ),
+    "CertificateUnread": Incident(gauge("gateway", "onehall_certificate_unread", 1, name="hall.example"), 182),
     "BrokerUnreachable": Incident(
         {series("gateway", "onehall_dependency_up", part="broker"): since(BEGIN, 0, before=1)}, 2, "gateway"
     ),
@@ -141,6 +147,7 @@ INCIDENTS: Mapping[str, Incident] = {
         gauge("cases", "onehall_schedule_failing", 1, service="cases", name="reminder"), 17, "cases"
     ),
     "BackupTooOld": Incident(gauge("cases", "onehall_backup_age_seconds", 49 * 3600, service="cases"), 7),
+    "BackupMissing": Incident(gauge("cases", "onehall_backup_missing_seconds", 49 * 3600), 7),
     "CalendarEnds": Incident(
         {series("cases", "onehall_calendar_known_days", country="CN"): since(BEGIN, 30, before=31)}, 1
     ),
@@ -243,7 +250,10 @@ def test_an_alert_fires_and_no_other(alert: str, tmp_path: Path) -> None:
     )
 
 
-ONE_IS_ENOUGH = ("CodesRefused", "DeliveriesGivenUp", "EscalationToNobody", "LogoutNoticesGivenUp", "QueueRestored")
+ONE_IS_ENOUGH = (
+    *("CodesRefused", "DeliveriesGivenUp", "EscalationToNobody"),
+    *("FilesLost", "LogoutNoticesGivenUp", "QueueRestored"),
+)
 
 
 def created(counters: Night, minute: int) -> Night:
@@ -276,6 +286,61 @@ def test_a_gap_in_the_data_does_not_make_an_old_failure_look_new(alert: str, tmp
     old: Night = dict.fromkeys(INCIDENTS[alert].changes, with_gaps)
     night = ordinary() | old | created(old, 0)
     assert not alert_mismatches(RULES, tmp_path, night, dict.fromkeys(range(140, MINUTES), ()))
+
+
+def first_scraped(process: str, metric: str, value: float, **labels: str) -> Night:
+    """Return a counter that is created in the minute `BEGIN`, and has reached `value` before its first scrape."""
+    begun: Night = {series(process, metric, **labels): [None] * BEGIN + [value] * (MINUTES - BEGIN)}
+    return begun | created(begun, BEGIN)
+
+
+def first_sign_ins(outcome: str, number: int) -> Night:
+    return first_scraped("logout-identity", "onehall_upstream_sign_ins_total", number, upstream="new", outcome=outcome)
+
+
+def first_enquiries(outcome: str, number: int) -> Night:
+    return first_scraped("cases", "onehall_record_enquiries_total", number, registry="new", outcome=outcome)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        (first_sign_ins("away", 3), ["UpstreamFails logout-identity"]),
+        (first_sign_ins("away", 3) | first_sign_ins("answered", 1), []),
+        (first_enquiries("late", 11), ["RecordEnquiriesFailing"]),
+        (first_enquiries("late", 11) | first_enquiries("provided", 100), []),
+    ],
+    ids=["no sign-in works", "one sign-in works", "no enquiry works", "most enquiries work"],
+)
+def test_attempts_before_the_first_scrape_count(changes: Night, expected: list[str], tmp_path: Path) -> None:
+    """These counters are created with the first use of an external login or a register."""
+    assert not alert_mismatches(RULES, tmp_path, ordinary() | changes, {BEGIN + 4: expected, BEGIN + 20: ()})
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("failed", "ok", "fires"),
+    [
+        ((10, 70, 130, 190), (), True),
+        ((10, 130, 190), (1, 70), False),
+        ((10, 130, 190), (70,), False),
+        ((130, 131, 132), (), False),
+    ],
+    ids=["always", "not always", "all but once", "one outage"],
+)
+def test_an_hourly_timer_that_always_fails_is_alerted(
+    failed: tuple[int, ...], ok: tuple[int, ...], fires: bool, tmp_path: Path
+) -> None:
+    """The gauge that such a timer should set stays at 0, so the gauge's own alert never fires."""
+    runs = partial(series, "identity", "onehall_entrypoint_total", service="identity", entrypoint="check_access_log")
+    night = ordinary() | {runs(outcome="failed"): steps(*((minute, 1) for minute in failed))}
+    if ok:
+        # this counter is created by the first success
+        worked: Night = {runs(outcome="ok"): [count or None for count in steps(*((minute, 1) for minute in ok))]}
+        night |= worked | created(worked, ok[0])
+    expected = ["EntrypointsFailing identity"] if fires else []
+    assert not alert_mismatches(RULES, tmp_path, night, {120: (), 160: expected, 200: expected})
 
 
 def broker_lost(process: str, *, is_blocked: bool = False) -> Night:

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from chassis.domain.responses.paper_forms import PaperFormRow, PaperFormView
 from chassis.formats.word.reader import BlankUnreadable, read_blank
-from gateway.files.store import ObjectMissing, in_thread, translate_store_errors
+from gateway.files.store import ObjectMissing, in_thread, report_loss, translate_store_errors
 from gateway.pages.online_forms.proposals.proposer import propose
 from gateway.rpc.methods import cases
 from gateway.web.page import Page
@@ -40,5 +40,6 @@ async def _load_content(page: Page, form: PaperFormRow | PaperFormView) -> bytes
     with translate_store_errors():
         try:
             return await in_thread(b"".join, chunks)
-        except ObjectMissing:
+        except ObjectMissing as error:
+            report_loss(error)
             raise BlankUnreadable("damaged") from None

@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
-import logging
 from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -15,6 +14,7 @@ from zoneinfo import ZoneInfo
 
 from chassis.domain.case_record import CaseRecord, Export, File, GapKind, InternalRecord, Result, StoredFile
 from chassis.formats.errors import FileRefused
+from gateway.files import lost_files
 from gateway.files.encryption import ObjectDamaged
 from gateway.files.store import FileMissing, FileStore, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
@@ -26,8 +26,6 @@ from gateway.printing.forms.printer import FormPrinter
 from gateway.usecases.archive.bag import Bag
 from gateway.usecases.archive.schema import build_schemas, to_json
 from onehall.contracts.release import VERSION
-
-log = logging.getLogger(__name__)
 
 _printer: Final = ThreadPoolExecutor(1, thread_name_prefix="case-files")
 """A case file can have hundreds of pages, so it stays out of the thread in which kiosks print."""
@@ -98,7 +96,7 @@ class Packer:
         except FileMissing:
             return "file-lost"
         except FileDamaged:
-            log.exception("the file %s is damaged in the store; restore it from a backup", stored["id"])
+            lost_files.report(stored["id"], "damaged")
             return "file-damaged"
         return None
 

@@ -1,4 +1,4 @@
-"""The age of the last good backup is unknown until it is reported, and a fault after two days."""
+"""The age of the last good backup is unknown until it is reported. Two days without one are a fault."""
 
 from __future__ import annotations
 
@@ -30,9 +30,12 @@ def url(servers: Platform) -> Iterator[str]:
 def database(url: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[Database]:
     monkeypatch.setenv("ONEHALL_DEMO", "off")
     backup_age.age_seconds.clear()
+    backup_age.missing_seconds.set(0)
     opened = Database(url, pool_size=1)
     with opened.transaction() as session:
         session.exec_driver_sql("DELETE FROM last_backup")
+        session.exec_driver_sql("DELETE FROM changes; DELETE FROM finished_releases")
+        session.exec_driver_sql("INSERT INTO finished_releases (version) VALUES ('0.9.0')")
     yield opened
     opened.dispose()
 
@@ -60,9 +63,42 @@ def test_the_age_is_that_of_the_newest_reported_backup(database: Database) -> No
     assert inspect(database) == ([(State.WELL, "the last good backup is 47 h old")], 47)
 
 
+def backdate_installation(database: Database, hours: int) -> None:
+    with database.transaction() as session:
+        session.exec_driver_sql("UPDATE finished_releases SET finished_at = now() - %s", (timedelta(hours=hours),))
+
+
+def hours_missing() -> int | None:
+    seconds = REGISTRY.get_sample_value("onehall_backup_missing_seconds")
+    return None if seconds is None else round(seconds / 3600)
+
+
+def test_a_backup_that_never_succeeds_is_a_fault_after_two_days(database: Database) -> None:
+    backdate_installation(database, 47)
+    assert [state for state, _ in inspect(database)[0]] == [State.NOTE]
+    assert hours_missing() == 47
+    backdate_installation(database, 49)
+    assert inspect(database) == ([(State.WRONG, "no good backup was reported in the 2 d since the installation")], None)
+    assert hours_missing() == 49
+    assert record(database, 1)
+    assert inspect(database) == ([(State.WELL, "the last good backup is 60 min old")], 1)
+    assert hours_missing() == 0
+
+
+def test_a_platform_that_has_never_finished_an_upgrade_counts_from_its_first_change(database: Database) -> None:
+    with database.transaction() as session:
+        session.exec_driver_sql(
+            "DELETE FROM finished_releases;"
+            " INSERT INTO changes (at, kind, name, what) VALUES (now() - interval '3 days', 'commit', 'cases', '')"
+        )
+    assert [state for state, _ in inspect(database)[0]] == [State.WRONG]
+
+
 def test_the_demo_has_neither_fault_nor_alert(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("ONEHALL_DEMO", "on")
+    backdate_installation(database, 100)
     assert inspect(database) == ([], None)
+    assert hours_missing() == 0
     record(database, 100)
     assert inspect(database) == ([(State.NOTE, "the last good backup is 4 d old")], None)
 

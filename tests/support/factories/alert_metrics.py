@@ -115,6 +115,11 @@ def ordinary() -> Night:
         series("gateway", "onehall_dependency_up", part="virus scanner"): [
             int(minute not in range(80, 83)) for minute in range(MINUTES)
         ],
+        series("gateway", "onehall_files_lost_total"): always(0),
+        series("gateway", "onehall_signatures_age_seconds", part="virus scanner"): always(8 * 86_400),
+        series("gateway", "onehall_signatures_undated"): always(0),
+        # the proxy was started after the gateway
+        series("gateway", "onehall_certificate_unread", name="hall.example"): since(60, 0, before=1),
         series("cases", "onehall_disk_free_ratio"): always(0.4),
         series("gateway", "onehall_certificate_ends_timestamp", name="hall.example"): always(60 * 86_400),
         series("identity", "onehall_limits_reached_total", rule="sign-in-account"): steps((80, 3)),
@@ -129,6 +134,7 @@ def ordinary() -> Night:
         series("notify", "onehall_deliveries_given_up"): always(0),
         series("notify", "onehall_letters_late"): always(0),
         series("cases", "onehall_backup_age_seconds", service="cases"): always(47 * 3600),
+        series("cases", "onehall_backup_missing_seconds"): always(0),
         series("cases", "onehall_calendar_known_days", country="CN"): always(31),
         series("notify", "onehall_escalations_untold_total"): always(0),
         series("sender-notify", "onehall_deliveries_total", channel="code-sms", outcome="text-refused"): always(0),

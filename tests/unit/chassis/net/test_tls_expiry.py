@@ -4,8 +4,10 @@ departments' clients."""
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
+from unittest.mock import Mock
 
 import pytest
+from prometheus_client import REGISTRY
 
 from chassis.net import tls_expiry
 from chassis.util.yaml_files import read_shipped
@@ -34,3 +36,18 @@ def test_certificates_on_two_ports_of_one_host_are_both_checked(monkeypatch: pyt
 def test_with_compose_the_certificate_for_departments_is_watched(monkeypatch: pytest.MonkeyPatch, service: str) -> None:
     given = read_shipped(DEPARTMENTS)["services"][service]["environment"]
     assert named_by_doctor(monkeypatch, {"AMQP_URI": "amqp://rabbitmq:5672/"} | given, 5671) == ["rabbitmq"]
+
+
+def test_a_certificate_that_was_never_read_has_a_metric(monkeypatch: pytest.MonkeyPatch) -> None:
+    unread: list[float | None] = []
+
+    def end_round(_: float) -> None:
+        unread.append(REGISTRY.get_sample_value("onehall_certificate_unread", {"name": "hall.example"}))
+        if len(unread) == 3:
+            raise SystemExit
+
+    monkeypatch.setattr(tls_expiry, "expiry_of", Mock(side_effect=[TimeoutError, datetime.now(UTC), TimeoutError]))
+    monkeypatch.setattr(tls_expiry, "time", Mock(sleep=end_round))
+    with pytest.raises(SystemExit):
+        tls_expiry._measure({"hall.example": ("hall.example", 443)})
+    assert unread == [1, 0, 0]

@@ -26,7 +26,7 @@ def test_downloads_do_not_hide_a_full_store(monkeypatch):
         if len(statuses) == 2:
             raise asyncio.CancelledError
 
-    monkeypatch.setattr(health_check, "asyncio", Mock(sleep=download_between_checks))
+    monkeypatch.setattr(health_check, "asyncio", Mock(sleep=download_between_checks, timeout=asyncio.timeout))
     status_after_download()
     with pytest.raises(asyncio.CancelledError):
         asyncio.run(health_check.run_health_checks(store, AsyncMock()))
