@@ -15,6 +15,7 @@ from pathlib import Path
 from time import time
 from typing import Protocol
 
+from onehall.departments.callbacks import call_to_completion
 from onehall.departments.errors import FileNotUsable
 
 DEAD = ".dead"
@@ -43,7 +44,10 @@ class Dedupe(Protocol):
 def part_of(dedupe: Dedupe, queue: str) -> Dedupe:
     """Return the part of a record that belongs to a queue. Dead letters belong to the queue that they come from."""
     for_queue: Callable[[str], Dedupe] | None = getattr(dedupe, "for_queue", None)
-    return for_queue(queue.removesuffix(DEAD)) if for_queue else dedupe
+    if not for_queue:
+        return dedupe
+    part: Dedupe = call_to_completion("dedupe.for_queue", for_queue, queue.removesuffix(DEAD))
+    return part
 
 
 class _Part:
@@ -57,7 +61,7 @@ class _Part:
         return self._record.contains(f"{self._queue}/{source}", event_id)
 
     def add(self, source: str, event_id: str) -> None:
-        self._record.add(f"{self._queue}/{source}", event_id)
+        call_to_completion("dedupe.add", self._record.add, f"{self._queue}/{source}", event_id)
 
 
 class MemoryDedupe:

@@ -13,6 +13,7 @@ from types import FrameType
 from typing import TypeVar
 
 from onehall.contracts.envelope import Envelope, UnreadableEvent
+from onehall.departments.callbacks import NotSynchronous, call_to_completion, require_synchronous
 from onehall.departments.credentials import ClientCredentials
 from onehall.departments.dedupe import DEAD, Dedupe, MemoryDedupe, part_of
 from onehall.departments.feed import Delivery, Feed
@@ -87,7 +88,15 @@ class Subscriber:
 
     def run(self, handler: Handler) -> None:
         """Pass events to the handler until `stop` is called or a signal arrives. Raises `BusError` if the queue cannot
-        be read at the start. Call this only once."""
+        be read at the start. Call this only once.
+
+        Raises `TypeError` if the handler or a method of the `Dedupe` is asynchronous or a generator. The events then
+        stay in the queue.
+        """
+        require_synchronous(handler, "the handler")
+        for method in ("contains", "add", "for_queue"):
+            if function := getattr(self._dedupe, method, None):
+                require_synchronous(function, f"dedupe.{method}")
         self._dedupe = part_of(self._dedupe, self._queue)
         self._feed.open()
         _LOG.info("reading %s", self._queue)
@@ -117,20 +126,28 @@ class Subscriber:
             self._feed.acknowledge(delivery)
             return
         key = envelope.id if delivery.replay is None else f"{delivery.replay}/{envelope.id}"
-        # turn the result of `contains` into a bool. A department's own `Dedupe` may return anything, also None, but
-        # None means here that the subscriber was stopped
-        is_known = self._retry_during_outage(envelope, lambda: bool(self._dedupe.contains(envelope.source, key)))
+        is_known = self._retry_during_outage(envelope, lambda: self._is_handled(envelope, key))
         if is_known:
             self._feed.acknowledge(delivery)
         elif is_known is not None:
             self.replay = delivery.replay
             self._handle(delivery, envelope, key, handler)
 
+    def _is_handled(self, envelope: Envelope, key: str) -> bool:
+        # a department's own `Dedupe` may return anything, also None, but for the caller None means that the subscriber
+        # was stopped
+        return bool(call_to_completion("dedupe.contains", self._dedupe.contains, envelope.source, key))
+
+    def _record_handled(self, envelope: Envelope, key: str) -> None:
+        call_to_completion("dedupe.add", self._dedupe.add, envelope.source, key)
+
     def _handle(self, delivery: Delivery, envelope: Envelope, key: str, handler: Handler) -> None:
         failures = waits = 0
         while True:
             try:
-                handler(envelope)
+                call_to_completion("the handler", handler, envelope)
+            except NotSynchronous:
+                raise
             except Exception as error:
                 if is_outage(error):
                     waits += 1
@@ -154,7 +171,7 @@ class Subscriber:
             else:
                 # acknowledge the event even if the record of handled events could not be written, because it was
                 # handled
-                self._retry_during_outage(envelope, lambda: self._dedupe.add(envelope.source, key))
+                self._retry_during_outage(envelope, lambda: self._record_handled(envelope, key))
                 self._last_logged = ""
                 self._feed.acknowledge(delivery)
                 return

@@ -15,6 +15,7 @@ from typing import Any, Final
 from urllib.parse import parse_qs, unquote_plus
 
 from onehall.contracts.records import protocol
+from onehall.departments.callbacks import call_to_completion, require_synchronous
 from onehall.departments.register.invented import invent_record
 
 __all__ = ["FindRecord", "create_server", "invent_record"]
@@ -32,6 +33,7 @@ def create_server(
     host: str, port: int, client_id: str, secret: str, find_record: FindRecord = invent_record
 ) -> ThreadingHTTPServer:
     """Return a server that listens already. Call its `serve_forever`."""
+    require_synchronous(find_record, "find_record")
     return _Server((host, port), f"{client_id}:{secret}", find_record)
 
 
@@ -102,7 +104,7 @@ class _Handler(BaseHTTPRequestHandler):
             self._respond(400, {"error": "invalid_request"})
             return
         try:
-            response = self.server.find_record(request)
+            response = call_to_completion("find_record", self.server.find_record, request)
             self._respond(protocol.STATUS_CODES.get(response["result"], 200), response)
         except Exception:
             log.exception("no record could be sent")
