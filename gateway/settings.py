@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from ipaddress import IPv4Network, IPv6Network, ip_network
+from ipaddress import IPv4Network, IPv6Network
 from typing import Annotated, Any, Self
 
 from pydantic import Field, SecretStr, field_validator, model_validator
@@ -12,6 +12,7 @@ from pydantic_settings import SettingsConfigDict
 from chassis.config import demo_mode
 from chassis.config.settings import EncryptionKey, PathSecret, RpcSettings, TimeZone
 from chassis.webhooks.settings import WebhookNetworkSettings
+from chassis.webhooks.ssrf_guard import parse_networks
 from gateway.files.home_picture import HomePicture
 from gateway.files.settings import FileSettings
 from gateway.i18n import LANGUAGES
@@ -204,14 +205,12 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
 
     @property
     def proxy_networks(self) -> tuple[IPv4Network | IPv6Network, ...]:
-        return tuple(ip_network(part.strip()) for part in self.trusted_proxies.split(",") if part.strip())
+        return parse_networks(self.trusted_proxies)
 
     @field_validator("trusted_proxies")
     @classmethod
     def _require_networks(cls, value: str) -> str:
-        for part in value.split(","):
-            if part.strip():
-                ip_network(part.strip())
+        parse_networks(value)
         return value
 
     @property

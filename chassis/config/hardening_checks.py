@@ -11,10 +11,11 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
+from ipaddress import IPv4Network, IPv6Network, ip_network
 from urllib.parse import SplitResult, unquote, urlsplit
 
 from onehall.contracts import topology
+from onehall.contracts.ip_addresses import parse_ip, parse_network
 
 Environment = Mapping[str, str]
 
@@ -72,7 +73,7 @@ def is_remote(host: str | None) -> bool:
     if not host or host == "localhost":
         return False
     try:
-        return not ip_address(host).is_loopback
+        return not parse_ip(host).is_loopback
     except ValueError:
         return "." in host
 
@@ -182,7 +183,7 @@ def _wide_networks(settings: Environment) -> Iterator[str]:
 def _networks(listed: str) -> Iterator[IPv4Network | IPv6Network]:
     for part in listed.split(","):
         with suppress(ValueError):
-            yield ip_network(part.strip())
+            yield parse_network(part.strip())
 
 
 def _leftover_keys(settings: Environment) -> Iterator[str]:

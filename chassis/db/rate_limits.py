@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from ipaddress import IPv6Address, ip_address
+from ipaddress import IPv6Address
 from typing import NamedTuple
 
 from prometheus_client import Counter
@@ -22,6 +22,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.util.clock import MAX_SKEW
+from onehall.contracts.ip_addresses import parse_ip
 
 reached = Counter(
     "onehall_limits_reached", "Attempts, such as sign-ins, that were refused because a rate limit was reached", ["rule"]
@@ -64,13 +65,11 @@ def client_network(ip: str) -> str:
     """Return the network that a client's IP address belongs to, so that its attempts are counted together. This is the
     whole IPv4 address, or the /64 of an IPv6 address, within which a subscriber can change the address at will."""
     try:
-        parsed = ip_address(ip)
+        parsed = parse_ip(ip)
     except ValueError:
         return ip
     if not isinstance(parsed, IPv6Address):
         return str(parsed)
-    if parsed.ipv4_mapped is not None:
-        return str(parsed.ipv4_mapped)
     return str(IPv6Address(int(parsed) >> _IPV6_SUBSCRIBER << _IPV6_SUBSCRIBER))
 
 

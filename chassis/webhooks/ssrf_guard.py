@@ -18,6 +18,8 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 from weakref import WeakValueDictionary
 
+from onehall.contracts.ip_addresses import parse_ip, parse_network
+
 IPAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 Networks = tuple[Network, ...]
@@ -128,7 +130,7 @@ def parse(url: str, *, plain_at_loopback: bool = False) -> Endpoint:
 
 def _is_loopback(host: str | None) -> bool:
     try:
-        return host == _LOCALHOST or ipaddress.ip_address(host or "").is_loopback
+        return host == _LOCALHOST or parse_ip(host or "").is_loopback
     except ValueError:
         return False
 
@@ -136,14 +138,12 @@ def _is_loopback(host: str | None) -> bool:
 def parse_networks(text: str) -> Networks:
     """Read a setting that lists networks: `10.20.0.0/16,fd00::/8`, or an empty text for none. Raise `ValueError` if it
     is malformed."""
-    return tuple(ipaddress.ip_network(part.strip()) for part in text.split(",") if part.strip())
+    return tuple(parse_network(part.strip()) for part in text.split(",") if part.strip())
 
 
 def is_allowed(ip: str, networks: Iterable[Network] = ()) -> bool:
     """Whether a webhook may go to this IP address. It must be public, or in one of `networks`."""
-    parsed = ipaddress.ip_address(ip.partition("%")[0])
-    if isinstance(parsed, ipaddress.IPv6Address) and parsed.ipv4_mapped is not None:
-        parsed = parsed.ipv4_mapped
+    parsed = parse_ip(ip)
     return _is_public(parsed) or any(parsed in network for network in networks)
 
 

@@ -6,13 +6,14 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime
-from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from chassis.observability import statusz
 from chassis.util import clock, request_context
+from onehall.contracts.ip_addresses import parse_ip
 
 Network = IPv4Network | IPv6Network
 
@@ -61,6 +62,8 @@ def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tup
     one. Such a claim is not trusted."""
     hops = [part.strip() for part in forwarded.split(",")[-_MAX_HOPS:] if part.strip()]
     ip = peer
+    if peer is not None and (address := _parsed(peer)) is not None:
+        ip = str(address)
     while ip is not None and hops and _is_trusted(ip, proxies):
         before = _parsed(hops.pop())
         if before is None:
@@ -109,10 +112,14 @@ def _is_trusted(ip: str, proxies: Sequence[Network]) -> bool:
 
 
 def _parsed(text: str) -> IPv4Address | IPv6Address | None:
-    # some proxies write `[2001:db8::1]:443` or `192.0.2.1:443`
-    host = text[1:].partition("]")[0] if text.startswith("[") else text
-    host = host.partition(":")[0] if host.count(":") == 1 else host
+    # some proxies write `[2001:db8::1]:443`, `192.0.2.1:443` or `::ffff:192.0.2.1:443`, or quote as in RFC 7239
+    host = text.strip('"')
+    before_port = host.rpartition(":")[0]
+    if host.startswith("["):
+        host = host[1:].partition("]")[0]
+    elif "." in before_port:
+        host = before_port
     try:
-        return ip_address(host)
+        return parse_ip(host)
     except ValueError:
         return None

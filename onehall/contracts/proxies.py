@@ -9,9 +9,11 @@ from __future__ import annotations
 
 import re
 from fnmatch import fnmatchcase
-from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
+from ipaddress import IPv4Address, IPv6Address
 from urllib.parse import urlsplit
 from urllib.request import getproxies
+
+from onehall.contracts.ip_addresses import parse_ip, parse_network
 
 _BETWEEN = re.compile(r"[\s,;]+")
 _PORTS = {"http": 80, "https": 443}
@@ -40,7 +42,7 @@ def proxy_for(url: str) -> str | None:
 
 def _ip_of(host: str) -> IPv4Address | IPv6Address | None:
     try:
-        return ip_address(host)
+        return parse_ip(host)
     except ValueError:
         return None
 
@@ -55,8 +57,12 @@ def _covers(entry: str, host: str, ip: IPv4Address | IPv6Address | None, port: i
     """Whether an entry of `NO_PROXY` means this host, so that it needs no proxy. An entry is `*`, a name (which also
     covers all names below it), an IP address or a network, and each may have a port."""
     entry = entry.rpartition("://")[2]
+    if entry.startswith("["):
+        entry, _, only = entry[1:].partition("]")
+        if only.startswith(":") and only.strip(":/") != str(port):
+            return False
     try:
-        network = ip_network(entry.strip("[]"), strict=False)
+        network = parse_network(entry, strict=False)
     except ValueError:
         name, _, only = entry.partition(":")
         name = name.rstrip("/").removeprefix("*.").strip(".")

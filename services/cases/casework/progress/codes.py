@@ -19,7 +19,6 @@ import hmac
 import struct
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from ipaddress import IPv6Address, ip_address
 from typing import Final
 
 from chassis.crypto.encryption import DataCipher, DecryptionError, derive
@@ -27,6 +26,7 @@ from chassis.crypto.ff1 import Permutation
 from chassis.db.rate_limits import Bucket, Rule, client_network
 from chassis.util import readable_codes, request_context
 from chassis.webhooks.ssrf_guard import parse_networks
+from onehall.contracts.ip_addresses import parse_ip
 from services.cases.rules.case_number import build_case_number, filing_day, is_case_number, parts_of
 
 PROGRESS_IP: Final = Rule("progress-address", 60, timedelta(seconds=10))
@@ -145,12 +145,10 @@ class ProgressKeys:
 
     def _is_assistant(self, ip: str) -> bool:
         try:
-            address = ip_address(ip)
+            address = parse_ip(ip)
         except ValueError:
             # WeChat's chat names its user instead
             return False
-        if isinstance(address, IPv6Address) and address.ipv4_mapped:
-            address = address.ipv4_mapped
         return any(address in network for network in self._assistant_networks)
 
     def _bucket(self, rule: Rule, who: str) -> Bucket:

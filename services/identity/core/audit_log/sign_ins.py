@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from ipaddress import ip_address
 from typing import Final
 
 from sqlalchemy import text
@@ -16,6 +15,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.util import request_context
 from onehall.contracts import access
+from onehall.contracts.ip_addresses import parse_ip
 from services.identity.core.accounts.domain import Account
 from services.identity.core.audit_log.commands import record_action
 from services.identity.core.audit_log.domain import DataAccess
@@ -118,8 +118,8 @@ def summarise_failures(session: Session, now: datetime) -> None:
 def _detail(methods: Sequence[str]) -> str:
     detail = f"method={','.join(methods)}"
     # the address may come from a header, and the zone of an IPv6 address can be any text
-    address = (request_context.client_ip.get() or "").partition("%")[0]
+    address = request_context.client_ip.get() or ""
     try:
-        return f"{detail} ip={ip_address(address)}"
+        return f"{detail} ip={parse_ip(address)}"
     except ValueError:
         return detail

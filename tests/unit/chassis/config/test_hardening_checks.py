@@ -66,6 +66,8 @@ def test_hardened_process_has_no_findings() -> None:
         ({"ONEHALL_RPC_SECRET": OTHER}, "repeated", ["ONEHALL_CASES_DATABASE_URL", "ONEHALL_RPC_SECRET"]),
         ({"ONEHALL_WEB_CLIENT_SECRET": "hall"}, "short", ["ONEHALL_WEB_CLIENT_SECRET"]),
         ({"ONEHALL_TRUSTED_PROXIES": "0.0.0.0/0"}, "wide", ["ONEHALL_TRUSTED_PROXIES"]),
+        ({"ONEHALL_TRUSTED_PROXIES": "::ffff:0:0/96"}, "wide", ["ONEHALL_TRUSTED_PROXIES"]),
+        ({"ONEHALL_WEBHOOK_PRIVATE_ADDRESSES": "::ffff:127.0.0.1"}, "wide", ["ONEHALL_WEBHOOK_PRIVATE_ADDRESSES"]),
         (
             {"ONEHALL_WEBHOOK_PRIVATE_ADDRESSES": "10.1.0.0/16,169.254.0.0/16"},
             "wide",
@@ -79,7 +81,7 @@ def test_a_weak_setting_is_named(changed: dict[str, str], rule: str, names: list
     assert hardening_checks.find_violations(HARDENED | changed, "cases") == {rule: names}
 
 
-@pytest.mark.parametrize("host", ["127.0.0.1", "localhost", "[::1]", "rabbitmq"])
+@pytest.mark.parametrize("host", ["127.0.0.1", "localhost", "[::1]", "[::ffff:127.0.0.1]", "rabbitmq"])
 def test_what_stays_on_this_machine_need_not_be_encrypted(host: str) -> None:
     assert (
         hardening_checks.find_violations(HARDENED | {"AMQP_URI": f"amqp://cases:{SECRET}@{host}:5672/"}, "cases") == {}

@@ -98,6 +98,24 @@ def test_no_proxy_matches_ip_addresses_and_networks(
     assert proxy_for("http://[fd00::7]/") is None
 
 
+@pytest.mark.parametrize(
+    ("exceptions", "url", "is_direct"),
+    [
+        ("[fd00::7]:8080", "http://[fd00:0::7]:8080/", True),
+        ("[fd00::7]:8080", "http://[fd00::7]/", False),
+        ("10.0.0.0/8", "http://[::ffff:10.20.1.7]/", True),
+        ("::ffff:10.20.1.7", "http://10.20.1.7/", True),
+        ("", "http://[::ffff:127.0.0.1]/", True),
+    ],
+)
+def test_no_proxy_matches_other_spellings_of_an_ip_address(
+    monkeypatch: pytest.MonkeyPatch, exceptions: str, url: str, is_direct: bool
+) -> None:
+    monkeypatch.setenv("http_proxy", PROXY)
+    monkeypatch.setenv("no_proxy", exceptions)
+    assert (proxy_for(url) is None) == is_direct
+
+
 class Listener:
     """A server that records the first bytes of each connection. It responds as a web server does, or as one behind a
     SOCKS proxy."""

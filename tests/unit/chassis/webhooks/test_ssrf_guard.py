@@ -173,6 +173,13 @@ def test_only_allowlisted_private_networks_are_allowed() -> None:
     assert not any(ssrf_guard.is_allowed(each, networks) for each in ("10.21.1.1", "127.0.0.1", "fd13::1"))
 
 
+def test_a_network_of_mapped_addresses_is_the_ipv4_network() -> None:
+    networks = ssrf_guard.parse_networks("::ffff:10.20.0.0/112")
+    assert ssrf_guard.is_allowed("10.20.1.1", networks)
+    assert not ssrf_guard.is_allowed("10.21.1.1", networks)
+    assert not ssrf_guard.is_allowed("::ffff:10.20.1.1", ssrf_guard.parse_networks("::/0"))
+
+
 @pytest.mark.parametrize("text", ["10.0.0.1/8", "allow", "10.0.0.0/33"])
 def test_invalid_network_is_an_error(text: str) -> None:
     with pytest.raises(ValueError, match=text):

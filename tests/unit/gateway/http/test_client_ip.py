@@ -29,6 +29,14 @@ TRUSTED_NETWORKS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
         ("fd00::1", "2001:db8::7", "2001:db8::7"),
         ("10.0.0.1", "[2001:db8::7]:443", "2001:db8::7"),
         ("10.0.0.1", "198.51.100.1:4711", "198.51.100.1"),
+        # a socket for both versions of IP writes an IPv4 address as an IPv6 address
+        ("10.0.0.1", "198.51.100.1, ::ffff:10.0.0.2", "198.51.100.1"),
+        ("10.0.0.1", "198.51.100.1, [::FFFF:a00:2]:443", "198.51.100.1"),
+        ("10.0.0.1", "198.51.100.1, ::ffff:10.0.0.2:443", "198.51.100.1"),
+        ("::ffff:10.0.0.1", "::ffff:198.51.100.1", "198.51.100.1"),
+        ("::ffff:203.0.113.7", "198.51.100.1", "203.0.113.7"),
+        ("fd00::1%eth0", "2001:DB8:0::7%2", "2001:db8::7"),
+        ("10.0.0.1", '"[2001:db8::7]:443"', "2001:db8::7"),
         ("10.0.0.1", "unknown", "10.0.0.1"),
         ("10.0.0.1", "", "10.0.0.1"),
         ("10.0.0.1", ", ,", "10.0.0.1"),
@@ -39,6 +47,14 @@ TRUSTED_NETWORKS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
 )
 def test_last_untrusted_hop_is_the_client_ip(peer: str | None, forwarded: str, address: str | None) -> None:
     assert client_ip(peer, forwarded, TRUSTED_NETWORKS) == address
+
+
+@pytest.mark.parametrize("listed", ["::ffff:10.20.0.5", "::ffff:10.20.0.0/112"])
+@pytest.mark.parametrize("peer", ["10.20.0.5", "::ffff:10.20.0.5"])
+def test_a_proxy_may_be_listed_by_its_mapped_address(listed: str, peer: str) -> None:
+    proxies = make_settings(trusted_proxies=listed).proxy_networks
+    assert client_ip(peer, "198.51.100.1", proxies) == "198.51.100.1"
+    assert client_ip("10.21.0.5", "198.51.100.1", proxies) == "10.21.0.5"
 
 
 def requests_through(app, client: str, count: int, **headers: str) -> None:
