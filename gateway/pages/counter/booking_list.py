@@ -22,6 +22,7 @@ from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound, ServiceUnavailable
 from onehall.contracts.responses.bookings import CODE_DIGITS, DAYS_AHEAD, Caller, ExpectedVisit
 from onehall.contracts.responses.queue_tickets import TicketView
+from onehall.contracts.telephones import telephone
 
 router = Router(prefix="/hall/bookings")
 
@@ -119,10 +120,14 @@ def _list_parties(visits: Sequence[ExpectedVisit]) -> list[str]:
 
 
 def _is_caller(caller: Caller | None, search: str) -> bool:
-    wanted = typed.compact(search).casefold()
-    if not (caller and wanted):
+    if not (caller and typed.compact(search)):
         return False
-    return is_same_name(search, caller["name"]) or wanted.replace("-", "").removeprefix("+86") == caller["phone"]
+    return is_same_name(search, caller["name"]) or _normalize_phone(search) == _normalize_phone(caller["phone"])
+
+
+def _normalize_phone(text: str) -> str:
+    number = str(telephone(text) or text)
+    return typed.compact(number).replace("-", "").removeprefix("+86")
 
 
 def _show(page: Page, fault: str = "", **values: Any) -> Response:

@@ -11,6 +11,7 @@ from dataclasses import asdict, dataclass, field
 from datetime import date, datetime, timedelta
 from typing import Any, Final, Literal
 
+from onehall.contracts import id_numbers, identity_documents
 from onehall.contracts.records.record_type import Field, RecordType
 
 PATH: Final = "/v1/records"
@@ -140,12 +141,24 @@ def _check_holder(asked: Holder, holder: object, is_same_name: Callable[[str, st
     if holder.get("document_kind") != asked.document_kind:
         errors.append("holder.document_kind: it differs from the request")
     number = holder.get("document_number")
-    if not isinstance(number, str) or number.strip().upper() != asked.document_number.upper():
+    if not isinstance(number, str) or not _is_same_number(asked, number):
         errors.append("holder.document_number: it differs from the request")
     name = holder.get("name")
     if not isinstance(name, str) or not _is_plain(name) or not is_same_name(name.strip(), asked.name):
         errors.append("holder.name: it differs from the request")
     return errors
+
+
+def _is_same_number(asked: Holder, number: str) -> bool:
+    """A register spells a number in its own way, and may have saved it from an earlier card."""
+    wanted = asked.document_number.upper()
+    if asked.document_kind != identity_documents.ID_NUMBER:
+        return wanted in (number.strip().upper(), identity_documents.spelled(asked.document_kind, number))
+    spellings = [wanted]
+    if wanted[6:8] == "19":
+        # before 1999 the number had fifteen digits: no century and no check character (GB 11643-1989)
+        spellings.append(wanted[:6] + wanted[8:17])
+    return id_numbers.as_typed(number) in spellings
 
 
 class _Reader:

@@ -16,7 +16,7 @@ from enum import StrEnum
 from typing import Any, Final
 
 from chassis.domain.name_comparison import is_same_name, without_accents
-from onehall.contracts import typed
+from onehall.contracts import id_numbers, typed
 
 Simplify = Callable[[str], str]
 """Converts Chinese text to simplified characters."""
@@ -146,6 +146,8 @@ def _normal(value: str, method: Method) -> str:
             return _date(text) or text
         case Method.NUMBER:
             return _number(text) or text
+    if text[:6].isdigit() and (id_number := id_numbers.id_number(text)):
+        return id_number.lower()
     return text
 
 

@@ -2,16 +2,23 @@
 
 import json
 import re
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import UTC, datetime
 
 import pytest
 from click.testing import CliRunner
 
-from onehall.contracts.records.protocol import Holder, InvalidResponse, Period, RecordRequest, read_response
+from onehall.contracts.records.protocol import (
+    Holder,
+    InvalidResponse,
+    Period,
+    RecordRequest,
+    WrongHolder,
+    read_response,
+)
 from onehall.contracts.records.record_type import InvalidRecordType, parse_type, shipped_types
 from onehall.departments.register.__main__ import main
-from onehall.departments.register.sample import invent_record
+from onehall.departments.register.sample import create_server, invent_record
 from tests.support.fakes.record_register import SECRET, SampleRegister
 from tests.support.repository import ROOT
 
@@ -100,6 +107,14 @@ def test_an_invalid_response_names_the_field(change, path):
     assert raised.value.args[0].startswith(f"{path}: ")
 
 
+def test_the_sample_refuses_an_async_function():
+    async def find_record(request):
+        return invent_record(request)
+
+    with pytest.raises(TypeError, match="find_record"):
+        create_server("127.0.0.1", 0, "onehall", SECRET, find_record).server_close()
+
+
 def test_the_404_of_a_wrong_url_is_not_a_missing_record():
     with pytest.raises(InvalidResponse):
         read_response(REQUEST, 404, b"<h1>Not Found</h1>", datetime.now(UTC))
@@ -115,3 +130,40 @@ def test_a_wrong_value_anywhere_in_a_type_names_its_key():
         for key in described["fields"][1]:
             with pytest.raises(InvalidRecordType, match=key):
                 parse_type(described | {"fields": [described["fields"][1] | {key: wrong}]})
+
+
+def read_about(kind, asked, answered):
+    request = replace(REQUEST, holder=Holder(kind, asked, "Ann"))
+    body = invent_record(REQUEST.to_body()) | {"holder": asdict(Holder(kind, answered, "Ann"))}
+    return read_response(request, 200, json.dumps(body).encode(), datetime.now(UTC))
+
+
+@pytest.mark.parametrize(
+    ("kind", "asked", "answered"),
+    [
+        ("id_number", "11010519491231002X", " 11010519491231002x"),
+        ("id_number", "11010519491231002X", "110105 19491231 002Ｘ"),
+        ("id_number", "11010519491231002X", "11010519491231002×"),
+        ("id_number", "11010519491231002X", "110105491231002"),
+        ("home_return_permit", "H12345678", "h1234567801"),
+        ("taiwan_permit", "12345678", "1234567801(B)"),
+        ("passport", "DEU C01X00T47", "D/c01x00t47"),
+    ],
+)
+def test_a_register_may_spell_the_holders_number_in_its_own_way(kind, asked, answered):
+    assert read_about(kind, asked, answered).values == read_about(kind, asked, asked).values
+
+
+@pytest.mark.parametrize(
+    ("kind", "asked", "answered"),
+    [
+        ("id_number", "11010519491231002X", "110105491231003"),
+        ("id_number", "110105204912310026", "110105491231002"),
+        ("id_number", "999999199001010016", ""),
+        ("passport", "DEU C01X00T47", "FRA C01X00T47"),
+        ("passport", "DEU C01X00T47", "C01X00T47"),
+    ],
+)
+def test_another_number_is_another_holder(kind, asked, answered):
+    with pytest.raises(WrongHolder):
+        read_about(kind, asked, answered)
