@@ -101,6 +101,9 @@ KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT)
 LAST_SUBMIT = "onehall_acted"
 """The cookie with the time of the last form submission that has led to another page. It is deleted with this page
 (`gateway.web.double_submit_guard`)."""
+IGNORED_SUBMITS = "onehall_ignored"
+"""The cookie that names the last confirmations that were sent too early. A reload sends them again, however much
+later, so it lasts until the browser is closed (`gateway.web.double_submit_guard`)."""
 BOUNCE_NOTICE_SHOWN = "onehall_told"
 """The cookie that names a session in which the person was already notified that emails do not reach them."""
 TOUR = "onehall_tour"

@@ -19,7 +19,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from chassis.util import clock
 from gateway.auth.channels import HALL_CHANNEL, channel_for_path
-from gateway.auth.sessions import LAST_SUBMIT, Cookies
+from gateway.auth.sessions import IGNORED_SUBMITS, LAST_SUBMIT, Cookies
 from gateway.i18n import Catalogue
 from gateway.web.form_recovery import POST_FORM, SEEN_AT
 from gateway.web.templates import static_url
@@ -31,6 +31,9 @@ _MAX_LATENCY: Final = 3.0
 """The longest time in seconds that a page and a press may be in transit. It limits what a wrong clock can do."""
 
 _COOKIE_SECONDS: Final = 10
+
+_MAX_IGNORED: Final = 20
+"""How many ignored confirmations a browser remembers. Each is a page in its history that can be reloaded."""
 
 TO_SIGN_IN: Final = ("/login", "/oauth/", "/hall/login")
 """The path prefixes of the sign-in. Whoever is redirected there types a password next, or gets the page that they have
@@ -155,16 +158,36 @@ def require_seen(request: Request, posted: FormData) -> None:
         raise DoubleSubmit
 
 
-def without_unseen_confirmation(request: Request, posted: FormData) -> FormData:
-    """Return the posted form without the answer to a question that nobody can have read yet. If there is none, return
-    the same form."""
-    if not (_is_confirmation(posted) and _is_unseen(request, posted)):
+def without_unseen_confirmation(request: Request, cookies: Cookies, posted: FormData) -> FormData:
+    """Return the posted form without the answer to a question that nobody can have read yet, or that was ignored for
+    this reason before. If there is none, return the same form."""
+    if not _is_confirmation(posted):
+        return posted
+    if not _is_unseen(request, posted) and _seen_time(posted) not in _list_ignored(request, cookies):
         return posted
     return FormData([pair for pair in posted.multi_items() if pair[0] not in _CONFIRMATION_FIELDS])
 
 
+def remember_ignored(request: Request, cookies: Cookies, response: Response, posted: FormData) -> None:
+    """Save in a cookie that this confirmation was ignored. The question is asked again in the response to a POST, so a
+    reload sends the same answer once more, and by then the clock would let it pass."""
+    ignored = _list_ignored(request, cookies)
+    if _seen_time(posted) not in ignored:
+        ignored.append(_seen_time(posted))
+        cookies.set(response, IGNORED_SUBMITS, "_".join(f"{time:.3f}" for time in ignored[-_MAX_IGNORED:]))
+
+
+def _list_ignored(request: Request, cookies: Cookies) -> list[float]:
+    times = map(_time_in, (cookies.read(request, IGNORED_SUBMITS) or "").split("_"))
+    return [time for time in times if time]
+
+
+def _seen_time(posted: FormData) -> float:
+    return _time_in(str(posted.get(SEEN_AT, "")).partition(" ")[0])
+
+
 def _is_unseen(request: Request, posted: FormData) -> bool:
-    since = clock.timestamp() - _time_in(str(posted.get(SEEN_AT, "")).partition(" ")[0])
+    since = clock.timestamp() - _seen_time(posted)
     # the clocks of two gateways may differ a little. If they differ by more than any latency, ignore them
     return -2 * _MAX_LATENCY < since < MIN_VISIBLE_SECONDS and _is_from_browser(request.headers)
 

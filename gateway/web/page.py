@@ -219,7 +219,7 @@ class Page:
             raise HTTPException(415)
         posted = await self.request.form(max_files=0, max_fields=form_recovery.MAX_FIELDS)
         self.require_same_opener(posted)
-        read = double_submit_guard.without_unseen_confirmation(self.request, posted)
+        read = double_submit_guard.without_unseen_confirmation(self.request, self.cookies, posted)
         self.is_unseen = read is not posted
         if self.visitor is not None:
             await form_recovery.discard(self.request, posted, self.visitor.actor)
@@ -351,6 +351,8 @@ class Page:
         )
         self._remember_work_counts(response)
         self.district.remember(response)
+        if self.is_unseen:
+            double_submit_guard.remember_ignored(self.request, self.cookies, response, self.request.state.posted)
         if size := requested_size(self.request):
             self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)
             self.cookies.set(response, NEW_TEXT_SIZE, size, FRESH_SECONDS)

@@ -136,6 +136,7 @@ def test_confirmation_that_is_submitted_too_fast_is_shown_again(officer: Browser
     question = press(officer, officer.gateway.get(CASE, headers=HTML), next="refuse", note="The premises are a home.")
     assert 'name="sure"' in question.text
     confirmation = {"sure": "yes", "next": "refuse", "refuse.reason": "The premises are a home."}
+    clock.now += 0.25
     again = press(officer, question, **confirmation)
     assert 'name="sure"' in again.text
     assert NOTICE in again.text
@@ -143,6 +144,23 @@ def test_confirmation_that_is_submitted_too_fast_is_shown_again(officer: Browser
     assert decisions(officer) == 0
     clock.now += 1
     press(officer, again, **confirmation)
+    assert decisions(officer) == 1
+
+
+def test_a_reload_does_not_turn_an_ignored_click_into_the_answer(officer: Browser, clock: Clock) -> None:
+    pages = [press(officer, officer.gateway.get(CASE, headers=HTML), next="refuse", note="The premises are a home.")]
+    confirmation = {"sure": "yes", "next": "refuse", "refuse.reason": "The premises are a home."}
+    for _ in range(2):
+        clock.now += 0.25
+        pages.append(press(officer, pages[-1], **confirmation))
+    # a reload sends the same form again, also after a step back in the browser's history
+    for ignored in (pages[1], pages[1], pages[0]):
+        clock.now += 60
+        reloaded = press(officer, ignored, **confirmation)
+        assert decisions(officer) == 0
+        assert 'name="sure"' in reloaded.text
+    clock.now += 1
+    press(officer, reloaded, **confirmation)
     assert decisions(officer) == 1
 
 
@@ -179,6 +197,7 @@ def test_a_double_click_answers_no_question_of_an_approval(
 
     officer.rpc.answers["cases.act_on_case"] = approve_unless_in_doubt
     asked = press(officer, officer.gateway.get(CASE, headers=HTML), action="approve", newer="ask")
+    clock.now += 0.25
     asked_again = press(officer, asked, **button)
     assert (approved, NOTICE in asked_again.text) == ([], True)
     clock.now += 2
