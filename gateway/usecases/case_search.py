@@ -15,12 +15,12 @@ from onehall.contracts.errors import InvalidInput
 
 async def find(rpc: Rpc, actor: Actor, number: str) -> FoundCases:
     """Find the cases of the person with this ID or phone number. Return `{"items", "is_whole"}`; `is_whole` says
-    whether these are all of them.
+    whether these are all of them. A phone number also finds the cases of the person's wards.
 
     If nobody has the number, the RPCs and the response are the same as for a person without cases. So the caller cannot
     find out who has an account (account enumeration).
     """
-    applicants = await rpc.by(actor).call(identity.find_applicants, number)
+    applicants = await rpc.by(actor).call(identity.find_applicants_and_wards, number)
     return await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody())
 
 
@@ -31,7 +31,7 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> FoundCases:
     """
     invalid = None
     try:
-        applicants = await rpc.by(actor).call(identity.find_applicants, number)
+        applicants = await rpc.by(actor).call(identity.find_applicants_and_wards, number)
     except InvalidInput as error:
         applicants, invalid = [], error
     found = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody(), number)

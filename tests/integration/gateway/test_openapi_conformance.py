@@ -47,7 +47,9 @@ class Hall:
 
     def __init__(self, database: Database) -> None:
         subject = str(uuid.uuid4())
-        self._client = make_gateway_client(Calls(database, find_applicants=[subject], get_known_facts=ACCOUNT))
+        self._client = make_gateway_client(
+            Calls(database, find_applicants_and_wards=[subject], get_known_facts=ACCOUNT)
+        )
         self.description = Description(api_document())
         self.citizen = self.person(sub=subject)
         self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")

@@ -7,7 +7,7 @@ accounts are found by such a number: in all others, people may have entered the 
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Final, NamedTuple
 
@@ -22,10 +22,9 @@ from services.identity.core.identifiers.vault import Vault
 Document = tuple[str, str]
 """The kind and the number of an identity document."""
 
-_FIND: Final = text(
-    """
+HOLDERS_SQL: Final = """
     SELECT known.kind, known.blind_index, known.confirmed_at IS NOT NULL AS is_confirmed,
-        account.subject, account.name, account.locale
+        account.subject, account.name, account.locale, account.registered_at
     FROM unnest(CAST(:kinds AS text[]), CAST(:indexes AS bytea[])) AS asked (kind, blind_index)
     JOIN identifiers AS known ON known.kind = asked.kind AND known.blind_index = asked.blind_index
     JOIN accounts AS account ON account.subject = known.subject
@@ -35,9 +34,10 @@ _FIND: Final = text(
             WHERE change.subject = account.subject AND change.method = ANY (CAST(:methods AS text[]))
         ))
     )
-    ORDER BY account.registered_at, account.subject
     """
-)
+"""Selects the accounts of the owners of documents or phone numbers. `holder_values` returns its parameters."""
+
+_FIND: Final = text(f"{HOLDERS_SQL} ORDER BY account.registered_at, account.subject")
 
 
 class Holder(NamedTuple):
@@ -55,16 +55,20 @@ def find_accounts(session: Session, vault: Vault, documents: Iterable[Document])
     This is the account that has confirmed the document, and after it those that were opened for its owner.
     """
     by_index = {(kind, index): (kind, value) for kind, value in documents for index in vault.indexes(kind, value)}
-    values = {
-        "kinds": [kind for kind, _ in by_index],
-        "indexes": [index for _, index in by_index],
-        "methods": [AUTHORITY, PARTNER, TAKE_OVER],
-    }
     found: dict[Document, list[Holder]] = {}
-    for row in session.execute(_FIND, values) if by_index else ():
+    for row in session.execute(_FIND, holder_values(by_index)) if by_index else ():
         holder = Holder(row.subject, row.name, row.locale, row.is_confirmed)
         found.setdefault(by_index[row.kind, bytes(row.blind_index)], []).append(holder)
     return {document: sorted(holders, key=_confirmed_first) for document, holders in found.items()}
+
+
+def holder_values(indexes: Collection[tuple[str, bytes]]) -> dict[str, object]:
+    """Return the parameters of `HOLDERS_SQL` for pairs of a kind and a blind index."""
+    return {
+        "kinds": [kind for kind, _ in indexes],
+        "indexes": [index for _, index in indexes],
+        "methods": [AUTHORITY, PARTNER, TAKE_OVER],
+    }
 
 
 def _confirmed_first(holder: Holder) -> bool:

@@ -10,6 +10,8 @@ from __future__ import annotations
 import re
 from typing import Final
 
+from sqlalchemy import text as sql
+
 from onehall.contracts import access, typed
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
@@ -25,9 +27,22 @@ from services.identity.core.text_validation import is_text
 from services.identity.core.transaction import Call, Transaction
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.companies.domain import invalid, require_credit_code
+from services.identity.delegation.mandates.domain import GUARDIANSHIP
 
 _LIKE_CODE: Final = re.compile(r"\w{2}\d{6}\w{8,12}", re.ASCII)
 _PURPOSES: Final = {OFFICER: access.HANDLING, CLERK: access.COUNTER}
+_HOLDERS_AND_WARDS: Final = sql(
+    f"""
+    SELECT holder.subject, ARRAY(
+        SELECT ward.subject FROM mandates JOIN accounts AS ward ON ward.subject = mandates.principal
+        WHERE mandates.agent = holder.subject AND mandates.kind = :guardianship
+            AND mandates.ended_at IS NULL AND mandates.ends_at > :now AND ward.closed_at IS NULL
+        ORDER BY ward.subject
+    ) AS wards
+    FROM ({unclaimed_accounts.HOLDERS_SQL}) AS holder
+    ORDER BY holder.is_confirmed DESC, holder.registered_at, holder.subject
+    """  # noqa: S608
+)
 
 
 def find_applicants(call: Call, number: object) -> list[str]:
@@ -45,6 +60,24 @@ def find_applicants(call: Call, number: object) -> list[str]:
         limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
         holders = unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [(kind, value)]).get((kind, value), [])
         subjects = [each.subject for each in holders]
+        record_search(tx, role, subjects)
+    return subjects
+
+
+def find_applicants_and_wards(call: Call, number: object) -> list[str]:
+    """Do the same as `find_applicants`. For a phone number, add the present wards of its owner, who are reached under
+    that number. They have ID numbers of their own, so an ID number finds no wards."""
+    phone = typed.phone(number) if isinstance(number, str) else None
+    if phone is None:
+        return find_applicants(call, number)
+    role = _require_staff(call.actor)
+    with call.transaction() as tx:
+        limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, tx.actor.subject)])
+        values = unclaimed_accounts.holder_values([(PHONE, index) for index in tx.keys.vault.indexes(PHONE, phone)])
+        subjects: list[str] = []
+        for holder in tx.session.execute(_HOLDERS_AND_WARDS, values | {"guardianship": GUARDIANSHIP, "now": tx.now}):
+            subjects += [holder.subject, *holder.wards]
+        subjects = list(dict.fromkeys(subjects))
         record_search(tx, role, subjects)
     return subjects
 

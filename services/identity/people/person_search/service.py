@@ -8,6 +8,7 @@ from services.identity.people.person_search import commands, hall_visitors, list
 
 class PersonSearchEntrypoints(IdentityBase):
     find_applicants = rpc_with_call(commands.find_applicants)
+    find_applicants_and_wards = rpc_with_call(commands.find_applicants_and_wards)
     find_companies = rpc_with_call(commands.find_companies)
     get_listed_accounts = rpc_in_transaction(listed_accounts.get_listed_accounts)
     find_card_holder = rpc_with_call(hall_visitors.find_card_holder)

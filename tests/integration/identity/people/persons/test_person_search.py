@@ -2,16 +2,19 @@
 
 import uuid
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import Engine, event, text
 
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.rate_limits.domain import PERSON_SEARCH
-from services.identity.people.person_search.commands import find_applicants
+from services.identity.delegation.mandates import store as mandates
+from services.identity.delegation.mandates.domain import AUTHORISATION, GUARDIANSHIP, Mandate
+from services.identity.people.person_search.commands import find_applicants, find_applicants_and_wards
 from tests.support.factories.id_numbers import new_id_number
 
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
@@ -86,6 +89,69 @@ def test_a_confirmed_phone_number_finds_its_person(driver, search, log):
         persons.save(session, driver.vault, account.subject, Particulars(phone=phone), driver.now)
     assert search(f" {phone[3:6]} {phone[6:]}") == account.subject
     assert log(account) == [("officer", "civil-affairs", "look-up", "handling")]
+
+
+def confirm_phone(driver, account):
+    phone = f"+86139{uuid.uuid4().int % 10**8:08}"
+    with driver.database.transaction() as session:
+        persons.save(session, driver.vault, account.subject, Particulars(phone=phone), driver.now)
+    return phone
+
+
+def add_principal(driver, agent, **changes):
+    principal, now = driver.register(), driver.now
+    guardianship = Mandate(
+        id=str(uuid.uuid4()),
+        kind=GUARDIANSHIP,
+        principal=principal.subject,
+        agent=agent.subject,
+        named=None,
+        item=None,
+        number=None,
+        created_at=now - timedelta(days=1),
+        ends_at=now + timedelta(days=1),
+        accepted_at=now,
+        confirmed_by=CLERK.subject,
+    )
+    with driver.database.transaction() as session:
+        mandates.add(session, replace(guardianship, **changes))
+    return principal
+
+
+def test_a_guardians_phone_number_finds_the_present_wards(driver, person, log):
+    phone, ward = confirm_phone(driver, person), add_principal(driver, person)
+    others = [
+        add_principal(driver, person, ended_at=driver.now, ended_by="clerk"),
+        add_principal(driver, person, ends_at=driver.now),
+        add_principal(driver, person, kind=AUTHORISATION, item="residence-permit", confirmed_by=None),
+    ]
+    call = driver.as_call(OFFICER)
+    assert find_applicants_and_wards(call, phone) == [person.subject, ward.subject]
+    assert find_applicants_and_wards(call, NUMBER) == find_applicants(call, phone) == [person.subject]
+    assert log(ward) == [("officer", "civil-affairs", "look-up", "handling")]
+    assert [log(other) for other in others] == [[], [], []]
+    assert find_applicants_and_wards(call, confirm_phone(driver, ward)) == [ward.subject]
+    with pytest.raises(NotPermitted):
+        find_applicants_and_wards(driver.as_call(Actor(subject="alice", client="web")), phone)
+
+
+def test_looking_for_wards_costs_no_statement(driver, person):
+    phone = confirm_phone(driver, person)
+    statements = []
+
+    def note(*call):
+        statements.append(call)
+
+    def count_statements(find):
+        statements.clear()
+        find(driver.as_call(OFFICER), phone)
+        return len(statements)
+
+    event.listen(Engine, "before_cursor_execute", note)
+    try:
+        assert 0 < count_statements(find_applicants_and_wards) <= count_statements(find_applicants)
+    finally:
+        event.remove(Engine, "before_cursor_execute", note)
 
 
 def test_an_unknown_or_unconfirmed_number_finds_nobody(driver, search):

@@ -16,7 +16,11 @@ OFFICER = {"roles": ["officer"], "department": "civil-affairs"}
 
 def answers(applicant="alice", **more):
     found = {"items": [CASE, CASE] if applicant else [], "is_whole": True}
-    return {"identity.find_applicants": [applicant] if applicant else [], "cases.list_cases_of": found, **more}
+    return {
+        "identity.find_applicants_and_wards": [applicant] if applicant else [],
+        "cases.list_cases_of": found,
+        **more,
+    }
 
 
 def test_what_is_found_is_shown_and_the_number_is_not():
@@ -27,7 +31,7 @@ def test_what_is_found_is_shown_and_the_number_is_not():
     assert page.headers["cache-control"] == "no-store"
     assert f'href="/cases/{CASE["number"]}"' in page.text
     assert NUMBER not in page.text
-    assert rpc.of("identity.find_applicants") == [(NUMBER,)]
+    assert rpc.of("identity.find_applicants_and_wards") == [(NUMBER,)]
     assert rpc.of("cases.list_cases_of") == [(["alice"], NUMBER)]
 
 
@@ -39,22 +43,22 @@ def test_single_match_redirects_to_the_case(typed, asked):
     rpc, gateway = signed_in(answers() | {"cases.list_cases_of": {"items": [CASE | {"number": number}]}}, **OFFICER)
     found = gateway.post("/work/person", data={"id_number": typed}, headers=POSTED)
     assert (found.status_code, found.headers["location"]) == (303, f"/cases/{number}")
-    assert len(rpc.of("identity.find_applicants")) == asked
+    assert len(rpc.of("identity.find_applicants_and_wards")) == asked
 
 
 def test_list_search_box_keeps_personal_numbers_out_of_the_url():
     rpc, gateway = signed_in(answers() | {"cases.list_cases": {"items": [CASE], "next": None}}, **OFFICER)
     assert 'method="post" action="/cases" role="search"' in gateway.get("/cases").text
     page = gateway.post("/cases", data={"q": "138 0000 0000", "status": "open"}, headers=POSTED)
-    assert (page.status_code, rpc.of("identity.find_applicants")) == (200, [("138 0000 0000",)])
+    assert (page.status_code, rpc.of("identity.find_applicants_and_wards")) == (200, [("138 0000 0000",)])
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
     rpc, gateway = signed_in(
-        {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER
+        {"identity.find_applicants_and_wards": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER
     )
     for words in ("budget 2024", "permit"):
         led = gateway.post("/cases", data={"q": words, "status": "open", "due": ""}, headers=POSTED)
         assert led.headers["location"] == f"/cases?q={words.replace(' ', '+')}&status=open"
-    assert len(rpc.of("identity.find_applicants")) == 1
+    assert len(rpc.of("identity.find_applicants_and_wards")) == 1
 
 
 @pytest.mark.parametrize(
@@ -72,7 +76,7 @@ def test_list_search_box_keeps_personal_numbers_out_of_the_url():
 )
 def test_mistyped_personal_number_stays_out_of_the_url(mistyped):
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
-    nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
+    nothing = {"identity.find_applicants_and_wards": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
     _, gateway = signed_in(nothing, **OFFICER)
     page = gateway.post("/cases", data={"q": mistyped}, headers=POSTED)
     assert (page.status_code, page.headers.get("location")) == (422, None)
@@ -82,7 +86,7 @@ def test_mistyped_personal_number_stays_out_of_the_url(mistyped):
 @pytest.mark.parametrize("words", ["20261224", "2026 1224 0000 0001", "发票 26512000000012345678", "GA-2026-17"])
 def test_other_numbers_without_a_case_lead_to_the_list(words):
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
-    nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
+    nothing = {"identity.find_applicants_and_wards": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
     _, gateway = signed_in(nothing, **OFFICER)
     assert gateway.post("/cases", data={"q": words}, headers=POSTED).headers["location"].startswith("/cases?q=")
 
@@ -105,7 +109,7 @@ def test_unknown_number_is_indistinguishable_from_a_person_without_cases():
     [(InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")]), 422), (TooManyAttempts(60), 429)],
 )
 def test_search_error_is_shown_at_the_field(error, status):
-    _, gateway = signed_in(answers(None) | {"identity.find_applicants": error}, **OFFICER)
+    _, gateway = signed_in(answers(None) | {"identity.find_applicants_and_wards": error}, **OFFICER)
     page = gateway.post("/work/person", data={"id_number": "x"}, headers=POSTED)
     assert page.status_code == status
     assert 'id="id_number-fault"' in page.text
@@ -121,7 +125,7 @@ def test_citizens_have_no_such_page():
     rpc, gateway = signed_in(answers())
     assert gateway.get("/work/person").status_code == 403
     assert gateway.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).status_code == 403
-    assert rpc.of("identity.find_applicants") == []
+    assert rpc.of("identity.find_applicants_and_wards") == []
 
 
 def test_api_search_takes_the_number_in_the_body():
@@ -131,14 +135,17 @@ def test_api_search_takes_the_number_in_the_body():
     assert (found.status_code, len(found.json()["items"])) == (200, 2)
     assert found.headers["cache-control"] == "no-store"
     assert gateway.post("/api/v1/cases/search", json={"phone": "138 0000 0000"}, headers=bearer()).status_code == 200
-    assert rpc.of("identity.find_applicants") == [(NUMBER,), ("+8613800000000",)]
+    assert rpc.of("identity.find_applicants_and_wards") == [(NUMBER,), ("+8613800000000",)]
     for wrong in ({}, {"phone": "12"}, {"phone": "13800000000", "id_number": NUMBER}):
         assert gateway.post("/api/v1/cases/search", json=wrong, headers=bearer()).status_code == 422
 
 
 def test_a_case_is_found_by_the_number_of_a_departments_system():
     no_person = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
-    found = {"cases.list_cases_of": {"items": [CASE], "is_whole": True}, "identity.find_applicants": no_person}
+    found = {
+        "cases.list_cases_of": {"items": [CASE], "is_whole": True},
+        "identity.find_applicants_and_wards": no_person,
+    }
     rpc, gateway = signed_in(answers() | found, **OFFICER)
     page = gateway.post("/work/person", data={"id_number": "MZ-2026/17"}, headers=POSTED)
     assert page.headers["location"] == f"/cases/{CASE['number']}"
