@@ -61,13 +61,13 @@ test-long: setup-long ## run the variants that CI leaves out (ARGS: folders or f
 chaos: setup-chaos ## run the chaos and deployment tests (ARGS goes to pytest, in one process)
 	@$(PYTEST) $(SERIAL) --durations=30 -rfEs -m "long or not long" -v $(or $(ARGS),$(WORKERS))
 
-test-docker: setup-tests ## install OneHall and its demo on a Docker engine (IMAGE, DEMO_IMAGE: do not build)
+test-docker: setup-tests ## test installation and demo on Docker (IMAGE, DEMO_IMAGE: images to use)
 	@ONEHALL_TEST_IMAGE=$(IMAGE) ONEHALL_TEST_DEMO_IMAGE=$(DEMO_IMAGE) $(PYTEST) -rfEs -m long -v $(or $(ARGS),tests/compose)
 
 fuzz: setup-tests ## search at random for examples that break a property (ARGS: folders or files)
 	@$(PYTEST) $(WORKERS) -m "hypothesis and not long" --hypothesis-profile=search $(or $(ARGS),tests)
 
-test-release: ## run the Docker tests, CI, the long tests and the chaos tests; a second call resumes
+test-release: ## run the Docker, CI, long and chaos tests; a second call resumes
 	@test -z "$(ARGS)" || { echo "error: a release runs all tests, so it takes no ARGS" >&2; exit 1; }
 	@set -e; commit=$$(git rev-parse HEAD); export RESUME=1; \
 	test -z "$$(git status --porcelain)" || { echo "error: commit your changes first" >&2; exit 1; }; \
