@@ -64,7 +64,7 @@ TOOLS = (
     Tool(FOR_LONG, ("default-jdk-headless",), ("javac",)),
     Tool(FOR_LONG, ("librabbitmq-client-java",), ("/usr/share/java/amqp-client.jar",)),
     CLAMAV_LIBRARY,
-    # for the network namespaces in which tests/compose runs the services of docker-compose.yml
+    # for the network namespaces of the broker's cluster and of the offline installation
     Tool(FOR_CHAOS, ("iproute2",), ("ip",)),
     # the browser that is most like Safari, and the virtual screen that it needs
     Tool(FOR_CHAOS, ("webkit2gtk-driver", "xvfb"), ("WebKitWebDriver", "Xvfb")),

@@ -1,5 +1,4 @@
-"""Reads `docker-compose.yml` as Docker Compose does, with the features that our file uses: overrides, profiles,
-variables."""
+"""Reads `docker-compose.yml` with its overrides and variables as Compose does, for tests that have no Docker."""
 
 from __future__ import annotations
 
@@ -28,40 +27,6 @@ class Service:
     def image(self) -> str:
         return str(self.described["image"])
 
-    @property
-    def environment(self) -> dict[str, str]:
-        return {name: str(value) for name, value in self.described.get("environment", {}).items()}
-
-    @property
-    def arguments(self) -> list[str]:
-        return [str(part) for part in self.described.get("command", [])]
-
-    @property
-    def networks(self) -> list[str]:
-        return list(self.described["networks"])
-
-    @property
-    def mounts(self) -> list[str]:
-        return list(self.described.get("volumes", []))
-
-    @property
-    def needs(self) -> dict[str, str]:
-        """The services that must run before this one. Each is mapped to the condition that it must meet, such as
-        `service_healthy`."""
-        return {name: need["condition"] for name, need in self.described.get("depends_on", {}).items()}
-
-    @property
-    def health_check(self) -> list[str]:
-        kind, *command = self.described.get("healthcheck", {}).get("test", ["NONE"])
-        return {"CMD": command, "CMD-SHELL": ["sh", "-c", *command]}.get(kind, [])
-
-    @property
-    def ports(self) -> list[tuple[str, int, int]]:
-        """The ports that the service publishes. Each is a tuple: an IP address and a port of this machine, and the port
-        of the service."""
-        published = [("0.0.0.0:" + each if each.count(":") == 1 else each) for each in self.described.get("ports", [])]
-        return [(host, int(port), int(own)) for host, port, own in (each.split(":") for each in published)]
-
 
 def read(root: Path, variables: Mapping[str, str]) -> dict[str, Service]:
     """Return all services in the files that `COMPOSE_FILE` names, by their names. They are included whatever their
@@ -70,12 +35,6 @@ def read(root: Path, variables: Mapping[str, str]) -> dict[str, Service]:
     for name in variables.get("COMPOSE_FILE", "docker-compose.yml").split(":"):
         whole = _merged(whole, yaml.safe_load((root / name).read_text()))
     return {name: Service(name, described) for name, described in _filled_in(whole, variables)["services"].items()}
-
-
-def is_started(service: Service, variables: Mapping[str, str]) -> bool:
-    """Return whether `docker compose up` starts the service."""
-    profiles = service.described.get("profiles", [])
-    return not profiles or bool(set(profiles) & set(variables.get("COMPOSE_PROFILES", "").split(",")))
 
 
 def read_variables(file: Path) -> dict[str, str]:

@@ -12,7 +12,7 @@ import pytest
 from cli.local.state import ROOT
 from cli.offline import checksums
 from cli.offline.debian_packages import RELEASES
-from tests.compose.containers import in_a_machine, skip_reason
+from tests.support.namespaces import in_a_machine, skip_reason
 
 pytestmark = pytest.mark.long
 

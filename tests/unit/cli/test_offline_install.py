@@ -15,7 +15,7 @@ import pytest
 from cli.local.state import ROOT
 from cli.offline import checksums
 from cli.offline.fetch_helpers import MACHINES
-from tests.compose.containers import in_a_machine, skip_reason
+from tests.support.namespaces import in_a_machine, skip_reason
 
 PYTHON = """#!/bin/sh
 mkdir -p "$4/bin"
