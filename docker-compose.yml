@@ -57,9 +57,9 @@ x-process: &process
 # Each check costs Docker a new process in the container, so a shorter interval would keep an idle platform busy. The long
 # timeout and start period are for a busy machine: `up --wait` fails as soon as one container is unhealthy
 x-healthcheck-times: &healthcheck-times
-  interval: 15s
+  interval: 30s
   timeout: 30s
-  retries: 4
+  retries: 3
   start_period: 5m
 
 # Also ends a process that hangs, so that it starts again (chassis/alive.py)
@@ -188,6 +188,8 @@ services:
       <<: *healthcheck-times
       # The node opens this port as the last step of its start. `rabbitmq-diagnostics` would start Erlang for each check
       test: [CMD, bash, -c, ": </dev/tcp/127.0.0.1/5672"]
+      # shorter for the broker and the database, because all processes wait for them at a start
+      interval: 15s
     restart: unless-stopped
     stop_grace_period: 60s
     # its memory alarm and its write-ahead log follow from this limit
@@ -219,8 +221,7 @@ services:
       <<: *healthcheck-times
       # over TCP, because while the init script runs, the server listens only on its socket
       test: [CMD, pg_isready, -q, -h, 127.0.0.1, -U, postgres, -t, "20"]
-      # each `docker compose run onehall` after a start waits for this check
-      interval: 10s
+      interval: 15s
     restart: unless-stopped
     stop_grace_period: 60s
     shm_size: 256m

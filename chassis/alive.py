@@ -4,7 +4,7 @@ Docker restarts a container if its process has exited, and does nothing if the p
 terminates a process that has not responded at `/healthz` for a minute. It does not use `/readyz` for that: otherwise
 all processes would restart again and again while the database is down. On Kubernetes the liveness probe does the same.
 
-Docker starts this module in a dozen containers every few seconds. So it imports as little as possible: `http.client`
+Docker starts this module in a dozen containers twice a minute. So it imports as little as possible: `http.client`
 and `pathlib` would triple its CPU time.
 """
 
@@ -20,7 +20,7 @@ GRACE_SECONDS = 60
 START_SECONDS = 300
 """How long a process may take to respond after its start."""
 
-STOP_SECONDS = 40
+STOP_SECONDS = 50
 """How long after its deadline a process gets SIGTERM. Then it is killed. At least one check falls into this time."""
 
 _TIMEOUT_SECONDS = 10.0

@@ -93,7 +93,7 @@ INIT = """
 trap '' TERM
 sleep 60 & hanging=$!
 trap 'kill -TERM "$hanging"' TERM
-for late in 1 50; do
+for late in 1 60; do
     "$1" -c "import sys, time; from pathlib import Path; from chassis import alive
 memory = Path(sys.argv[1]); memory.write_text(str(time.monotonic() - $late))
 alive.main('http://127.0.0.1:1/readyz', str(memory))" "$2"
