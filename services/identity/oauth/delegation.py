@@ -10,7 +10,7 @@ the client, may not do.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from authlib.oauth2.rfc6749 import InvalidRequestError, InvalidScopeError
@@ -25,7 +25,7 @@ from services.identity.core.assurance import ACR_VALUES, SELF_DECLARED
 from services.identity.core.audit_log.commands import record_access, record_action
 from services.identity.core.audit_log.domain import DataAccess
 from services.identity.core.clients.domain import Client
-from services.identity.core.encryption import hash_secret
+from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.delegation.companies import store as companies
 from services.identity.delegation.companies.domain import TOKEN_TYPE as MEMBERSHIP_TOKEN
 from services.identity.delegation.mandates import store as mandates
@@ -85,7 +85,12 @@ def _resolve_presence(provider: IssuingProvider, acting: ActingPerson, token: st
     if acting.client.channel != presence.CHANNEL or not acting.has_role(presence.CLERK):
         return None
     taken = presence_store.take(provider.session, hash_secret(token), acting.account.subject, provider.now)
-    return RepresentedPerson(taken.subject, taken.way) if taken else None
+    if taken is None:
+        return None
+    if taken.way == presence.CODE:
+        # The code must still count if the clerk now raises the account's level. Nobody knows this proof's secret
+        presence_store.add(provider.session, replace(taken, secret_hash=hash_secret(new_secret())))
+    return RepresentedPerson(taken.subject, taken.way)
 
 
 def _resolve_mandate(provider: IssuingProvider, acting: ActingPerson, token: str) -> RepresentedPerson | None:

@@ -22,6 +22,7 @@ from services.identity.core.identifiers.domain import Particulars
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.delegation import ACCESS_TOKEN
 from services.identity.oauth.tokens import family_of
+from tests.support.identity.counter import show_card
 from tests.support.identity.oauth_driver import claims_of, race
 from tests.support.identity.token_exchange import citizen, clerk, presence
 
@@ -352,6 +353,15 @@ def test_a_clerk_acts_for_the_citizen_who_reads_out_the_code(driver, citizen, co
     proof = counter.prove(*counter.send(phone))
     token = driver.exchange_token(driver.token, proof["presence_token"]).json["access_token"]
     assert claims_of(token)["sub"] == citizen.subject
+
+
+@pytest.mark.parametrize(("minutes", "level"), [(1, 3), (3, 2)])
+def test_after_the_exchange_the_code_still_counts_for_level_3(driver, citizen, counter, phone, minutes, level):
+    proof = counter.prove(*counter.send(phone))["presence_token"]
+    assert driver.exchange_token(driver.token, proof).status == 200
+    refused(driver.exchange_token(driver.token, proof))
+    driver.after(minutes=minutes)
+    assert show_card(driver, counter.actor, citizen, driver.id_number)["level"] == level
 
 
 def test_a_code_proves_presence_once_and_to_one_clerk(driver, counter, phone):
