@@ -56,8 +56,11 @@ def draw_specimen(username: str, document: str) -> bytes:
     fonts.wait_for_fonts()
     if document == "photo":
         return specimens.draw_portrait()
-    name = next(account.name for account in ACCOUNTS if account.username == username)
-    return specimens.draw_identity_card(str(name), str(PARTICULARS[username].id_number))
+    return specimens.draw_identity_card(find_name(username), str(PARTICULARS[username].id_number))
+
+
+def find_name(username: str) -> str:
+    return next(str(account.name) for account in ACCOUNTS if account.username == username)
 
 
 def receive_event(base: str, subscription: str, number: str) -> Envelope:

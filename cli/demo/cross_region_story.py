@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from contextlib import closing
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 import httpx2
@@ -86,7 +87,8 @@ def _is_of_trail(entry: dict[str, Any]) -> bool:
 def print_story(story: CrossRegionStory) -> None:
     print(f"  A clerk in Chengdu checked the citizen's ID card, and filed the case {story.number} for Guang'an.")
     print("  The clerk sent the papers there by courier.")
-    print(f"  An officer in Chengdu tried to act on the case, and got the HTTP status {story.refused}.")
+    outcome = "was refused" if story.refused == HTTPStatus.FORBIDDEN else f"got the HTTP status {story.refused}"
+    print(f"  An officer in Chengdu tried to act on the case, and {outcome}.")
     print(f"  An officer in Guang'an received the papers, {story.case['decision']} the case, and sent the result back.")
     print("  The citizen collected it at the counter in Chengdu.")
-    print(f"  In {len(story.trail)} entries, the case's history says who has passed what to whom.")
+    print(f"  The case's history records each of these {len(story.trail)} handovers.")

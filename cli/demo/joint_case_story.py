@@ -113,4 +113,4 @@ def print_story(story: JointStory) -> None:
             print(f"    The note says: {note}")
     files = {file for each in story.files.values() for file in each}
     print(f"  The parents handed in their identity cards once: {len(story.files)} departments read {len(files)} file.")
-    print(f"  They see everything on one page, at /joint/{story.number}.")
+    print(f"  They see everything on the page of the application {story.number}.")

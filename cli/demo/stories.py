@@ -35,6 +35,7 @@ from cli.demo import (
     rating_story,
     texts,
 )
+from cli.demo.api_helpers import find_name
 from cli.demo.cross_region_story import CrossRegionStory
 from cli.demo.department_programs import BROKER_VARIABLE, Program
 from cli.demo.joint_case_story import JointStory
@@ -190,6 +191,7 @@ def _play_with(cast: Cast, subscription: str) -> Story:
     mails = Mailbox(state_folder() / "mail", only_new=True)
     with step("the clerk files the application"):
         form = cast.at_home.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
+        form |= {"full_name": find_name("citizen"), "id_number": PARTICULARS["citizen"].id_number}
         number, exchanged = _file_at_the_counter(cast, form)
 
     def act(name: str, person: httpx2.Client, action: str, **fields: object) -> None:
