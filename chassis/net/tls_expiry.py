@@ -57,8 +57,10 @@ def watch(*urls: str) -> None:
 
 
 def _measure(servers: dict[str, tuple[str, int]]) -> None:
-    for name in servers:
-        _unread.labels(name).set(1)
+    for name, (host, _) in servers.items():
+        # A public name may be out of reach by design, as under our network policies, so it must cause no alert
+        if "." not in host:
+            _unread.labels(name).set(1)
     while True:
         for name, (host, port) in servers.items():
             try:

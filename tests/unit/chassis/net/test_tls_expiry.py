@@ -38,16 +38,19 @@ def test_with_compose_the_certificate_for_departments_is_watched(monkeypatch: py
     assert named_by_doctor(monkeypatch, {"AMQP_URI": "amqp://rabbitmq:5672/"} | given, 5671) == ["rabbitmq"]
 
 
-def test_a_certificate_that_was_never_read_has_a_metric(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("host", "expected"), [("rabbitmq", [1, 0, 0]), ("hall.example", [None, 0, 0])])
+def test_only_an_internal_certificate_that_was_never_read_causes_the_alert(
+    host: str, expected: list[float | None], monkeypatch: pytest.MonkeyPatch
+) -> None:
     unread: list[float | None] = []
 
     def end_round(_: float) -> None:
-        unread.append(REGISTRY.get_sample_value("onehall_certificate_unread", {"name": "hall.example"}))
+        unread.append(REGISTRY.get_sample_value("onehall_certificate_unread", {"name": host}))
         if len(unread) == 3:
             raise SystemExit
 
     monkeypatch.setattr(tls_expiry, "expiry_of", Mock(side_effect=[TimeoutError, datetime.now(UTC), TimeoutError]))
     monkeypatch.setattr(tls_expiry, "time", Mock(sleep=end_round))
     with pytest.raises(SystemExit):
-        tls_expiry._measure({"hall.example": ("hall.example", 443)})
-    assert unread == [1, 0, 0]
+        tls_expiry._measure({host: (host, 443)})
+    assert unread == expected
