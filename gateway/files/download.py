@@ -13,7 +13,8 @@ from werkzeug.http import parse_range_header
 
 from chassis.formats.images.metadata_filter import filter_metadata
 from gateway.files.download_names import attachment
-from gateway.files.store import FileStore, in_thread, translate_store_errors
+from gateway.files.encryption import ObjectDamaged
+from gateway.files.store import FileStore, in_thread, report_loss, translate_store_errors
 from onehall.contracts.files import EXTENSIONS, MEDIA_TYPES
 
 _EXTENSIONS_BY_TYPE = {
@@ -72,7 +73,12 @@ async def _respond(chunks: Iterator[bytes], status: int, headers: dict[str, str]
         piece = first
         while piece:
             yield piece
-            piece = await in_thread(next, chunks, b"")
+            try:
+                piece = await in_thread(next, chunks, b"")
+            except ObjectDamaged as error:
+                # the headers are sent, so the download can only break off
+                report_loss(error)
+                raise
 
     return StreamingResponse(body(), status, headers)
 

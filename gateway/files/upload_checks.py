@@ -73,6 +73,7 @@ class Checker:
                 log.warning("an uploaded file could not be checked; trying again later: %s", type(error).__name__)
                 self._note_failure(file["id"], error)
                 return None
+        self._unreadable.discard(file["id"])
         metrics.files_checked.labels("clean").inc()
         return found
 

@@ -13,6 +13,7 @@ from starlette.responses import Response
 
 from chassis.formats.errors import FileRefused
 from chassis.util.poll_intervals import scaled
+from gateway.files import lost_files
 from gateway.files.certificate_photo import report_damage
 from gateway.files.download_names import attachment, build_file_name
 from gateway.files.store import FileStore, in_thread, translate_store_errors
@@ -85,7 +86,10 @@ async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
     if not sealed or sealed["media_type"] != _PDF:
         return None
     with translate_store_errors():
-        return await in_thread(store.read, sealed["id"], part_with(sealed["sha256"]))
+        content = await in_thread(store.read, sealed["id"], part_with(sealed["sha256"]))
+    if content is None:
+        lost_files.report(sealed["id"], "missing")
+    return content
 
 
 async def _with_seal(rpc: Rpc, actor: Actor, number: str, printed: dict[str, Any]) -> dict[str, Any]:

@@ -20,11 +20,13 @@ from chassis.diagnostics.process_status import ProcessStatus
 from chassis.observability import dependency_health, statusz
 from chassis.util import clock
 from cli.local.fakes import virus_scanner as fake
-from gateway.files import health_check
+from gateway.files import download, health_check
+from gateway.files.encryption import ObjectDamaged
 from gateway.files.store import FileMissing, FileStore, translate_store_errors
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name
 from gateway.files.virus_scanner import Clamd, ScannerUnavailable
+from gateway.printing.certificates import download as certificates
 from onehall.contracts.errors import ServiceUnavailable
 
 UNDATED = "ClamAV 1.4.3"
@@ -176,3 +178,23 @@ def test_an_unchecked_upload_counts_as_lost_at_its_second_check(tmp_path: Path) 
     for lost in (0, 1):
         assert asyncio.run(checker.check(file)) is None
         assert count_lost() == before + lost
+
+
+def test_a_lost_sealed_document_is_reported() -> None:
+    sealed = {"id": str(uuid4()), "media_type": "application/pdf", "sha256": "ab" * 32}
+    assert asyncio.run(certificates._sealed(Mock(read=Mock(return_value=None)), {"sealed": sealed})) is None
+    assert [state for state, _ in find("files-lost")] == [State.WRONG]
+
+
+def test_damage_in_the_middle_of_a_download_is_reported() -> None:
+    def chunks(*_: object) -> Iterator[bytes]:
+        yield b"intact"
+        raise ObjectDamaged(f"{uuid4()}/part")
+
+    async def read() -> list[bytes]:
+        response = await download.stream(Mock(chunks=chunks), {"id": "-", "parts": []}, 0, 12, 200, {})
+        return [piece async for piece in response.body_iterator]
+
+    with pytest.raises(ObjectDamaged):
+        asyncio.run(read())
+    assert [state for state, _ in find("files-lost")] == [State.WRONG]
