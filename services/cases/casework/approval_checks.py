@@ -50,7 +50,7 @@ from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.drafts.answer import is_about_other
 from services.cases.documents.results.drafts.licence_warnings import list_licence_warnings
 from services.cases.documents.results.granted_fields import list_unknown_limits, list_unknown_stated
-from services.cases.documents.results.photos import photo_errors
+from services.cases.documents.results.photos import photo_errors, prevent_late_photo
 from services.cases.documents.results.validity import is_over_at_approval
 from services.cases.rules.workflow.case import Case
 
@@ -200,6 +200,7 @@ def check_photo(review: Review) -> list[str]:
     if not (review.client.replaces_page and review.draft.basis.plan.is_electronic):
         return []
     if photo_errors(review.tx, review.case, review.item):
+        prevent_late_photo(review.tx, review.case, review.item)
         return [PHOTO_MISSING]
     return []
 

@@ -77,6 +77,14 @@ def test_a_card_in_the_accounts_name_has_no_warning_once_its_photo_has_come(offi
     assert office.approve(Office(office.database).apply(), confirmed=[ALL]) == []
 
 
+def test_a_photo_that_is_still_being_checked_cannot_be_confirmed_as_missing(office):
+    number = office.apply(has_photo=False)
+    file = office.call("begin_attachment", {"number": number}, "photo", "me.jpg", 1000)["id"]
+    office.call("receive_part", file, 0, f"{0:012}-{0:016}", 1000, True, None)
+    with pytest.raises(InvalidInput, match="photoUnchecked"):
+        office.approve(number, confirmed=[ALL, "photo-missing"])
+
+
 def test_the_id_number_decides_because_people_change_their_names(office):
     assert office.approve(office.apply(id_number=new_id_number()), confirmed=[ALL]) == ["other-person"]
     assert office.approve(office.apply(full_name="欧阳明"), confirmed=[ALL]) == []
