@@ -17,6 +17,7 @@ import pytest
 import yaml
 
 from cli.local.state import FOR_CLIENTS, ports_for
+from tests.compose.docker import new_project_name
 from tests.support.browsers.shared_browser import SHARED
 from tests.support.e2e.tour import play_tour, taking_tour
 from tests.support.repository import ROOT
@@ -30,7 +31,7 @@ pytestmark = [
 ]
 
 FILE = "deploy/demo/compose.yaml"
-PROJECT = "onehall-test-demo"
+PROJECT = new_project_name()
 PORTS = ports_for(int(os.environ.get("ONEHALL_PORT", "8000")) + 900, replicas=1)
 BASE = f"http://127.0.0.1:{PORTS['gateway']}"
 DEAD_PROXY = "http://127.0.0.1:9"
@@ -89,7 +90,6 @@ def write_compose_file(file: Path) -> None:
 def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
     demo = Demo(tmp_path_factory.mktemp("demo") / "compose.yaml")
     write_compose_file(demo.file)
-    demo.compose("down", "--volumes")
     try:
         demo.compose("up", "--build", "--wait")
         yield demo
