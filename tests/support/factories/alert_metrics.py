@@ -118,8 +118,8 @@ def ordinary() -> Night:
         series("gateway", "onehall_files_lost_total"): always(0),
         series("gateway", "onehall_signatures_age_seconds", part="virus scanner"): always(8 * 86_400),
         series("gateway", "onehall_signatures_undated"): always(0),
-        # the proxy was started after the gateway
-        series("gateway", "onehall_certificate_unread", name="hall.example"): since(60, 0, before=1),
+        # the server was started after the gateway, but before any incident
+        series("gateway", "onehall_certificate_unread", name="hall.example"): since(30, 0, before=1),
         series("cases", "onehall_disk_free_ratio"): always(0.4),
         series("gateway", "onehall_certificate_ends_timestamp", name="hall.example"): always(60 * 86_400),
         series("identity", "onehall_limits_reached_total", rule="sign-in-account"): steps((80, 3)),
