@@ -26,6 +26,11 @@ def take(session: Session, secret_hash: str, clerk: str, now: datetime) -> Prese
     return Presence(**row._mapping) if row else None
 
 
+def remove_code_proofs(session: Session, clerk: str, subject: str) -> None:
+    proof = presences.c
+    session.execute(delete(presences).where(proof.clerk == clerk, proof.subject == subject, proof.way == CODE))
+
+
 def remove_expired(session: Session, now: datetime) -> None:
     session.execute(delete(presences).where(presences.c.expires_at < now))
 

@@ -26,7 +26,7 @@ from services.identity.authentication.counter_presence.domain import (
     require_clerk,
 )
 from services.identity.authentication.counter_presence.identity_checks import level_at_counter
-from services.identity.authentication.counter_presence.store import find_visitor
+from services.identity.authentication.counter_presence.store import find_visitor, remove_code_proofs
 from services.identity.authentication.counter_presence.tables import visits
 from services.identity.core import store as identity_store
 from services.identity.core.audit_log.commands import record_action
@@ -73,6 +73,8 @@ def open_visit(provider: Provider, access_token: str, presence_token: str) -> st
         "ends_at": provider.now + MAX_DURATION,
     }
     provider.session.execute(insert(visits).values(row))
+    # the visit now stands for the phone's code, which must not count after the visit's end
+    remove_code_proofs(provider.session, claims["act"]["sub"], claims["sub"])
     return secret
 
 

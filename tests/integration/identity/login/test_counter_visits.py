@@ -5,7 +5,11 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import insert
 
+from onehall.contracts.actors import Actor
 from onehall.contracts.errors import SessionEnded
+from services.identity.authentication.counter_presence.commands import make_proof
+from services.identity.authentication.counter_presence.domain import CODE
+from services.identity.authentication.counter_presence.store import has_given_code, is_served
 from services.identity.core.identifiers.tables import assurance_changes
 from services.identity.oauth import access_token_validation
 from services.identity.oauth import store as oauth_store
@@ -63,6 +67,18 @@ def test_a_visit_ends_with_the_clerks_session(driver, visit, act):
         oauth_store.revoke_family(transaction, family_of(claims_of(driver.token)), driver.now)
     with pytest.raises(SessionEnded):
         act(counter_visits.get_visit, visit)
+
+
+def test_a_phone_code_counts_no_longer_than_its_visit(driver, citizen, clerk, act):  # noqa: F811
+    with driver.database.transaction() as transaction:
+        at_counter = driver.tx(transaction, Actor(clerk.subject, "hall", "hall", roles=("clerk",)))
+        proof = make_proof(at_counter, citizen.subject, citizen.name, CODE)["presence_token"]
+    visit = act(counter_visits.open_visit, driver.token, proof)
+    with driver.database.transaction() as transaction:
+        assert has_given_code(transaction, clerk.subject, citizen.subject, driver.now)
+        counter_visits.end_visit(transaction, visit)
+        assert not has_given_code(transaction, clerk.subject, citizen.subject, driver.now)
+        assert not is_served(transaction, clerk.subject, citizen.subject, driver.now)
 
 
 def test_ending_a_visit_revokes_its_tokens_at_once(driver, visit, act):
