@@ -11,9 +11,10 @@ import httpx2
 from authlib.integrations.httpx_client import OAuth2Client
 
 from cli.demo import texts
+from cli.demo.api_helpers import find_name
 from cli.demo.oidc_client import Client, get_name, sign_in
 from cli.demo.story_steps import step, wait_until
-from services.identity.demo import ACCOUNTS, PARTICULARS
+from services.identity.demo import PARTICULARS
 
 ITEM = "residence-permit"
 CITIZEN = "citizen2"
@@ -81,9 +82,7 @@ def play(base: str, web: Client, officer: OAuth2Client, password: str) -> Rating
 
 def _be_served(citizen: httpx2.Client, officer: httpx2.Client) -> str:
     form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
-    # `citizen` applies as the example's person, and officers would be warned of a second permit for her
-    name = next(account.name for account in ACCOUNTS if account.username == CITIZEN)
-    form |= {"full_name": name, "id_number": PARTICULARS[CITIZEN].id_number}
+    form |= {"full_name": find_name(CITIZEN), "id_number": PARTICULARS[CITIZEN].id_number}
     filed = citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status().json()
     for action in ("accept", "approve"):
         officer.post(f"/api/v1/cases/{filed['number']}/actions", json={"action": action}).raise_for_status()
