@@ -142,5 +142,5 @@ class _Vapid(VAPID):  # type: ignore[misc, unused-ignore]
             "exp": int(clock.timestamp()) + expiration,
             "sub": subscriber,
         }
-        token = jwt.encode(claims, self.private_key, algorithm="ES256")
+        token = jwt.encode(claims, jwt.Key.load(self.private_key, "ES256"), algorithm="ES256")
         return f"vapid t={token}, k={self.get_application_server_key(self.public_key)}"
