@@ -87,7 +87,7 @@ def test_the_list_has_pages_and_no_statement_per_row(parks, monkeypatch):
     assert sorted(each["code"] for each in first + last) == sorted(map(parks.item, GUIDES))
     with counting(parks.database) as statements:
         parks.call("list_department_items")
-    assert len(statements) == 8, "two of them for drafts and waiting bundles, one for the order, three for suggestions"
+    assert len(statements) == 7, "two of them for drafts and waiting bundles, one for the order, two for suggestions"
 
 
 @pytest.mark.no_retry

@@ -382,7 +382,7 @@ def test_the_upgrade_dates_handovers_and_keeps_the_months_whose_events_are_gone(
         city = City(session)
         city.run("ALTER TABLE cases ADD for_whom bytea, ADD begun_from text")
         city.run("CREATE TABLE result_entries (number text, content bytea)")
-        city.run("CREATE TABLE case_notices (number text, sequence integer)")
+        city.run("CREATE TABLE case_notices (id uuid, number text, sequence integer, content bytea)")
         city.run("CREATE TABLE erasures (number text, status text)")
         city.run("ALTER TABLE results ADD shape text NOT NULL DEFAULT ''")
         reopened, inherited = (city.file(february) for _ in range(2))
