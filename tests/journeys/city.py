@@ -29,6 +29,7 @@ from services.identity.authentication.counter_presence.domain import CODE
 from services.identity.core.account_creation import register_account
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import CHECKED, REGISTRY
+from services.identity.core.identifiers import lookup
 from services.identity.core.identifiers import store as identifiers
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.core.key_derivation import Keys
@@ -187,9 +188,9 @@ class City:
 
     def check_phone_code(self, person: Person) -> None:
         """Save what the clerk's check of a code from the person's phone proves."""
-        call = replace(self.call(datetime.now(UTC)), actor=Actor(self.clerk.subjects[-1], "counter"))
-        with call.transaction() as tx:
-            make_proof(tx, person.subjects[-1], person.name, CODE)
+        with self.call(datetime.now(UTC)).transaction() as tx:
+            clerk = Actor(str(lookup.find(tx.session, tx.keys.vault, self.clerk.username)), "counter")
+            make_proof(replace(tx, actor=clerk), person.subjects[-1], person.name, CODE)
 
     def confirm_company(self, company: Company, representative: Person) -> Agent:
         licence = {"credit_code": company.code, "name": company.name, "address": company.address}
