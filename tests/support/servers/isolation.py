@@ -11,6 +11,7 @@ from chassis.messaging import management_api
 from cli.local import database
 from cli.local.platform import Platform
 from onehall.contracts.topology import SERVICES
+from services.cases.catalogue.cache import VERSIONS
 from tests.support.servers.processes import SLOW
 
 _SAVE = ("CREATE DATABASE {template} TEMPLATE {name} ALLOW_CONNECTIONS false",)
@@ -35,6 +36,8 @@ class Isolation:
     def reset(self) -> None:
         for name in self._used_databases():
             self._execute(_RESTORE, name)
+        # the next module may publish other items under the same codes and versions
+        VERSIONS._cache.clear()
         queues = self._management.get("/api/queues/%2F", params={"disable_stats": "true", "columns": "name"})
         for queue in queues.raise_for_status().json():
             # not checked, because the exclusive queue of a killed process goes by itself
