@@ -159,6 +159,10 @@ class ItemResult(BaseModel):
         description="whom a payment concerns: only the people in the form (`applicant`), or always another person"
         " (`other`). If null, it depends on the case",
     )
+    once_per: str | None = Field(
+        default=None, description="what is paid only once: a `person`, a `death`, an `invoice` or a `period`"
+    )
+    benefit: str | None = Field(default=None, description="services with the same benefit count payments together")
     delivery: list[str] | None = None
     collection: str | None = Field(
         default=None, description="when a paper can be collected: `at-approval` (if null), `announced` or `none`"

@@ -230,6 +230,10 @@ class ItemResult(TypedDict):
     concerns: NotRequired[str | None]
     """whom a payment concerns: only the people in the form (`applicant`), or always another person (`other`). If
     null, it depends on the case"""
+    once_per: NotRequired[str | None]
+    """what is paid only once: a `person`, a `death`, an `invoice` or a `period`"""
+    benefit: NotRequired[str | None]
+    """services with the same benefit count payments together"""
     delivery: NotRequired[list[str] | None]
     collection: NotRequired[str | None]
     """when a paper can be collected: `at-approval` (if null), `announced` or `none`"""

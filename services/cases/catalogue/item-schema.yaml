@@ -317,6 +317,11 @@ properties:
       one_per_holder: {type: boolean}
       # whom a payment concerns: only the people in the form, or always another one. Without it, the officer is asked
       concerns: {enum: [applicant, other]}
+      # what a payment is made only once for. `death` implies `relations: [deceased]` and `concerns: other`;
+      # `invoice` needs `counts_once`
+      once_per: {enum: [person, death, invoice, period]}
+      # services with the same word here pay one benefit, so that their payments count together
+      benefit: {$ref: "#/$defs/code"}
       # how the citizen gets it; without it: a paper at the counter or by post, an electronic one by download as well
       delivery: {type: array, minItems: 1, uniqueItems: true, items: {enum: [download, counter, post]}}
       # when people are told to collect it; `at-approval` unless it says so

@@ -11,6 +11,7 @@ from onehall.contracts.questions.conditional_documents import QUESTION as SITUAT
 Effect = Literal["issues", "replaces", "renews", "ends", "pays", "answers", "acknowledges", "decides"]
 """What an approval does. A successor keeps the last day with `replaces`, and gets a new one with `renews`.
 An enquiry ends with an answer (`answers`), and a report with a receipt (`acknowledges`)."""
+OncePer = Literal["person", "death", "invoice", "period"]
 REPORT_TEXT: Final = "report_text"
 """The question whose answer a receipt quotes."""
 
@@ -42,6 +43,10 @@ class ItemResult:
     None if no editor has settled it, so that the officer names somebody or chooses "nobody"."""
     record_type: str | None = None
     """The type of record with which the department's register answers the enquiry, if one is connected."""
+    once_per: OncePer | None = None
+    """What a payment is made only once for. None if no editor has declared it."""
+    benefit: str | None = None
+    """Services that name the same benefit count their payments together."""
 
     @classmethod
     def of(cls, described: Mapping[str, Any]) -> ItemResult:
@@ -59,6 +64,8 @@ class ItemResult:
             is_one_per_holder=described.get("one_per_holder", False),
             concerns=described.get("concerns"),
             record_type=described.get("record_type"),
+            once_per=described.get("once_per"),
+            benefit=described.get("benefit"),
         )
 
     @property

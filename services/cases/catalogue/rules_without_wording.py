@@ -40,7 +40,7 @@ _CHANGES_NO_FORM: Final = (
 """Fields that change nothing for somebody who has begun an application. They help to find an item or to understand it,
 or are for staff."""
 
-_OF_THE_DECISION: Final = ("granted", "complete", "labels")
+_OF_THE_DECISION: Final = ("granted", "complete", "labels", "once_per", "benefit")
 """Parts of `result` that only concern who decides, or the wording of the document."""
 
 

@@ -110,6 +110,7 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
     has_procedure = "parts" not in own and (online or not missing_to_open(own))
     if has_procedure or "result" in own:
         item["result"] = _result(own, source["code"])
+        _restrict_to_deceased(item)
     if has_procedure:
         item = defaults()["item"] | {"steps": compile_steps([])} | item
     if "usual_steps" in own and "steps" in item:
@@ -131,6 +132,13 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
     )
     description = restore_spelling(description, own.get("lifted", {}))
     return _with_collection(description, own) if links.may_announce_collection else description
+
+
+def _restrict_to_deceased(item: Description) -> None:
+    """What is paid once for each death can be checked only if every case names the deceased."""
+    if item["result"].get("once_per") == "death":
+        item["relations"] = ["deceased"]
+        item["result"]["concerns"] = "other"
 
 
 def _offer_post(item: Description) -> None:

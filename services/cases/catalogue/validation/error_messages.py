@@ -407,6 +407,11 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "取決於答案的材料請寫 required: false 和 required_then；其他材料只寫 required",
         "a document that depends on answers has required: false and required_then; any other has only required",
     ),
+    "invoice-uncounted": (
+        "按票据给付的事项，须将票据号码一题设为“只能用一次”（counts_once）",
+        "按票據給付的事項，須將票據號碼一題設為「只能用一次」（counts_once）",
+        "to pay once for each invoice, mark the question for its number as counting only once (counts_once)",
+    ),
     "one-group": (
         "这些列必须属于同一个多行问题",
         "這些欄位必須屬於同一個多行問題",

@@ -260,6 +260,8 @@ def _errors_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, Lo
 
 
 def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
+    if description.get("result", {}).get("once_per") == "invoice" and not _counts_invoices(description):
+        yield "$.result.once_per", localize("invoice-uncounted")
     for index, each in enumerate(description.get("counts_once", ())):
         if len({name.partition(".")[0] for name in each["answers"] if "." in name}) > 1:
             yield f"$.counts_once[{index}].answers", localize("one-group")
@@ -268,6 +270,13 @@ def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, Loca
                 yield f"$.counts_once[{index}].answers", localize("result-field", field=name)
             elif question.kind == "rows":
                 yield f"$.counts_once[{index}].answers", localize("no-rows", field=name)
+
+
+def _counts_invoices(description: dict[str, Any]) -> bool:
+    """An ID number that counts only once identifies a person, and no invoice."""
+    form = Form.of(description)
+    questions = [form.question(name) for each in description.get("counts_once", ()) for name in each["answers"]]
+    return any(question is None or question.kind != "id-number" for question in questions)
 
 
 def _errors_of_persons(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
