@@ -41,6 +41,9 @@ class NewStaffMember(TypedDict):
     name: str
     username: str
     roles: list[str]
+    reason: str
+    """`role` if the person has got one. Otherwise what an operator has done to the account: `invitation`, `password`,
+    `factors` or `merge`."""
     added_by: str | None
     """An operator's user name, or `os:` and a login. None if the roles came from an external login."""
     has_left: bool

@@ -47,7 +47,8 @@ class StaffLeft(StaffEvent):
 
 @dataclass(frozen=True, slots=True)
 class StaffAdded(Event):
-    """One or more people have got a role in the `department`. Its supervisors are asked to check them."""
+    """One or more people have got a role in the `department`, or an operator has reset their credentials. Its
+    supervisors are asked to check them."""
 
     type = "work.staff-added"
     source = "identity"

@@ -473,7 +473,8 @@ CREATE TABLE new_staff (
     account text NOT NULL,
     department text NOT NULL,
     roles text[] NOT NULL,
-    added_by text
+    added_by text,
+    reason text
 );
 
 CREATE TABLE office_posts (
@@ -873,7 +874,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0061');
+INSERT INTO alembic_version VALUES ('0062');
 
 INSERT INTO history VALUES (0);
 

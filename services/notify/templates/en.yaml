@@ -161,7 +161,7 @@ short-subjects:
   work.shared: New cases for you
   work.given-department: Case for your office
   work.webhook-failed: Events not delivered
-  work.staff-added: New staff to check
+  work.staff-added: Accounts to check
   work.unstaffed: Service lacks staff
   work.unstaffed-further: Service lacks staff
   work.item-review-wanted: Change needs review
@@ -377,11 +377,11 @@ events:
       Please tell whoever runs it. Once it works, open the subscription and send all failed events again. We do not write again for each further event.
 
   work.staff-added:
-    subject: "Your department has new staff"
+    subject: "Staff accounts of your department have changed"
     body: |
-      One or more people have been given a role in your department, and can work on its cases.
+      Somebody has been given a role in your department, or an operator has reset an account or issued its invitation again.
 
-      Please check the list. If somebody on it should not be there, tell an auditor and have the account disabled.
+      Please check the list. If somebody on it does not work here, or did not ask for the change, tell an auditor and have the account disabled.
 
   work.unstaffed:
     subject: "No officer works on {{ item }}"

@@ -508,6 +508,6 @@ def test_new_staff_are_reported_to_supervisors_only(notify_database, received_by
     with notify_database.transaction() as session:
         commands.save_of_new_staff(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
     notify_due(notify_database, lambda role, *_: people.get(role, []))
-    told = ([("work.staff-added", "Your department has new staff")], 1)
+    told = ([("work.staff-added", "Staff accounts of your department have changed")], 1)
     for role in roles:
         assert received_by(people[role][0]) == (told if role == "supervisor" else ([], 0))

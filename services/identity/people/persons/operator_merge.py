@@ -13,7 +13,7 @@ from services.identity.core.transaction import Transaction
 from services.identity.delegation.mandates.store import has_guardian
 from services.identity.people.account_recovery import waiting_period
 from services.identity.people.persons import account_merge
-from services.identity.people.staff import commands, store
+from services.identity.people.staff import commands, new_staff, store
 
 JOINED = "joined"
 
@@ -55,6 +55,8 @@ def merge_accounts(tx: Transaction, source: str, target: str, *, other_name: boo
         commands.publish_left(tx, one.subject)
     account_merge.merge(tx, one.subject, other)
     commands.record_change(tx, other.subject, JOINED)
+    # the external logins of `source` now open `target`
+    new_staff.record_credentials(tx, [other.subject], "merge")
 
 
 def _have_other_numbers(tx: Transaction, one: str, other: str) -> bool:

@@ -265,7 +265,9 @@ def _change(tx: Transaction, changed: Sequence[tuple[_Step, Known]]) -> None:
                 arrived[subject] = post
     bulk_store.change_accounts(tx.session, rows)
     onboarding.save_addresses(tx, addresses)
-    invitations.invite(tx, [known.subject for step, known in changed if step.invites])
+    invited_again = [known.subject for step, known in changed if step.invites]
+    invitations.invite(tx, invited_again)
+    new_staff.record_credentials(tx, invited_again, "invitation")
     sessions.end_sessions_of_all(tx, disabled, Reason.DISABLED)
     sessions.end_sessions_of_all(tx, moved, Reason.LEFT)
     sessions.end_apps_of_all(tx, promoted)

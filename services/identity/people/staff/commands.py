@@ -174,6 +174,7 @@ def reset_factors(tx: Transaction, username: str) -> None:
     for kind in had:
         notices.notify_change(tx, member.subject, f"{kind}-removed")
     record_change(tx, member.subject, "factors-reset")
+    new_staff.record(tx, {member.subject: member.post}, "factors")
 
 
 def begin_by_operator(tx: Transaction, username: str, *, loses_factors: bool) -> str:
@@ -183,6 +184,7 @@ def begin_by_operator(tx: Transaction, username: str, *, loses_factors: bool) ->
     if recoveries.get_account_with_password(tx.session, member.subject) is None:
         raise NotFound("account", username)
     record_change(tx, member.subject, "recovery-handed")
+    new_staff.record(tx, {member.subject: member.post}, "password")
     return hand_over(tx, member.subject, BY_OPERATOR, loses_factors=loses_factors)
 
 

@@ -20,7 +20,7 @@ from onehall.contracts.responses.staff_invitations import INVITATION_DAYS, MAX_S
 from services.identity.authentication.otp.domain import CHANNEL_OF
 from services.identity.core.transaction import Transaction
 from services.identity.people.account_recovery.domain import OPERATOR
-from services.identity.people.staff import bulk_store, commands, store
+from services.identity.people.staff import bulk_store, commands, new_staff, store
 
 LIFETIME = timedelta(days=INVITATION_DAYS + 1)
 """A day longer than people are told, so that it works until the end of its last day."""
@@ -59,6 +59,7 @@ def invite_again(tx: Transaction, subject: str) -> str:
     if not _lock_invited(tx, [subject]):
         raise NotFound("invitation", subject)
     commands.record_change(tx, subject, "invited")
+    new_staff.record_credentials(tx, [subject], "invitation")
     return invite(tx, [subject])[subject]
 
 
@@ -80,6 +81,7 @@ def print_slips(
     }
     codes |= invite(tx, invited - codes.keys(), send=False)
     commands.record_changes(tx, dict.fromkeys(invited, "invitation-printed"))
+    new_staff.record_credentials(tx, invited, "invitation")
     return [
         Slip(
             name=row.name,

@@ -1,16 +1,17 @@
-"""Tells a department's supervisors who has got a role in it.
+"""Tells a department's supervisors who has got a role in it, and whose credentials an operator has had in hand.
 
-One operator alone can create an officer and accept the invitation, and only the department knows who works there. A
-person stays on the list after losing the role, so that the operator cannot hide them again.
+One operator alone can create an officer and accept the invitation, or take over an officer's account. Only the
+department knows who works there, and who has asked for a reset. A person stays on the list after losing the role, so
+that the operator cannot hide them again.
 """
 
 from __future__ import annotations
 
 import json
 import uuid
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Any, Final, Literal
 
 from sqlalchemy import Row, delete, func, select, text, tuple_
 
@@ -38,13 +39,26 @@ PAGE_SIZE: Final = 50
 
 _ADD: Final = text("INSERT INTO new_staff SELECT * FROM json_populate_recordset(CAST(NULL AS new_staff), :rows)")
 
+Reason = Literal["role", "invitation", "password", "factors", "merge"]
 
-def record(tx: Transaction, posts: Mapping[str, Post]) -> None:
-    """List these people, by subject, as new in their departments, and schedule the notifications."""
+
+def record_credentials(tx: Transaction, subjects: Collection[str], reason: Reason) -> None:
+    """List the staff among `subjects`, because an operator has done something that could let them into the accounts."""
+    if not subjects:
+        return
+    account = accounts.c
+    found = select(account.subject, account.roles, account.department).where(account.subject.in_(subjects))
+    posts = {row.subject: Post(tuple(row.roles), row.department) for row in tx.session.execute(found)}
+    record(tx, posts, reason)
+
+
+def record(tx: Transaction, posts: Mapping[str, Post], reason: Reason = "role") -> None:
+    """List these people, by subject, in their departments, and schedule the notifications."""
     departments = {post.department for post in posts.values() if post.department}
     if not departments:
         return
-    shared = {"at": tx.now.isoformat(), "added_by": None if tx.actor == SYSTEM else tx.actor.subject}
+    added_by = None if tx.actor == SYSTEM else tx.actor.subject
+    shared = {"at": tx.now.isoformat(), "added_by": added_by, "reason": reason}
     rows = [
         {"id": str(uuid.uuid4()), "account": subject, "department": post.department, "roles": post.roles, **shared}
         for subject, post in posts.items()
@@ -95,6 +109,7 @@ def _view(row: Row[Any]) -> NewStaffMember:
         name=row.name,
         username=row.username,
         roles=row.roles,
+        reason=row.reason or "role",
         added_by=row.author,
         has_left=row.has_left,
     )

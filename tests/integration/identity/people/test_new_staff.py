@@ -1,6 +1,7 @@
-"""A department's supervisors learn of everybody who gets a role in it."""
+"""A department's supervisors learn of everybody who gets a role in it, or could have got into an account of it."""
 
 import json
+import uuid
 
 import pytest
 from sqlalchemy import text
@@ -8,7 +9,7 @@ from sqlalchemy import text
 from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import NotPermitted
-from services.identity.people.staff import bulk_import, commands, new_staff, onboarding
+from services.identity.people.staff import bulk_import, commands, invitations, new_staff, onboarding, store
 from tests.support.identity.offices import OFFICER, office  # noqa: F401
 
 OPERATOR = Actor("os:root", "onehall", "command-line")
@@ -96,3 +97,50 @@ def test_roles_from_an_external_login_are_announced(driver, office):  # noqa: F8
 def test_only_supervisors_see_the_list(driver, roles):
     with pytest.raises(NotPermitted):
         listed(driver, "parks", roles=roles)
+
+
+def reasons(driver):
+    return [(each["username"], each["reason"], each["added_by"]) for each in listed(driver, "parks")["items"]]
+
+
+def subject_of(driver, username):
+    return run(driver, lambda tx: store.find_subject(tx.session, username))
+
+
+@pytest.mark.parametrize(
+    "take",
+    [
+        lambda driver, subject: run(driver, invitations.invite_again, subject),
+        lambda driver, subject: run(driver, invitations.print_slips, subject=subject),
+    ],
+    ids=["sent-again", "printed"],
+)
+def test_an_operator_cannot_take_an_invitation_unnoticed(driver, take):
+    username = f"invited{uuid.uuid4().hex[:8]}"
+    invite(driver, username)
+    told(driver)
+    take(driver, subject_of(driver, username))
+    assert told(driver) == ["parks"]
+    assert reasons(driver) == [(username, "invitation", "os:root"), (username, "role", "os:root")]
+
+
+def test_an_import_cannot_send_an_invitation_elsewhere_unnoticed(driver):
+    row = {"row": 2, "username": "redirected", "name": "王五", "roles": ["officer"], "department": "parks"}
+    bulk_import.import_staff(driver.as_call(OPERATOR), [row | {"email": "wang@example.org"}])
+    told(driver)
+    bulk_import.import_staff(driver.as_call(OPERATOR), [row | {"email": "operator@example.org"}])
+    assert told(driver) == ["parks"]
+    assert reasons(driver)[0] == ("redirected", "invitation", "os:root")
+
+
+@pytest.mark.parametrize(
+    ("command", "options", "reason"),
+    [(commands.begin_by_operator, {"loses_factors": True}, "password"), (commands.reset_factors, {}, "factors")],
+)
+def test_an_operator_cannot_reset_an_officers_credentials_unnoticed(driver, command, options, reason):
+    officer = driver.register(roles=("officer",), department="parks")
+    run(driver, command, officer.username, **options)
+    assert told(driver) == ["parks"]
+    assert reasons(driver) == [(officer.username, reason, "os:root")]
+    run(driver, command, driver.register().username, **options)
+    assert told(driver) == []

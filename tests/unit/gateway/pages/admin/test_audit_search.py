@@ -41,8 +41,9 @@ def test_a_bad_filter_is_marked_and_not_shown_as_an_empty_log(field, typed):
 
 def test_new_staff_are_listed_even_if_their_account_is_closed():
     new = {"at": AT, "name": "<b>王五", "username": "wang", "roles": ["officer"], "added_by": "root", "has_left": False}
-    staff = {"items": [new, new | {"name": "", "has_left": True}], "next": None, "days": 90}
+    new["reason"] = "role"
+    staff = {"items": [new, new | {"name": "", "has_left": True, "reason": "password"}], "next": None, "days": 90}
     _, gateway = at("supervisor", list_new_staff=staff)
     page = gateway.get("/department/new-staff", headers=PAGE | ENGLISH).text
-    for expected in ("&lt;b&gt;王五", "added by root", "Closed account", "No longer has access"):
+    for expected in ("&lt;b&gt;王五", "added by root", "reset begun by root", "Closed account", "No longer has access"):
         assert expected in page
