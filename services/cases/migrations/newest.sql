@@ -1432,7 +1432,9 @@ CREATE TABLE result_links (
     is_unlimited boolean DEFAULT false NOT NULL,
     is_handed_back boolean DEFAULT false NOT NULL,
     is_printed boolean,
-    record_type text DEFAULT ''::text NOT NULL
+    record_type text DEFAULT ''::text NOT NULL,
+    once_per text DEFAULT ''::text NOT NULL,
+    benefit text DEFAULT ''::text NOT NULL
 );
 
 CREATE TABLE result_numbers (
@@ -1746,7 +1748,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0157');
+INSERT INTO alembic_version VALUES ('0158');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
