@@ -251,6 +251,21 @@ def add_event_to_inbox_cursor(op: Operations) -> None:
     op.execute("ALTER TABLE inbox_cursor ADD COLUMN event_id text, ADD COLUMN event_sequence bigint")
 
 
+def create_inbox_conflicts(op: Operations) -> None:
+    """Create the table of sequences that a publisher has given twice (`chassis.messaging.inbox`)."""
+    op.execute(
+        """
+        CREATE TABLE inbox_conflicts (
+            source text NOT NULL,
+            subject text NOT NULL,
+            sequence bigint NOT NULL,
+            noticed_at timestamptz NOT NULL DEFAULT now(),
+            PRIMARY KEY (source, subject, sequence)
+        )
+        """
+    )
+
+
 def create_recently(op: Operations) -> None:
     """Create the deduplication table, of what was done a short while ago (`chassis.db.cooldown_keys`)."""
     op.execute("CREATE TABLE recently (key bytea PRIMARY KEY, until timestamptz NOT NULL)")

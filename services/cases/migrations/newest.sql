@@ -1015,6 +1015,13 @@ CREATE TABLE imported_guides (
     seen json NOT NULL
 );
 
+CREATE TABLE inbox_conflicts (
+    source text NOT NULL,
+    subject text NOT NULL,
+    sequence bigint NOT NULL,
+    noticed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
@@ -2032,6 +2039,9 @@ ALTER TABLE ONLY import_withdrawals
 
 ALTER TABLE ONLY imported_guides
     ADD CONSTRAINT imported_guides_pkey PRIMARY KEY (code);
+
+ALTER TABLE ONLY inbox_conflicts
+    ADD CONSTRAINT inbox_conflicts_pkey PRIMARY KEY (source, subject, sequence);
 
 ALTER TABLE ONLY inbox_cursor
     ADD CONSTRAINT inbox_cursor_pkey PRIMARY KEY (source, subject);

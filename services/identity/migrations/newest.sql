@@ -377,6 +377,13 @@ CREATE TABLE identifiers (
     unreachable_at timestamp with time zone
 );
 
+CREATE TABLE inbox_conflicts (
+    source text NOT NULL,
+    subject text NOT NULL,
+    sequence bigint NOT NULL,
+    noticed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
@@ -874,7 +881,7 @@ CREATE TABLE web_sessions (
     sid text
 );
 
-INSERT INTO alembic_version VALUES ('0062');
+INSERT INTO alembic_version VALUES ('0063');
 
 INSERT INTO history VALUES (0);
 
@@ -982,6 +989,9 @@ ALTER TABLE ONLY former_signing_keys
 
 ALTER TABLE ONLY identifiers
     ADD CONSTRAINT identifiers_pkey PRIMARY KEY (subject, kind);
+
+ALTER TABLE ONLY inbox_conflicts
+    ADD CONSTRAINT inbox_conflicts_pkey PRIMARY KEY (source, subject, sequence);
 
 ALTER TABLE ONLY inbox_cursor
     ADD CONSTRAINT inbox_cursor_pkey PRIMARY KEY (source, subject);

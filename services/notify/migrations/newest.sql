@@ -146,6 +146,13 @@ CREATE TABLE escalations (
     told text DEFAULT 'case.escalated'::text NOT NULL
 );
 
+CREATE TABLE inbox_conflicts (
+    source text NOT NULL,
+    subject text NOT NULL,
+    sequence bigint NOT NULL,
+    noticed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
@@ -274,7 +281,7 @@ CREATE TABLE wordings (
     texts jsonb NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0040');
+INSERT INTO alembic_version VALUES ('0041');
 
 ALTER TABLE ONLY alembic_version
     ADD CONSTRAINT alembic_version_pkc PRIMARY KEY (version_num);
@@ -314,6 +321,9 @@ ALTER TABLE ONLY deliveries
 
 ALTER TABLE ONLY escalations
     ADD CONSTRAINT escalations_pkey PRIMARY KEY (event_id);
+
+ALTER TABLE ONLY inbox_conflicts
+    ADD CONSTRAINT inbox_conflicts_pkey PRIMARY KEY (source, subject, sequence);
 
 ALTER TABLE ONLY inbox_cursor
     ADD CONSTRAINT inbox_cursor_pkey PRIMARY KEY (source, subject);

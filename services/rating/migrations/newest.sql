@@ -369,6 +369,13 @@ CREATE TABLE history (
     dropped bigint NOT NULL
 );
 
+CREATE TABLE inbox_conflicts (
+    source text NOT NULL,
+    subject text NOT NULL,
+    sequence bigint NOT NULL,
+    noticed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
 CREATE TABLE inbox_cursor (
     source text NOT NULL,
     subject text NOT NULL,
@@ -772,7 +779,7 @@ ALTER TABLE ONLY waiting_ratings ALTER COLUMN month SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN burst SET STATISTICS 0;
 ALTER TABLE ONLY waiting_ratings ALTER COLUMN encrypted_comment SET STATISTICS 0;
 
-INSERT INTO alembic_version VALUES ('0031');
+INSERT INTO alembic_version VALUES ('0032');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -838,6 +845,9 @@ ALTER TABLE ONLY first_release
 
 ALTER TABLE ONLY held_back_ratings
     ADD CONSTRAINT held_back_ratings_pkey PRIMARY KEY (code_hash);
+
+ALTER TABLE ONLY inbox_conflicts
+    ADD CONSTRAINT inbox_conflicts_pkey PRIMARY KEY (source, subject, sequence);
 
 ALTER TABLE ONLY inbox_cursor
     ADD CONSTRAINT inbox_cursor_pkey PRIMARY KEY (source, subject);

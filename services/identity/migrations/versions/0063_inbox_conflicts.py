@@ -1,0 +1,16 @@
+"""Keep the signs of a publisher's lost commits."""
+
+from alembic import op
+
+from chassis.tables import create_inbox_conflicts
+
+revision = "0063"
+down_revision = "0062"
+
+
+def upgrade() -> None:
+    create_inbox_conflicts(op)
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE inbox_conflicts")
