@@ -9,6 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final, TypedDict
 
+from chassis.domain.withholding import UNKNOWN
 from chassis.util import yaml_files
 from onehall.contracts.events import CaseNotAccepted, CaseRefused, CaseResultRevoked
 
@@ -27,6 +28,10 @@ class Remedy(TypedDict, total=False):
     """of the deciding office, if the authority is unknown"""
     review_first: bool
     """a suit is only possible after a review"""
+    names_silence: bool
+    """the document also says what to do if the reviewer stays silent. Those of release 0.9 do not"""
+    withholding: str
+    """in a request for government information, the officer's choice (`withholding.Withholding`), or `unknown`"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +55,7 @@ def describe_remedy(remedy: Remedy | None, language: str) -> RemedyText:
     """Without a remedy, the only paragraph is the one that decisions of releases up to 0.8 were issued with."""
     remedy = remedy or Remedy()
     texts = _load_texts()[language]
-    order = "review-first" if remedy.get("review_first") else "either"
+    order = _find_order(remedy)
     to_authority = ""
     if "authority" in remedy:
         to_authority = texts["to-authority"].format(authority=remedy["authority"][language])
@@ -60,15 +65,24 @@ def describe_remedy(remedy: Remedy | None, language: str) -> RemedyText:
     elif "phone" in remedy:
         contact = texts["phone"].format(phone=remedy["phone"])
     paragraphs = [texts[order].format(to_authority=to_authority)]
+    if remedy.get("names_silence"):
+        paragraphs.append(texts["silence"])
     if contact:
         paragraphs.append(contact)
     if "url" in remedy:
         paragraphs.append(texts["url"].format(url=remedy["url"]))
-    ways = [
-        Way(texts["review-period"], texts["review"].format(to_authority=to_authority)),
-        Way(texts[f"{order}-suit-period"], texts[f"{order}-suit"]),
-    ]
+    ways = [Way(texts["review-period"], texts["review"].format(to_authority=to_authority))]
+    if order != "review-first":
+        ways.append(Way(texts["either-suit-period"], texts[f"{order}-suit"]))
+    if order != "either":
+        ways.append(Way(texts["review-first-suit-period"], texts["review-first-suit"]))
     return RemedyText(paragraphs, texts[f"{order}-introduction"], ways, contact, remedy.get("url", ""))
+
+
+def _find_order(remedy: Remedy) -> str:
+    if remedy.get("review_first"):
+        return "review-first"
+    return "by-ground" if remedy.get("withholding") == UNKNOWN else "either"
 
 
 @cache

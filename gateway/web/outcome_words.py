@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from chassis.domain.responses.case_file import CaseFile
-from onehall.contracts.collection import COLLECTION_BY_EFFECT, OUTCOMES
+from onehall.contracts.collection import ANSWER, COLLECTION_BY_EFFECT, OUTCOMES
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 
 WORDING_FIELD: Final = "_wording"
@@ -20,6 +20,8 @@ def name_outcome(case: Mapping[str, Any]) -> str:
 
 def find_wording(file: CaseFile) -> str | None:
     """Return the argument of `Catalogue.reworded` for the pages about one case, which may still be open."""
+    if "asks_withholding" in file or file["case"].get("collection") == ANSWER:
+        return ANSWER
     return find_item_wording(file["item"], file["case"].get("form"))
 
 

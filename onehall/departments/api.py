@@ -990,6 +990,12 @@ class CaseAction(TypedDict):
     confirmed_reason: NotRequired[str | None]
     """needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note. If
     `confirmed` also has `print-reason`, the case file prints it"""
+    withholding: NotRequired[
+        Literal["none", "state-secret", "third-party", "internal", "not-held", "not-processed", "not-applicable"] | None
+    ]
+    """with a decision on a request for government information: the ground on which a refusal withholds all of
+    it, or an approval a part. `none`: the approval discloses everything. After `state-secret`, `third-party`
+    and `internal`, a review must come before a suit. `not-applicable`: it is no such request"""
     confirmations: NotRequired[list[str] | None]
     """with `correct` and `supply`: the forms whose `statement` the person has confirmed again"""
     on_paper: NotRequired[bool | None]

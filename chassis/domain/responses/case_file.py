@@ -128,6 +128,8 @@ class CaseFile(StaffFields):
 
     case: CaseDetail
     notices: NotRequired[list[NoticeSummary]]
+    asks_withholding: NotRequired[bool]
+    """the open case may be a request for government information, so a decision says what it withholds"""
     deemed_on: NotRequired[str]
     """the day from which a licence that still waits for its acceptance counts as accepted"""
     deliver_by: NotRequired[str]

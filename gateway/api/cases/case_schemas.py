@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 from chassis.domain.responses import LanguageText
 from chassis.domain.responses import cases as responses
 from chassis.domain.responses.cases import CaseStatus, Decision
+from chassis.domain.withholding import Withholding
 from gateway.api.cases.for_whom_schemas import FOR_WHOM, NewForWhom
 from gateway.api.cases.official_schemas import CONFIRMED_BY, OFFICIAL, Official
 from gateway.api.cases.result_edit_schemas import ResultEdits
@@ -111,7 +112,7 @@ class Appointment(Body):
 _DETAILS = {
     "for_whom",
     *("missing", "until", "reason", "to", "way", "region", "papers", "tracking", "seen", "newer", "granted"),
-    *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations", "result"),
+    *("appointment", "on_paper", "confirmed", "confirmed_reason", "confirmations", "result", "withholding"),
 }
 
 
@@ -209,6 +210,12 @@ class CaseAction(Body):
         default=None,
         description="needed to confirm `not-passed`, `deregistered` or `stated-company`. It becomes an internal note."
         " If `confirmed` also has `print-reason`, the case file prints it",
+    )
+    withholding: Withholding | None = Field(
+        default=None,
+        description="with a decision on a request for government information: the ground on which a refusal withholds"
+        " all of it, or an approval a part. `none`: the approval discloses everything. After `state-secret`,"
+        " `third-party` and `internal`, a review must come before a suit. `not-applicable`: it is no such request",
     )
     confirmations: list[Code] | None = Field(
         default=None,

@@ -14,7 +14,7 @@ from chassis.domain.for_whom import ACCOUNT_REQUEST
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits
+from gateway.pages.cases import approval_fields, approval_warnings, certificate_conflict, result_edits, withholding
 from gateway.pages.cases.held_licence import describe_restored
 from gateway.pages.documents.attachments import HANDED_IN, document_names
 from gateway.pages.documents.evidence import fetched
@@ -108,6 +108,7 @@ class ActionForm:
             details |= (
                 _of_certificate(posted) | result_edits.read_edits(posted) | approval_warnings.read_confirmed(posted)
             )
+            details |= withholding.OF_DRAFT.read(posted)
         return details
 
     def read_fields(self, posted: FormData) -> dict[str, Any]:
@@ -230,6 +231,11 @@ class ReasonedForm(ActionForm):
         return super().read_details(posted) | approval_warnings.read_refusal_confirmed(posted)
 
 
+class RefusalForm(ReasonedForm):
+    def read_details(self, posted: FormData) -> dict[str, Any]:
+        return super().read_details(posted) | withholding.OF_REFUSAL_PAGE.read(posted)
+
+
 class NonAcceptanceForm(ReasonedForm):
     def list_consequences(self, file: CaseFile, translate: Catalogue) -> list[str]:
         consequences = [translate("case-notice.competent-office"), *super().list_consequences(file, translate)]
@@ -277,8 +283,8 @@ _IN_PAGE_ORDER: Final = (
     ),
     ActionForm("ask_for_photo", Layout.CUSTOM, "case.photo-requested"),
     ActionForm("ask_applicant", Layout.CUSTOM, "question.asked", required_error="ask.question-needed"),
-    ReasonedForm("refuse", Layout.CUSTOM, "case.refused"),
-    ReasonedForm("accept_and_refuse", Layout.CUSTOM, "case.refused", worded_as="refuse"),
+    RefusalForm("refuse", Layout.CUSTOM, "case.refused"),
+    RefusalForm("accept_and_refuse", Layout.CUSTOM, "case.refused", worded_as="refuse"),
     NonAcceptanceForm("not_accept", event="case.not-accepted"),
     ReopenForm("reopen", event="case.reopened", text_uses=(None,)),
 )

@@ -6,6 +6,7 @@ from typing import Any
 
 from chassis.domain.remedies import ADVERSE_EVENTS, RemedyText, describe_remedy
 from chassis.domain.responses.case_file import CaseFile
+from chassis.domain.withholding import NOTHING_WITHHELD, find_withholding
 from onehall.contracts.events import CaseReopened
 
 
@@ -22,6 +23,9 @@ def _find_remedy(file: CaseFile, language: str) -> RemedyText | None:
     for entry in reversed(file["history"]):
         if entry["event"] == CaseReopened.type:
             return None
+        remedy = (entry.get("details") or {}).get("remedy")
         if entry["event"] in ADVERSE_EVENTS:
-            return describe_remedy((entry.get("details") or {}).get("remedy"), language)
+            return describe_remedy(remedy, language)
+        if find_withholding(remedy) not in (None, NOTHING_WITHHELD):
+            return describe_remedy(remedy, language)
     return None

@@ -15,9 +15,9 @@ from starlette.datastructures import FormData
 
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_warnings, second_officer_panel
-from gateway.pages.cases.action_forms import REASONED, find_form
-from gateway.web.confirm_page import fields_of
+from gateway.pages.cases import approval_warnings, second_officer_panel, withholding
+from gateway.pages.cases.action_forms import REASONED, RefusalForm, find_form
+from gateway.web.confirm_page import fields_of, is_confirmed
 from gateway.web.page import text_in
 
 _APPROVAL: Final = re.compile(
@@ -85,6 +85,7 @@ class Refusal:
     texts: Sequence[dict[str, Any]]
     fields: Sequence[tuple[str, str]]
     before: str = ""
+    question: withholding.Question | None = None
 
 
 def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
@@ -95,7 +96,14 @@ def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalog
     is_asked_before = f"{action}.reason" in posted
     hidden_fields = [pair for pair in fields_of(posted) if pair[0] not in ("note", "standard_text", f"{action}.reason")]
     hidden_fields = approval_warnings.add_refusal_confirmed(hidden_fields, file)
+    question = None
+    if isinstance(form, RefusalForm):
+        field = withholding.OF_REFUSAL_PAGE
+        is_unanswered = is_confirmed(posted) and field.marker in posted and not text_in(posted, field.name)
+        question = field.ask(file, posted, translate, translate("rule.withholdingNeeded") if is_unanswered else "")
+        hidden_fields = [pair for pair in hidden_fields if pair[0] not in (field.name, field.marker)]
     return Refusal(
+        question=question,
         action=action,
         title=translate(f"refusal.sure-{worded_as}", name=translate.pick(file["case"]["item_name"])),
         readers=translate(f"refusal.told-{worded_as}"),

@@ -11,7 +11,14 @@ from starlette.datastructures import FormData
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, MAX_LINE, ResultDraft
 from gateway.i18n import Catalogue
-from gateway.pages.cases import approval_fields, approval_warnings, licence_warnings, result_edits, saved_entries
+from gateway.pages.cases import (
+    approval_fields,
+    approval_warnings,
+    licence_warnings,
+    result_edits,
+    saved_entries,
+    withholding,
+)
 from gateway.pages.cases.result_edits import PREFIX, VALUE_PREFIX
 from gateway.pages.forms.fields import Field, Section, as_posted, build_field, value_of
 from gateway.pages.forms.schema_form import FilledForm
@@ -58,6 +65,7 @@ class ShownDraft:
     folded_entries: list[str]
     hidden_fields: list[tuple[str, str]]
     may_request_account: bool
+    withholding: withholding.Question | None
     max_line: int = MAX_LINE
 
 
@@ -68,7 +76,7 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     if result_edits.DIGEST not in posted:
         posted = FormData([*saved_entries.restore(file, prefilled).multi_items(), *posted.multi_items()])
     inputs = _fill_inputs(draft, prefilled, posted)
-    of_result = [fault for fault in faults if fault["pointer"].startswith(_POINTER)]
+    of_result = [fault for fault in faults if fault["pointer"].startswith((_POINTER, withholding.POINTER))]
     errors = {_find_input(fault, prefilled): describe_error(fault, translate) for fault in of_result}
     before = {field["name"]: answer_in_words(field, translate) for field in draft["before"]}
     granted = approval_fields.form_of(
@@ -81,9 +89,12 @@ def describe_draft(file: CaseFile, posted: FormData, translate: Catalogue, fault
     if earlier and any("details" in other and other["details"]["finding"] == "granted" for other in earlier["items"]):
         # a second payment is warned of only if it is entered as an amount
         in_use.add("payment")
+    if "asks_withholding" in file:
+        in_use.add("granted_line")
     folded = [name for name, asking in asked.items() if asking == "folded" and name not in in_use]
     kinds = approval_fields.list_marks({"properties": {row["name"]: row["question"] for row in draft["editable"]}})
     return ShownDraft(
+        withholding=withholding.OF_DRAFT.ask(file, posted, translate, errors.get("withholding", "")),
         sent=draft,
         rows=_list_rows(draft, before, _build_value_fields(draft, inputs, errors, translate), translate),
         granted=_add_differences(draft, granted, before, translate),
@@ -137,6 +148,8 @@ def _fill_inputs(draft: ResultDraft, prefilled: Mapping[str, Any], posted: FormD
 
 
 def _find_input(fault: Fault, prefilled: Mapping[str, Any]) -> str:
+    if fault["pointer"] == withholding.POINTER:
+        return "withholding"
     name = PREFIX + fault["pointer"].removeprefix(_POINTER).replace("/", ".")
     return name if name in prefilled or name == f"{PREFIX}checked" else "result-draft"
 

@@ -22,6 +22,7 @@ from gateway.pages.cases import (
     result_file,
     saved_entries,
     second_officer_panel,
+    withholding,
     worklist,
 )
 from gateway.pages.cases.action_forms import REASONED, find_form
@@ -173,7 +174,10 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
         return await _show_changed(page, file, action, posted, 409)
     refusal = refusal_confirmation.refusal_of(file, action, posted, page.translate, error)
     refill = [*refusal.fields, (f"{action}.reason", refusal.reason)]
-    status = 422 if error else 200
+    question = refusal.question
+    if question:
+        refill.append((question.name, question.chosen))
+    status = 422 if error or (question and question.error) else 200
     section = "/work" if NEXT in posted else "/cases"
     return page.render(
         "shared/confirmations/refusal.html", status, posted=refill, refusal=refusal, case=file["case"], section=section
@@ -224,6 +228,10 @@ async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, 
         return await approval_warnings.ask_to_confirm(page, number, posted, warnings, error)
     if certificate_conflict.is_needed(error):
         return await certificate_conflict.ask(page, number, posted, error)
+    if action in REASONED and error.faults[0]["rule"] == "withholdingNeeded":
+        return await _ask_before_refusing(page, number, action, posted, "")
+    if find_form(action).approves and error.faults[0]["pointer"] == withholding.POINTER:
+        return await show_page(page, number, 422, posted=posted, errors=error.faults)
     if approval_fields.has_field_errors(error.faults):
         return await show_page(page, number, 422, posted=posted, errors=error.faults)
     if all(field_error["rule"] == "original" for field_error in error.faults):

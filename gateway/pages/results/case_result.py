@@ -16,7 +16,7 @@ from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.held_licence import FOR_CASE
 from gateway.pages.casework import second_officer_confirmation
 from gateway.printing.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
-from gateway.printing.certificates.template_context import describe_checked
+from gateway.printing.certificates.template_context import describe_checked, describe_withholding
 from gateway.printing.notices import respond_with_pdf
 from gateway.questions.answer_text import granted_in_words, stated_in_words
 from gateway.rpc.methods import cases
@@ -66,6 +66,7 @@ async def _show(
         is_holder=not page.holder.mandate,
         stated=stated_in_words(result, page.translate),
         remedy=describe_remedy(result.get("remedy"), page.translate.language),
+        withholding=describe_withholding(result, page.translate),
         checked=describe_checked(result, page.translate),
         now=clock.now().isoformat(),
         case=number,

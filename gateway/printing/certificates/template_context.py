@@ -7,6 +7,7 @@ from datetime import date
 from typing import Any, Final
 
 from chassis.domain.remedies import describe_remedy
+from chassis.domain.withholding import find_withholding
 from gateway.i18n import Catalogue
 from gateway.printing.typesetting import qr, script_of
 from gateway.questions.answer_text import answer_in_words, in_words, mark_statement
@@ -130,8 +131,16 @@ def _department(printed: dict[str, Any], translate: Catalogue) -> str:
 
 
 def _opening(printed: dict[str, Any], translate: Catalogue, department: str) -> str:
+    if outcome := describe_withholding(printed, translate):
+        return translate("withholding.opening", department=department, outcome=outcome)
     kind = printed["form"] if printed["form"] == "certificate" else printed["decision"]
     return translate(f"result.opening-{kind}", department=department, item=translate.pick(printed["item_name"]))
+
+
+def describe_withholding(printed: Mapping[str, Any], translate: Catalogue) -> str:
+    """Return what a reply to a request for government information decides. It is empty for other results."""
+    withholding = find_withholding(printed.get("remedy"))
+    return translate.word(f"withholding-{printed['decision']}", withholding) if withholding else ""
 
 
 def _translation(printed: dict[str, Any], translate: Catalogue) -> list[str]:
@@ -155,7 +164,7 @@ def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]
         )
     if basis := translate.pick(printed["legal_basis"]):
         parts.append({"title": translate("result.legal-basis"), "lines": [basis]})
-    if is_refused:
+    if is_refused or printed.get("remedy"):
         remedy = describe_remedy(printed.get("remedy"), translate.language)
         parts.append({"title": translate("result.review"), "lines": remedy.paragraphs})
     elif printed.get("collection") == PAYMENT:

@@ -8,6 +8,8 @@ from functools import cached_property
 from typing import Final
 
 from chassis.domain.responses.cases import CaseView
+from chassis.domain.withholding import OF_APPROVAL, OF_REFUSAL, is_reply
+from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import ActionNotAllowed, Fault
 from services.cases.casework import earlier_payments
 from services.cases.casework.approval_warnings import require_confirmed
@@ -18,6 +20,7 @@ from services.cases.city.cross_region import counter_filing_check as cross_regio
 from services.cases.core import store
 from services.cases.core.grounds.domain import Grounds
 from services.cases.core.handling import assignable_officers, staff_departure, staff_notifications
+from services.cases.core.information_requests import require_withholding
 from services.cases.core.joint_parts.domain import lost_basis
 from services.cases.core.joint_parts.store import load_parts
 from services.cases.core.partners import withdrawal
@@ -30,7 +33,7 @@ from services.cases.documents.requirements import outstanding_requests
 from services.cases.documents.results import issuance, succession
 from services.cases.documents.results import store as result_store
 from services.cases.documents.results.client import Client, identify_client
-from services.cases.documents.results.collection import add_collection
+from services.cases.documents.results.collection import add_collection, end_with
 from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.domain import REVOKED
 from services.cases.documents.results.drafts.answer import require_answer
@@ -131,9 +134,13 @@ class Approve(Handler):
         approval = fit_to_holder(tx, approval, found)
         succession.lock(tx, approval.plan, case)
         self._draft = complete(tx, load_basis(tx, found, approval), sent, self.client, self.note)
-        require_answer(tx, self._draft)
+        is_information_reply = is_reply(require_withholding(tx, case, sent.withholding, OF_APPROVAL))
+        if is_information_reply or self._draft.basis.is_answer:
+            require_answer(tx, self._draft)
         earlier_payments.index_approval(tx, self._draft)
         change, self._grounds = require_confirmed(tx, change, self._draft, sent, self.client)
+        if is_information_reply:
+            return add_remedy(tx, end_with(change, ANSWER), sent.withholding)
         return add_collection(self.item, self._draft, change)
 
     def select_history_note(self) -> str | None:
@@ -167,7 +174,8 @@ class Refuse(Handler):
         self._grounds = Grounds(warnings=require_refusal_confirmed(self.tx, self.case, self.details, self.client))
 
     def prepare(self, change: Change) -> Change:
-        return add_remedy(self.tx, change)
+        withholding = require_withholding(self.tx, self.case, self.details.withholding, OF_REFUSAL)
+        return add_remedy(self.tx, change, withholding)
 
     def follow(self, change: Change) -> None:
         basis = load_basis(self.tx, _load_locked(self.tx, self.case), Approval(ResultPlan.of(self.item)), "refused")

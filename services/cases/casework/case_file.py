@@ -43,6 +43,7 @@ from services.cases.core.form_versions import queries as form_versions
 from services.cases.core.handling import assignable_officers, notes
 from services.cases.core.holdings.domain import Holdings
 from services.cases.core.holdings.subject import find_subject
+from services.cases.core.information_requests import may_be_information_request
 from services.cases.core.transaction import Transaction
 from services.cases.core.views import case_view, entry_view, promise_view, readable
 from services.cases.documents.applicant_identity.queries import get_applicant_label, get_filed_by, list_parties
@@ -295,6 +296,7 @@ def file_of(
         _hide_approval_before_visit(file, case, item.procedure)
         # the office may have moved since the filing
         file["item"]["guide"] = tx.catalogue.get(case.item).description.get("guide", {})
+    _add_withholding(tx, file, case)
     result_draft.add_draft(tx, file, found, planned, attached)
     return file
 
@@ -305,6 +307,11 @@ def get_result_draft(tx: Transaction, number: str, purpose: str | None = None) -
     if "result_draft" not in file:
         raise ActionNotAllowed("approve", file["case"]["status"], file["actions"])
     return file["result_draft"]
+
+
+def _add_withholding(tx: Transaction, file: CaseFile, case: Case) -> None:
+    if case.status in states.OPEN and tx.actor.subject != case.applicant and may_be_information_request(tx, case):
+        file["asks_withholding"] = True
 
 
 def _add_erasure(tx: Transaction, file: CaseFile, found: store.LoadedCase) -> None:

@@ -28,7 +28,7 @@ from services.cases.rules.workflow.permissions import (
 )
 from services.cases.rules.workflow.procedure import Procedure
 
-_OF_DECISION: Final = ("with_photo", "newer", "granted", "result", "confirmed", "confirmed_reason")
+_OF_DECISION: Final = ("with_photo", "newer", "granted", "result", "confirmed", "confirmed_reason", "withholding")
 
 
 def act_or_decide(

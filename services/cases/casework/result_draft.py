@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from chassis.domain.responses.case_file import CaseFile
 from services.cases.casework.result_entries.queries import find_entries
+from services.cases.catalogue.result_titles import INFORMATION_REPLY_TITLE
 from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.attachments.domain import Attachment
@@ -31,6 +32,8 @@ def add_draft(
     basis = load_basis(tx, found, fit_to_holder(tx, planned, found))
     draft = propose(tx, basis)
     file["result_draft"] = describe_draft(tx, draft)
+    if "asks_withholding" in file:
+        file["result_draft"]["name"] = INFORMATION_REPLY_TITLE
     if photo := find_draft_photo(attached, draft.result, basis.item):
         file["result_draft"]["photo"] = photo
         file["result_draft"]["digest"] = add_photo(file["result_draft"]["digest"], photo)

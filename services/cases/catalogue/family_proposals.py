@@ -35,6 +35,8 @@ _PAYMENT: Final = re.compile(
 _NO_PAYMENT: Final = re.compile("暂停|停[止发]|恢复|变更|查询|认证|账户|证明|备案|退[回还]|缓缴")
 _ENQUIRY: Final = re.compile("查询|(?:出具|开具|打印).*(?:证明|记录|清单)$|(?:证明|记录单?|清单)的?(?:出具|开具|打印)$")
 _NO_ENQUIRY: Final = re.compile("密码|授权|异议|变更|更正")
+_INFORMATION_REQUEST: Final = re.compile("(?:信息|资料|政务)的?公开|申请公开|公开.*政[府务]信息")
+_PUBLISHED_ANYWAY: Final = re.compile("年报|年度?报告|指南|目录|主动公开")
 _REPORT: Final = re.compile("(?:备案|报告|报送|报备)$")
 _NO_REPORT: Final = re.compile("许可|注册|审批|核准|核发|出具")
 _RECORD_TYPES: Final = {
@@ -109,6 +111,11 @@ def is_named_as_record(name: str) -> bool:
     return proposal is not None and bool(proposal.record_type)
 
 
+def is_named_as_information_request(name: str) -> bool:
+    spelled = normalize(name)
+    return bool(_INFORMATION_REQUEST.search(spelled)) and not _PUBLISHED_ANYWAY.search(spelled)
+
+
 def is_named_as_payment(name: str) -> bool:
     if entry := propose_form(name):
         return entry.effect == "pays"
@@ -118,6 +125,8 @@ def is_named_as_payment(name: str) -> bool:
 def _propose_without_approval(name: str) -> FamilyProposal | None:
     """Words in brackets do not count: 医师执业注册(备案) issues a licence."""
     spelled = _BRACKETS.sub("", normalize(name))
+    if is_named_as_information_request(name):
+        return FamilyProposal(((WHOLE_SERVICE, "answers"),))
     if _ENQUIRY.search(spelled) and not _NO_ENQUIRY.search(spelled):
         return FamilyProposal(((WHOLE_SERVICE, "answers"),), record_type=_propose_record_type(word(name)))
     if _REPORT.search(spelled) and not _NO_REPORT.search(spelled):

@@ -10,8 +10,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.remedies import ADVERSE_EVENTS, Remedy
+from chassis.domain.withholding import REVIEW_FIRST, UNKNOWN, is_reply
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import issuer_of
+from services.cases.core.information_requests import may_be_information_request
 from services.cases.core.transaction import Transaction
 from services.cases.rules.workflow.case import Case, Change
 from services.cases.rules.workflow.states import NOT_ACCEPTED
@@ -22,8 +24,9 @@ _LATEST: Final = text(
 )
 
 
-def add_remedy(tx: Transaction, change: Change) -> Change:
-    remedy = _find_remedy(tx, change.case)
+def add_remedy(tx: Transaction, change: Change, withholding: str | None = None) -> Change:
+    """`withholding` is what the officer has chosen, if they were asked."""
+    remedy = _find_remedy(tx, change.case) | _find_order(tx, change.case, withholding)
     if not remedy:
         return change
     return replace(change, details={**change.details, "remedy": remedy})
@@ -42,11 +45,22 @@ def _find_remedy(tx: Transaction, case: Case) -> Remedy:
             remedy["url"] = reviewer.url
     elif phone := contacts_of_case(tx.places, case, item.description.get("guide"))["office"]["phone"]:
         remedy["phone"] = phone
-    # The law at the decision counts, so an editor's correction also reaches cases that were filed before it.
-    current = tx.catalogue.get(case.item) if case.item in tx.catalogue else item
-    if current.description.get("review_first"):
-        remedy["review_first"] = True
     return remedy
+
+
+def _find_order(tx: Transaction, case: Case, withholding: str | None) -> Remedy:
+    if withholding and is_reply(withholding):
+        if withholding in REVIEW_FIRST:
+            return Remedy(withholding=withholding, review_first=True, names_silence=True)
+        return Remedy(withholding=withholding)
+    # The law at the decision counts, so an editor's correction also reaches cases that were filed before it.
+    current = tx.catalogue.get(case.item) if case.item in tx.catalogue else tx.item(case.item, case.item_version)
+    if current.description.get("review_first"):
+        return Remedy(review_first=True, names_silence=True)
+    if withholding is None and may_be_information_request(tx, case):
+        # This wording names both orders with their conditions, so it is true even if the guess is wrong.
+        return Remedy(withholding=UNKNOWN, names_silence=True)
+    return Remedy()
 
 
 def load_remedies(session: Session, cases: Iterable[Case]) -> dict[str, Remedy]:

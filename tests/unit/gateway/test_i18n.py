@@ -140,6 +140,7 @@ KEY_PREFIXES = (
     "api.problem.", "api.rule.", "api-section.", "api-task.", "demo-program.", "developers.way-",
     "handover.", "demo-role.", "demo-does.", "tour-do.", "tour-open.", "tour-step.", "tour-why.",
     "tour-done.", "tour-site.",
+    "withholding.ask-", "withholding.hint-", "withholding-approved.", "withholding-refused.",
     "remains.", "acted.", "good.", "close-becomes.", "family-asked.", "family-next.", "family-row.", "family-detail.",
     "item-key.", "item-value.", "review.do-", "review.status-", "review.would-", "versions.from-",
     "doubt.", "receipt.handed-", "collection.", "item-collection.", "result.on-paper-",

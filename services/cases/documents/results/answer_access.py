@@ -18,8 +18,7 @@ _DOUBTS: Final = frozenset({UNVERIFIED, OTHER_PERSON})
 
 def find_answer_refusal(actor: Actor, case: Case, content: Content) -> RecordRefusal | Literal["counter"] | None:
     """Return why a reader of the case may not read its result. Other results than answers are never refused."""
-    # A lost content does not say what it was, and a reopened case no longer does.
-    if ANSWER not in (content.collection, case.collection) or result_file.may_read(actor, case):
+    if not is_personal_answer(case, content) or result_file.may_read(actor, case):
         return None
     if actor.subject != case.applicant:
         return "card"
@@ -35,9 +34,19 @@ def find_answer_refusal(actor: Actor, case: Case, content: Content) -> RecordRef
     return None
 
 
+def is_personal_answer(case: Case, content: Content) -> bool:
+    if content.withholding:
+        # Anybody may ask for government information. It is personal only if it is about a named person.
+        return content.collection == ANSWER and may_concern_another(content)
+    # A lost content does not say what it was, and a reopened case no longer does.
+    return ANSWER in (content.collection, case.collection)
+
+
 def may_concern_another(content: Content) -> bool:
     """Return whether a clerk has to decide who gets the answer. A level does not help here: somebody could ask under
     a stranger's number with an unverified account, and then have that account verified with their own card."""
+    if content.withholding:
+        return bool(content.particulars and content.particulars.concerned)
     if content.grounds is None or content.grounds.warnings is None:
         return True
     return not _DOUBTS.isdisjoint(content.grounds.warnings)

@@ -41,6 +41,10 @@ def add_collection(item: ServiceItem, draft: Draft, approval: Change) -> Change:
     edits = draft.entries.edits
     if item.is_generated and draft.basis.approval.effect is None and edits and edits.payment:
         collection = PAYMENT
+    return end_with(approval, collection)
+
+
+def end_with(approval: Change, collection: Collection | None) -> Change:
     if collection in OUTCOMES:
         approval = _name_outcome(approval, OUTCOMES[collection])
     return replace(approval, case=replace(approval.case, collection=collection))

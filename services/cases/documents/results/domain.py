@@ -14,6 +14,7 @@ from dataclasses import asdict, dataclass, field
 from datetime import date, datetime
 from typing import Any, Final, NotRequired, TypedDict
 
+from chassis.domain.withholding import find_withholding
 from chassis.domain.working_days import add_months
 from onehall.contracts.collection import Collection
 from services.cases.catalogue.result_fields import VALID_UNTIL
@@ -83,7 +84,7 @@ class Content:
     particulars: Particulars | None = None
     """Releases up to 0.7 recorded none."""
     remedy: Mapping[str, Any] | None = None
-    """Only a refusal has one. Releases up to 0.8 recorded none."""
+    """Only a refusal and a reply to a request for government information have one. Releases up to 0.8 recorded none."""
     grounds: Grounds | None = field(default=None, compare=False)
     """They have a row of their own. Releases up to 0.6 recorded none."""
 
@@ -91,6 +92,11 @@ class Content:
     def unconfirmed(self) -> list[str]:
         """Only the office may read these."""
         return list(self.grounds.unconfirmed) if self.grounds else []
+
+    @property
+    def withholding(self) -> str | None:
+        """Only a reply to a request for government information has one."""
+        return find_withholding(self.remedy)
 
     @property
     def named(self) -> str | None:

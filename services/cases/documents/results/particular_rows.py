@@ -35,6 +35,7 @@ _TITLES_OF_LINE: Final[Mapping[str | None, tuple[str, str, str]]] = {
     ANSWER: ("查询结果", "查詢結果", "Answer"),
     RECEIPT: ("收到的内容", "收到的內容", "What was received"),
 }
+_REPLY: Final = ("答复内容", "答覆內容", "Reply")
 _DEAD_EMPLOYEE: Final = ("已故职工", "已故職工", "Deceased employee")
 _AMOUNTS: Final = {
     "once": ("{}元（一次性）", "{}元（一次性）", "{} yuan, once"),
@@ -92,6 +93,8 @@ def list_entry_columns(content: Content) -> list[dict[str, Any]]:
 
 def _describe_line(line: str, content: Content) -> dict[str, Any]:
     title = _TITLES_OF_LINE.get(content.collection, _TITLES["granted_line"])
+    if content.withholding:
+        title = _REPLY
     return _make_row("granted_line", line) | {"title": _translate(title)}
 
 

@@ -25,7 +25,7 @@ from services.cases.catalogue.result_fields import (
     known_in,
     label_of,
 )
-from services.cases.catalogue.result_titles import ANSWER_TITLE, choose_receipt_title
+from services.cases.catalogue.result_titles import ANSWER_TITLE, INFORMATION_REPLY_TITLE, choose_receipt_title
 from services.cases.city.cross_region.city_directory import Places
 from services.cases.city.cross_region.contacts import contacts_of_case
 from services.cases.city.cross_region.issuing_authority import Issuer
@@ -319,7 +319,8 @@ def _list_result_name(result: Result, content: Content, item: ServiceItem) -> li
         return []
     name = declared.name["zh-Hans"]
     if (
-        name == _GRANT["zh-Hans"]
+        content.withholding
+        or name == _GRANT["zh-Hans"]
         or _is_name_title(item)
         or not (declared.effect is None or result.paper == declared.code)
     ):
@@ -381,6 +382,8 @@ def _has_validity(result: Result, item: ServiceItem) -> bool:
 
 
 def name_result(result: Result, content: Content, item: ServiceItem) -> dict[str, str]:
+    if content.withholding:
+        return INFORMATION_REPLY_TITLE
     if content.collection == ANSWER:
         return ANSWER_TITLE
     if content.collection == RECEIPT:

@@ -92,6 +92,8 @@ class Details:
     confirmed_reason: str | None = None
     confirmations: tuple[str, ...] | None = None
     """The forms whose statements the applicant has ticked with a correction."""
+    withholding: str | None = None
+    """What the decision on a request for government information withholds. It is empty if a page has asked in vain."""
     for_whom: object = None
     """The answer to "for whom?" that a correction brings, unchecked."""
 

@@ -38,6 +38,7 @@ _OTHERS: Final = (
     "appointment",
     "on_paper",
     "confirmations",
+    "withholding",
 )
 _NAMED: Final = ("document", "field", "text")
 _OF_APPOINTMENT: Final = ("on", "time", "place", "who")
@@ -77,6 +78,7 @@ def read(raw: object) -> Details:
         appointment=appointment(raw.get("appointment")),
         on_paper=raw.get("on_paper") is True,
         confirmations=_document_codes(raw.get("confirmations"), "/confirmations"),
+        withholding=_withholding(raw.get("withholding")),
         **codes,
     )
 
@@ -118,6 +120,12 @@ def _confirmed(raw: object) -> tuple[str, ...] | None:
     if not isinstance(raw, list) or not all(isinstance(warning, str) for warning in raw):
         raise InvalidInput([validation.field_error("/confirmed", "type", "array")])
     return tuple(raw)
+
+
+def _withholding(raw: object) -> str | None:
+    if raw is not None and not isinstance(raw, str):
+        raise InvalidInput([validation.field_error("/withholding", "type", "string")])
+    return raw
 
 
 def _newer(raw: object) -> str | None:

@@ -6,6 +6,7 @@ from chassis.domain.responses.result_drafts import ANSWER_ABOUT_OTHER, ANSWER_AT
 from onehall.contracts.actors import is_company
 from onehall.contracts.errors import InvalidInput
 from services.cases.core.for_whom.domain import Relation
+from services.cases.core.information_requests import may_be_information_request
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
 from services.cases.documents.applicant_identity.beneficiary import has_beneficiary, has_other_id_number
@@ -18,8 +19,6 @@ from services.cases.documents.results.edits import make_fault
 def require_answer(tx: Transaction, draft: Draft) -> None:
     """Raise `InvalidInput` if an enquiry would end without a typed answer, a value of the item's own, or a file."""
     basis = draft.basis
-    if not basis.is_answer:
-        return
     if draft.content.particulars and draft.content.particulars.granted_line:
         return
     if draft.entries.granted.keys() & draft.content.fields.keys():
@@ -46,6 +45,8 @@ def list_answer_notes(tx: Transaction, draft: Draft) -> list[str]:
         return []
     if is_about_other(tx, draft):
         return [ANSWER_ABOUT_OTHER]
+    if may_be_information_request(tx, case):
+        return []
     record = filers.decrypt(tx, case.joint or case.number, draft.basis.found.filer)
     if is_company(case.applicant) or (record and record.get("can_read_record")):
         return []

@@ -1,0 +1,114 @@
+"""A request for government information ends with a reply, and the officer's ground decides its remedy."""
+
+from dataclasses import replace
+
+import pytest
+
+from chassis.domain.remedies import describe_remedy
+from onehall.contracts.errors import InvalidInput, NotPermitted
+from services.cases.catalogue.family_proposals import is_named_as_information_request
+from services.cases.catalogue.links.model import Links, ResultLink
+from tests.support.cases.result_drafts import CHINESE, Office, service, translate
+from tests.support.gateway.item_editing import PageForm
+
+TITLE = "政府信息公开申请答复书"
+REPLY = {"result.granted_line": "监测数据见附页"}
+ANSWERS = Links(results={"confirmed": ResultLink((("", "answers"),))})
+ITEMS = [
+    service("imported", name="申请环保信息公开", generated=True),
+    service("confirmed", ANSWERS, name="政府信息依申请公开", generated=True),
+    service("ticked", name="依申请公开政府信息", review_first=True),
+    service("by-law", name="环境资料索取", legal_basis="《中华人民共和国政府信息公开条例》第二十七条"),
+    service("dog", name="养犬登记"),
+]
+
+
+@pytest.fixture
+def office(cases_database):
+    office = Office(cases_database, ITEMS)
+    office.rpc.answers["rating.list_encounters"] = {"items": []}
+    return office
+
+
+def read_remedy(office, number):
+    parts = {part["title"]: "".join(part["lines"]) for part in office.printed(number)["parts"]}
+    return parts.get(translate("result.review"))
+
+
+def refuse(office, number, typed):
+    url = f"/cases/{number}/actions"
+    fields = PageForm(office.open(number).text, "acts").fields | {"action": "accept_and_refuse"}
+    question = office.client.post(url, data=fields, headers=CHINESE).text
+    marker = {"_withholding.refused": "1"} if 'name="_withholding.refused"' in question else {}
+    posted = fields | marker | {"accept_and_refuse.reason": "见所选依据", "sure": "yes"} | typed
+    return office.client.post(url, data=posted, headers=CHINESE)
+
+
+@pytest.mark.parametrize("item", ["imported", "confirmed", "ticked", "by-law"])
+def test_the_ground_of_a_refusal_decides_whether_a_review_comes_first(office, item):
+    secret, missing = office.apply(item), office.apply(item)
+    unanswered = refuse(office, secret, {})
+    assert (unanswered.status_code, translate("rule.withholdingNeeded") in unanswered.text) == (422, True)
+    assert refuse(office, secret, {"withholding.refused": "third-party"}).status_code == 303
+    assert refuse(office, missing, {"withholding.refused": "not-held"}).status_code == 303
+    assert office.printed(secret)["title"] == TITLE
+    assert "不予公开：涉及第三方商业秘密" in office.printed(secret)["lines"][0]
+    remedy = read_remedy(office, secret)
+    assert ("应当先" in remedy, "复议期满之日起十五日" in remedy, "六个月" in remedy) == (True, True, False)
+    assert ("应当先" in read_remedy(office, missing), "六个月" in read_remedy(office, missing)) == (False, True)
+
+
+@pytest.mark.parametrize("item", ["imported", "confirmed"])
+def test_a_partial_disclosure_is_a_reply_with_a_remedy_that_needs_no_level(office, item):
+    number = office.apply(item)
+    assert translate("rule.answerOrFile") in office.press(number, {"withholding.approved": "internal"}).text
+    assert translate("rule.withholdingNeeded") in office.press(number, REPLY).text
+    assert office.press(number, REPLY | {"withholding.approved": "internal"}).status_code == 303
+    printed = office.printed(number)
+    assert (printed["title"], dict(printed["rows"])["答复内容"]) == (TITLE, "监测数据见附页")
+    assert "准予" not in str(printed)
+    assert "应当先" in read_remedy(office, number)
+    assert "要先申请行政复议" in office.client.get(f"/cases/{number}/result", headers=CHINESE).text
+    assert office.call("get_result", number, actor=replace(office.citizen, acr=1))["collection"] == "answer"
+
+
+def test_a_reply_about_a_named_person_is_handed_out_at_a_counter(office):
+    number = office.apply("imported")
+    typed = REPLY | {"withholding.approved": "none", "result.concerned.name": "李四"}
+    assert office.press(number, typed).status_code == 303
+    with pytest.raises(NotPermitted):
+        office.call("get_result", number, actor=office.citizen)
+
+
+def test_the_officer_overrules_the_guess(office):
+    refused, approved = office.apply("imported"), office.apply("imported")
+    assert refuse(office, refused, {"withholding.refused": "not-applicable"}).status_code == 303
+    assert office.press(approved, {"withholding.approved": "not-applicable"}).status_code == 303
+    assert "应当先" not in read_remedy(office, refused)
+    assert [office.printed(number)["title"] for number in (refused, approved)] == ["不予办理决定书", "准予办理决定书"]
+
+
+def test_other_services_ask_nothing(office):
+    number = office.apply("dog")
+    assert "withholding" not in office.open(number).text
+    assert refuse(office, number, {}).status_code == 303
+    assert "应当先" not in read_remedy(office, number)
+
+
+def test_a_refusal_without_a_ground_names_both_orders_with_their_conditions(office):
+    number = office.apply("imported")
+    with pytest.raises(InvalidInput, match="enum"):
+        office.act(number, "accept_and_refuse", note="不予公开", withholding="none")
+    office.act(number, "accept_and_refuse", note="不予公开")
+    remedy = read_remedy(office, number)
+    assert "第十四条至第十六条不予公开全部或者部分信息的，应当先" in remedy
+    assert "其他情形，也可以" in remedy
+
+
+def test_a_document_of_an_earlier_release_keeps_its_wording():
+    assert len(describe_remedy({"review_first": True}, "zh-Hans").paragraphs) == 1
+
+
+def test_what_an_office_publishes_anyway_is_no_request():
+    assert not is_named_as_information_request("省供销合作联社政府信息公开指南")
+    assert not is_named_as_information_request("信息公开年报查阅")
