@@ -371,7 +371,8 @@ CREATE TABLE case_notices (
     id uuid NOT NULL,
     number text NOT NULL,
     sequence integer NOT NULL,
-    content bytea NOT NULL
+    content bytea NOT NULL,
+    code_hash bytea
 );
 
 CREATE TABLE case_references (
@@ -477,6 +478,8 @@ CREATE TABLE cases (
     held_licence text,
     form_revision integer DEFAULT 0 NOT NULL,
     begun_from text,
+    promised_extension integer DEFAULT 0 NOT NULL,
+    statutory_extension integer DEFAULT 0 NOT NULL,
     CONSTRAINT cases_applicant_check CHECK ((applicant <> ''::text)),
     CONSTRAINT cases_check CHECK (((status = 'correction_requested'::text) = (status_before_correction IS NOT NULL))),
     CONSTRAINT cases_check1 CHECK (((status = 'closed'::text) = (decision IS NOT NULL))),
@@ -1252,7 +1255,8 @@ CREATE TABLE proof_seals (
     fault text,
     media_type text,
     length integer,
-    sha256 text
+    sha256 text,
+    due_since timestamp with time zone DEFAULT now() NOT NULL
 );
 
 CREATE TABLE published_items (
@@ -1755,7 +1759,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0158');
+INSERT INTO alembic_version VALUES ('0160');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 
@@ -2314,6 +2318,8 @@ CREATE INDEX case_notes_unread ON case_notes USING btree (id) WHERE (words IS NU
 
 CREATE INDEX case_notes_words ON case_notes USING gin (words);
 
+CREATE INDEX case_notices_code ON case_notices USING btree (code_hash) WHERE (code_hash IS NOT NULL);
+
 CREATE INDEX case_reservations_of_officer ON case_reservations USING btree (officer);
 
 CREATE INDEX case_staff_of_department ON case_staff USING btree (department, seen_at);
@@ -2663,9 +2669,6 @@ ALTER TABLE ONLY opinions
 
 ALTER TABLE ONLY progress_access
     ADD CONSTRAINT progress_access_number_fkey FOREIGN KEY (number) REFERENCES cases(number);
-
-ALTER TABLE ONLY proof_seals
-    ADD CONSTRAINT proof_seals_id_fkey FOREIGN KEY (id) REFERENCES record_proofs(id);
 
 ALTER TABLE ONLY published_items
     ADD CONSTRAINT published_items_code_version_fkey FOREIGN KEY (code, version) REFERENCES item_versions(code, version);

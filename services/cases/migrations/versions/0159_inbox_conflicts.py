@@ -4,8 +4,8 @@ from alembic import op
 
 from chassis.tables import create_inbox_conflicts
 
-revision = "0158"
-down_revision = "0157"
+revision = "0159"
+down_revision = "0158"
 
 
 def upgrade() -> None:
