@@ -17,7 +17,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.results import photos
 from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
-from services.cases.documents.results.drafts import proposal, review, stated_values
+from services.cases.documents.results.drafts import payment_consistency, proposal, review, stated_values
 from services.cases.documents.results.drafts.licence_warnings import list_changed
 from services.cases.documents.results.edits import Edits, make_fault, read_edits
 from services.cases.documents.results.granted_fields import require_granted
@@ -41,6 +41,10 @@ def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note:
         raise InvalidInput([*error.faults, *faults]) from error
     if VALID_UNTIL in granted:
         edits = replace(edits, valid_until=None)
+    if edits.payment:
+        payment = payment_consistency.add_missing_month(edits.payment, granted)
+        faults += payment_consistency.list_contradictions(payment, granted, client)
+        edits = replace(edits, payment=payment)
     draft = compose(tx, basis, Entries(granted, edits, note, sent.newer))
     if faults := [*_list_change_faults(tx, draft, edits), *faults]:
         raise InvalidInput(faults)
