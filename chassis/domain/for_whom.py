@@ -21,7 +21,11 @@ BANK: Final = "payeeBank"
 
 ACCOUNT_REQUEST: Final = "收款账户"
 """The text with which staff request the account. It is the same in every language, so that a repetition matches."""
-ACCOUNT_REQUEST_NAME: Final = {"zh-Hans": ACCOUNT_REQUEST, "zh-Hant": "收款帳戶", "en": "Account for the payment"}
+PERSON_REQUEST: Final = "办理对象"
+REQUEST_NAMES: Final = {
+    ACCOUNT_REQUEST: {"zh-Hans": ACCOUNT_REQUEST, "zh-Hant": "收款帳戶", "en": "Account for the payment"},
+    PERSON_REQUEST: {"zh-Hans": PERSON_REQUEST, "zh-Hant": "辦理對象", "en": "Who the application is for"},
+}
 
 SELF: Final = "self"
 ITEM_RELATIONS: Final = (SELF, "child", "newborn", "adult", "employee", "deceased")
@@ -69,6 +73,13 @@ PARTS: Final = {
 FIELDS_BY_POINTER: Final = {"/for_whom/relation": CHOICE} | {
     f"/for_whom/{part}/{member}": field for part, members in PARTS.items() for member, field in members.items()
 }
+
+
+def find_request_name(requested: Mapping[str, Any]) -> dict[str, str] | None:
+    """Return the name in each language if staff have requested the account or the person."""
+    if requested.keys() - {"text"}:
+        return None
+    return REQUEST_NAMES.get(requested.get("text", ""))
 
 
 def to_request(answers: Mapping[str, Any]) -> dict[str, Any]:

@@ -39,6 +39,8 @@ class GrantedCases(TypedDict):
 class PaidAccount(TypedDict):
     number: str
     holder: str | None
+    expected_holder: str | None
+    """Whose account it should be. Only an account without a holder has this, and only if that is clear."""
     bank: str | None
     entered_by: Route | None
     is_half_replaced: bool
@@ -70,6 +72,8 @@ class GrantedRow(TypedDict):
     granted_line: str | None
     payment: GrantedPayment | None
     account: PaidAccount | None
+    lacks_account: bool
+    """The row states an amount to pay, and the application has no account."""
     unconfirmed: list[str]
 
 

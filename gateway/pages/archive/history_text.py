@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final, cast
 
 from chassis.domain.case_record import Entry
-from chassis.domain.for_whom import ACCOUNT_REQUEST, ACCOUNT_REQUEST_NAME
+from chassis.domain.for_whom import find_request_name
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.pages.archive.wording import Wording, join_lines
 from gateway.pages.cases.action_forms import checks_in_words
@@ -75,8 +75,8 @@ def _describe_documents(words: Wording, entry: Entry) -> Iterator[str]:
 
 def _describe_missing(words: Wording, missing: Mapping[str, str], details: Mapping[str, Any]) -> str:
     pick = words.translate.pick
-    if missing == {"text": ACCOUNT_REQUEST}:
-        return pick(ACCOUNT_REQUEST_NAME)
+    if name := find_request_name(missing):
+        return pick(name)
     # a row has the label that it had at the request
     labels = details.get("labels", {})
     parts = []

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
-from chassis.domain.for_whom import ACCOUNT_REQUEST
+from chassis.domain.for_whom import ACCOUNT_REQUEST, PERSON_REQUEST, find_request_name
 from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import HistoryEntry
 from gateway.i18n import Catalogue
@@ -346,8 +346,7 @@ def _list_for_whom(file: CaseFile, translate: Catalogue) -> list[tuple[str, str,
     given = file["case"].get("for_whom", {})
     things = []
     if "relation" in given:
-        label = translate("for-whom.label")
-        things.append((_THINGS["text"], label, label))
+        things.append((_THINGS["text"], PERSON_REQUEST, translate("for-whom.label")))
     if "account" in given or file.get("may_request_account"):
         things.append((_THINGS["text"], ACCOUNT_REQUEST, translate("for-whom.payment")))
     return things
@@ -576,8 +575,8 @@ def _paper(paper: dict[str, Any], names: dict[str, str], translate: Catalogue) -
 
 
 def _thing(missing: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> str:
-    if missing == {"text": ACCOUNT_REQUEST}:
-        return translate("for-whom.payment")
+    if name := find_request_name(missing):
+        return translate.pick(name)
     names = {each["code"]: translate.pick(each["name"]) for each in item.get("documents", ())}
     fields = item.get("form", {}).get("properties", {})
     field = missing.get("field", "")

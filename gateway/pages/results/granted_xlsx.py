@@ -17,7 +17,7 @@ _BEFORE_FIELDS: Final = ("kind", "unconfirmed", "case", "document", "issued-on",
 _AFTER_FIELDS: Final = (
     *("situation", "concerned-name", "concerned-number", "granted-line", "valid-from", "valid-until"),
     *("amount", "period", "first-month", "last-month"),
-    *("account-holder", "account", "bank", "entered-by", "account-note"),
+    *("account-holder", "expected-holder", "account", "bank", "entered-by", "account-note"),
 )
 COLUMNS: Final = (*_BEFORE_FIELDS, *_AFTER_FIELDS)
 
@@ -96,15 +96,20 @@ def _make_cells(row: GrantedRow, translate: Catalogue) -> dict[str, Cell]:
         cells["last-month"] = payment["last_month"]
     if account := row["account"]:
         cells["account-holder"] = account["holder"]
+        cells["expected-holder"] = account["expected_holder"]
         cells["account"] = account["number"]
         cells["bank"] = account["bank"]
         cells["entered-by"] = translate.word("granted-entered-by", account["entered_by"] or "unknown")
         cells["account-note"] = _describe_doubts(account, translate)
+    if row["lacks_account"]:
+        cells["account-note"] = translate("granted-cases.no-account")
     return cells
 
 
 def _describe_doubts(account: PaidAccount, translate: Catalogue) -> str:
     notes = []
+    if not account["holder"]:
+        notes.append(translate("granted-cases.unchecked-holder"))
     if account["is_half_replaced"]:
         notes.append(translate("granted-cases.half-replaced"))
     if account["is_statement"]:

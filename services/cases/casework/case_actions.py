@@ -117,8 +117,9 @@ def act_on_case(
         raise type(error)(*error.args, list_offered_actions(tx, case, procedure, named)) from error
     if rule.brings_form:
         change = _apply_answer(tx, item, case, change, form, handler.list_missing_errors(form))
-        if parsed.for_whom is not None and for_whom_answer.correct(tx, item, case, parsed.for_whom):
-            change = replace(change, details={**change.details, answer_changes.FOR_WHOM_CHANGED: True})
+        if parsed.for_whom is not None and (parts := for_whom_answer.correct(tx, item, case, parsed.for_whom)):
+            changed = {answer_changes.FOR_WHOM_CHANGED: True, answer_changes.FOR_WHOM_PARTS: parts}
+            change = replace(change, details={**change.details, **changed})
         if parsed.confirmations and form is None and versions in (None, ANY_VERSION):
             raise VersionNeeded(action)
         correction_effects.set_aside_unwanted(tx, case, item.description)

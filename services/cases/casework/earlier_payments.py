@@ -44,6 +44,7 @@ from services.cases.core.offers.matching import is_listed
 from services.cases.core.offers.other_periods import find_other_periods
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.beneficiary import asks_for_handler
+from services.cases.documents.results.account_holder import is_in_other_name
 from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Draft
 from services.cases.documents.results.drafts.proposal import list_asked
@@ -347,8 +348,7 @@ def _check_other_person(tx: Transaction, case: Case, subject: Subject, draft: Dr
     if _is_for_other_living(case, subject):
         warning = EMPLOYEE if is_company(case.applicant) else OTHER_PERSON
         return [Finding(warning, Audience.WITH_DRAFT)]
-    company = draft.basis.found.company
-    if subject.has_account_in_other_name(company.name if company else None):
+    if is_in_other_name(subject, draft.basis.found):
         return [Finding(OTHER_PERSON, Audience.WITH_ALL_WARNINGS)]
     return []
 

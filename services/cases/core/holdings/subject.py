@@ -88,18 +88,6 @@ class Subject:
             return self.for_whom.account
         return BankAccount(numbers.pop(), bank=self._find_answer(facts.BANK))
 
-    def has_account_in_other_name(self, company: str | None) -> bool:
-        """Return whether the account is known not to be the applicant's. `company` is their company's name."""
-        account = self.account
-        applicant = self.form_applicant
-        if account is None or account.holder is None:
-            return False
-        if applicant is None or self.has_other_in_form:
-            # such a form lacks the name of whoever has applied, so any further name may be theirs
-            return any(is_same_name(account.holder, person.name) for person in self.list_others())
-        names = [applicant.name, company, self._find_answer(facts.COMPANY_NAME)]
-        return not any(is_same_name(account.holder, name) for name in names if name)
-
     def with_approved(self, person: ConcernedPerson | None) -> Subject:
         """Return the subject after an approval whose result names this person."""
         if person == self.for_whom.person:

@@ -114,28 +114,32 @@ def list_own_identity_errors(
     return []
 
 
-def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> bool:
-    """Replace the answer of a locked case whose corrected form is saved. Return whether it has changed."""
+def correct(tx: Transaction, item: ServiceItem, case: Case, sent: object) -> list[str]:
+    """Replace the answer of a locked case whose corrected form is saved. Return its changed parts."""
     form = cases.load_form(tx, case.number)
     before = store.load(tx.session, tx.ciphers.for_whom, case.number)
     given = parse(_unmask(tx, sent, before))
     require_fitting(tx, item, case.applicant, form, given)
     after = replace(before, relation=given.relation, person=given.person, account=given.account)
     if after == before:
-        return False
+        return []
     if after.person != before.person or before.relation not in (None, after.relation):
         # the newest statement wins
         after = replace(after, officers_person=None)
     store.save(tx.session, tx.ciphers.for_whom, case.number, after)
     keep_for_whom(tx, case, form, describe(before), describe(after))
     index_holder(tx, case, form, after, is_forced=True)
+    changed = []
+    if (after.relation, after.person) != (before.relation, before.person):
+        changed.append("person")
     if after.person != before.person:
         release_if_other_person(tx, case, Subject(item, form, after))
     if after.account != before.account:
+        changed.append("account")
         payee.record_correction(tx, case.number)
     if case.is_identified and Subject(item, form, after).is_somebody_else:
         cases.clear_identified(tx.session, case.number)
-    return True
+    return changed
 
 
 def mask(tx: Transaction, for_whom: ForWhom) -> ForWhom:

@@ -16,6 +16,7 @@ from services.cases.core.store import LoadedCase
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity import store as filers
 from services.cases.documents.applicant_identity.filer import find_route
+from services.cases.documents.results.account_holder import find_expected_holder
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,16 +27,23 @@ class Payee:
     """None if that is unknown."""
     is_half_replaced: bool
     """Of bank and number, one is still prefilled from an earlier case, and the other is not."""
+    expected_holder: str | None
 
 
 def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee | None:
     """This costs no statement. `core.store.load_many_to_show` loads a batch of cases for it."""
     case = found.case
     stored = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, found.for_whom)
-    account = Subject(item, found.form, stored).account
+    subject = Subject.of_case(item, found.form, found.differing, stored)
+    account = subject.account
     if account is None:
         return None
-    return Payee(account, _find_author(tx, found, stored), is_half_replaced(item, found.prefilled))
+    return Payee(
+        account,
+        entered_by=_find_author(tx, found, stored),
+        is_half_replaced=is_half_replaced(item, found.prefilled),
+        expected_holder=find_expected_holder(subject, found),
+    )
 
 
 def record_correction(tx: Transaction, number: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Final
 
 from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
 from onehall.contracts.responses.offers import Field
@@ -19,6 +20,8 @@ from services.cases.documents.results.payments import states_amount
 from services.cases.documents.results.plan import ResultPlan
 from services.cases.documents.results.views import fields_with_holder
 from services.cases.lists.granted_cases.domain import DayRange, Grant, find_corrected
+
+_PAYABLE: Final = ("new", "unconfirmed", "correction")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,8 +41,10 @@ def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
     particulars = grant.content.particulars or Particulars()
     concerned = particulars.concerned
     corrected = find_corrected(grant, case.grants)
+    kind = _classify(tx, case, grant)
+    account = _describe_account(tx, case, grant)
     return {
-        "kind": _classify(tx, case, grant),
+        "kind": kind,
         "case": result.number,
         "document": result.document_number,
         "issued_on": result.issued_on.isoformat(),
@@ -54,7 +59,8 @@ def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
         "concerned_number": concerned.id_number if concerned else None,
         "granted_line": particulars.granted_line,
         "payment": _describe_payment(particulars.payment),
-        "account": _describe_account(tx, case, grant),
+        "account": account,
+        "lacks_account": account is None and kind in _PAYABLE and _states_payment(tx, case, grant),
         "unconfirmed": grant.content.unconfirmed,
     }
 
@@ -79,6 +85,13 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
     if case.item.result and case.item.result.effect_for(case.loaded.form) in ("replaces", "ends"):
         return "change"
     return usual if has_amount else "no-amount"
+
+
+def _states_payment(tx: Transaction, case: GrantedCase, grant: Grant) -> bool:
+    """A licence's amount, such as a capital, is no payment."""
+    if grant.content.particulars and grant.content.particulars.payment:
+        return True
+    return may_pay(tx.catalogue, case.item) and states_amount(ResultPlan.of(case.item), grant.content)
 
 
 def _describe_fields(item: ServiceItem, grant: Grant) -> list[Field]:
@@ -116,6 +129,7 @@ def _describe_account(tx: Transaction, case: GrantedCase, grant: Grant) -> PaidA
     return {
         "number": account.number,
         "holder": account.holder,
+        "expected_holder": payee.expected_holder if payee and not account.holder else None,
         "bank": account.bank,
         "entered_by": payee.entered_by if payee else None,
         "is_half_replaced": payee is not None and payee.is_half_replaced,

@@ -18,6 +18,8 @@ CORRECTIONS: Final = (CaseCorrected.type, CaseSupplied.type, CaseFormCorrected.t
 CHANGED: Final = "changed_answers"
 UNREQUESTED: Final = "unrequested_answers"
 FOR_WHOM_CHANGED: Final = "for_whom_changed"
+FOR_WHOM_PARTS: Final = "for_whom_parts"
+"""Which of `person` and `account` have changed. Releases up to 0.9 did not record it."""
 
 
 def list_changed(form: Form, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[str]:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
+from chassis.domain.for_whom import ACCOUNT_REQUEST, PERSON_REQUEST
 from onehall.contracts.errors import Fault
 from onehall.contracts.events import (
     CaseApproved,
@@ -20,7 +21,7 @@ from onehall.contracts.events import (
 )
 from services.cases.rules.validation import FormValidator
 from services.cases.rules.workflow.action_context import Missing
-from services.cases.rules.workflow.answer_changes import UNREQUESTED
+from services.cases.rules.workflow.answer_changes import FOR_WHOM_PARTS, UNREQUESTED
 
 _UNDOING: Final = (DeliveryUndone.type, DocumentsUndone.type)
 REQUESTS: Final = (CorrectionRequested.type, CaseProvisionallyAccepted.type)
@@ -30,6 +31,7 @@ ADDED_FORMS: Final = "added_forms"
 """The detail of a correction with the forms that it has made necessary. They are confirmed or signed after it."""
 COMPLETES: Final = "completes_first"
 """The detail of a request that names what a legacy system had asked for without saying so."""
+_REQUESTS_OF_PARTS: Final = {"person": Missing(text=PERSON_REQUEST), "account": Missing(text=ACCOUNT_REQUEST)}
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,6 +118,9 @@ def requestable_again(history: Sequence[Any]) -> tuple[Missing, ...]:
             named += tuple(Missing(field=key) for key in details.get(UNREQUESTED, ()) if key not in known)
             known = {thing.document for thing in named}
             named += tuple(Missing(document=code) for code in list_forms_to_redo(row) if code not in known)
+            for part in details.get(FOR_WHOM_PARTS, ()):
+                if _REQUESTS_OF_PARTS[part] not in named:
+                    named += (_REQUESTS_OF_PARTS[part],)
     return named
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from chassis.domain.for_whom import ACCOUNT_REQUEST, ACCOUNT_REQUEST_NAME
+from chassis.domain.for_whom import find_request_name
 from chassis.domain.responses.notices import RequestedThing
 from onehall.contracts.correction_reasons import OTHER, with_reason
 
@@ -15,8 +15,8 @@ def find_requested_name(
 ) -> Mapping[str, str]:
     """Return the name in each language, with the reason that staff have chosen. It is empty for what they have typed.
     `details` are those of the request in the history."""
-    if requested == {"text": ACCOUNT_REQUEST}:
-        return ACCOUNT_REQUEST_NAME
+    if name := find_request_name(requested):
+        return name
     of_rows = details.get("labels", {})
     if code := requested.get("document"):
         documents = {document["code"]: document["name"] for document in item.get("documents", ())} | of_rows
