@@ -35,7 +35,7 @@ class LoginsStory:
 
 
 def connect(url: str) -> None:
-    """Set up both external logins, so that the sign-in page shows their buttons. `url` is the URL at which they listen.
+    """Set up the external logins, so that the sign-in page shows their buttons. `url` is the URL at which they listen.
     Staff of the office get roles according to their department."""
     with identity_call().transaction() as tx:
         for name, login in logins(url).items():

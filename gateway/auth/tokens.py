@@ -26,7 +26,7 @@ from chassis.util.clock import timestamp
 from gateway.rpc.calls import Calls
 from gateway.rpc.methods import identity
 from onehall.contracts import actors
-from onehall.contracts.actors import CHANNELS, CHECKS, Actor, Mandate
+from onehall.contracts.actors import CHANNELS, CHECKS, SILENT, Actor, Mandate
 from onehall.contracts.errors import ServiceUnavailable, SessionEnded
 
 AUDIENCE = "urn:onehall:api"
@@ -238,6 +238,7 @@ class Tokens:
                 represents=tuple(claims.get("represents") or ()),
                 visitor=claims.get("visitor"),
                 leader_region=claims.get("region"),
+                is_silent=SILENT in (claims.get("amr") or ()),
             )
         except KeyError as error:
             raise TokenRefused("claims are missing") from error

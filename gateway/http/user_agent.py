@@ -53,5 +53,11 @@ def can_save(user_agent: str | None) -> bool:
     return "MicroMessenger/" not in text or re.search("Android|HarmonyOS", text) is None
 
 
+def is_wechat(user_agent: str | None) -> bool:
+    """Return whether this is WeChat's own browser. That of WeCom also calls itself `MicroMessenger`."""
+    text = (user_agent or "")[:MAX_READ].lower()
+    return "micromessenger/" in text and "wxwork" not in text
+
+
 def _first(names: tuple[tuple[str, str], ...], text: str) -> str | None:
     return next((name for name, pattern in names if re.search(pattern, text)), None)

@@ -47,6 +47,7 @@ from onehall.contracts.errors import (
     ServiceError,
     ServiceUnavailable,
     SessionEnded,
+    SignInTooOld,
     StepUpRequired,
 )
 
@@ -159,12 +160,13 @@ async def on_error(request: Request, error: Exception) -> Response:
     lacks_identity = isinstance(error, NotPermitted) and VERIFIED_IDENTITY in error.args
     if lacks_identity and wants_page(request) and channel.is_own_device:
         return await _redirect_to_verification(request)
-    if isinstance(error, StepUpRequired) and wants_page(request) and channel.is_own_device:
+    if isinstance(error, StepUpRequired | SignInTooOld) and wants_page(request) and channel.is_own_device:
         # a browser may leave out the `Referer`. The path of the request is right then, too, because a form that needs a
         # higher level of assurance is posted to its own page
         url = page_of(request) if came_from(request) else request.url.path
         url = url_with_recovery(url, await form_recovery.store(request, url))
-        return RedirectResponse(f"{channel.start}?next={quote(local_path(url), safe='')}&acr={error.args[0]}", 303)
+        demand = f"acr={error.args[0]}" if isinstance(error, StepUpRequired) else "fresh=true"
+        return RedirectResponse(f"{channel.start}?next={quote(local_path(url), safe='')}&{demand}", 303)
     if isinstance(error, NotFound) and error.args[:1] == ("draft",) and wants_page(request):
         if request.method == "GET" and len(error.args) > 2:
             # somebody went back in their browser after filing, or opened an old link

@@ -28,6 +28,8 @@ by a clerk who saw the card.
 """
 IN_PERSON = 3
 """The level of assurance (`Actor.acr`) of a person whose identity was checked at a counter."""
+SILENT = "silent"
+"""The authentication method (`amr`) that marks a silent sign-in (`Actor.is_silent`). RFC 8176 has no name for it."""
 _SELF_REGISTERED = re.compile(r"dyn-[0-9a-f]{24}")
 WORK_SCOPE = "cases:work"
 """The scope of a department's own case system. Cases can be assigned to it, as to an officer."""
@@ -120,6 +122,7 @@ class Actor:
     - `visitor`: the member or guardian who is at the counter while a clerk acts for their company or ward.
     - `successors`: who has inherited whose work. Like `region`, it comes from the services and not from the request.
     - `leader_region`: the city or district whose report a leader reads. It comes from the token. Ask `is_leader` first.
+    - `is_silent`: the person has signed in without typing anything, as inside WeChat. Anybody may hold their phone.
     """
 
     subject: str
@@ -142,6 +145,7 @@ class Actor:
     township: str | None = None
     successors: Successors = field(default=NO_SUCCESSORS, repr=False)
     leader_region: str | None = None
+    is_silent: bool = False
 
     def __post_init__(self) -> None:
         # such a client never gets the person's staff roles, department or hall, whatever its token says
@@ -299,6 +303,7 @@ class Actor:
             represents=tuple(fields.get("represents", ())),
             visitor=fields.get("visitor"),
             leader_region=fields.get("leader_region"),
+            is_silent=fields.get("is_silent", False),
         )
 
 

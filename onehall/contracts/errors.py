@@ -197,8 +197,8 @@ class StepUpRequired(ServiceError):
 
 
 class SignInTooOld(ServiceError):
-    """Raised when the person signed in too long ago for an action that changes how they sign in. They must sign in
-    again with all factors, and then repeat it. It has no args."""
+    """Raised when the person signed in too long ago for an action that changes how they sign in, or only silently
+    (`Actor.is_silent`). They must sign in again with all factors, and then repeat it. It has no args."""
 
 
 class UsernameTaken(ServiceError):

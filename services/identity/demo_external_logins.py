@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from services.identity.core.accounts.roles import Post
 from services.identity.demo import DEPARTMENTS
 
-ZHELIBAN, WECOM = "zheliban", "wecom"
+ZHELIBAN, WECOM, WECHAT = "zheliban", "wecom", "wechat"
 
 APP_ID = "2000000001"
 ACCESS_KEY = "onehall"
@@ -19,6 +19,11 @@ CORP_ID = "ww0000000000000001"
 AGENT_ID = "1000002"
 SECRET = "onehall-demo-wecom"  # noqa: S105
 CONTACTS_SECRET = "onehall-demo-contacts"  # noqa: S105
+
+WECHAT_APP_ID = "wx0000000000000001"
+WECHAT_SECRET = "onehall-demo-wechat"  # noqa: S105
+WECHAT_PATH = "/wechat"
+"""The fake WeChat shares a port with the fake WeCom, which has the same paths."""
 
 HALL = 1
 """The number of the department in the simulated WeCom whose members work at the halls. The other departments are
@@ -35,7 +40,7 @@ class Login:
 
 
 def logins(url: str) -> dict[str, Login]:
-    """Return the demo's logins by their name. `url` is the base URL of both."""
+    """Return the demo's logins by their name. `url` is the base URL of their fakes."""
     zheliban = {"app_id": APP_ID, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
     wecom = {"corp_id": CORP_ID, "agent_id": AGENT_ID, "secret": SECRET, "contacts_secret": CONTACTS_SECRET}
     return {
@@ -48,6 +53,11 @@ def logins(url: str) -> dict[str, Login]:
             "wecom",
             {"zh-Hans": "企业微信", "zh-Hant": "企業微信", "en": "WeCom"},
             wecom | {"portal": url, "app_portal": url, "api": url},
+        ),
+        WECHAT: Login(
+            "wechat",
+            {"zh-Hans": "微信", "zh-Hant": "微信", "en": "WeChat"},
+            {"app_id": WECHAT_APP_ID, "secret": WECHAT_SECRET, "portal": url + WECHAT_PATH, "api": url + WECHAT_PATH},
         ),
     }
 

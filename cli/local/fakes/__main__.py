@@ -24,6 +24,7 @@ from cli.local.fakes import (
 )
 from cli.local.fakes.library_server import LibraryServer
 from cli.local.fakes.sms_receipts import Receipts
+from cli.local.fakes.wechat import Wechat
 from cli.local.fakes.wecom import Wecom
 from cli.local.fakes.zheliban import Zheliban
 from cli.local.state import State
@@ -49,7 +50,7 @@ async def serve(given: argparse.Namespace) -> None:
         _serve_in_a_thread(sms_provider.make_server(HOST, int(port), provider))
     if given.logins:
         port, gateway = given.logins
-        known = (Zheliban(f"{gateway}/login/from/{ZHELIBAN}"), Wecom())
+        known = (Zheliban(f"{gateway}/login/from/{ZHELIBAN}"), Wecom(), Wechat())
         _serve_in_a_thread(external_logins.make_server(HOST, int(port), known))
     if given.library:
         port, issuer = given.library

@@ -1,5 +1,5 @@
-"""The HTTP server for the fakes of the external logins 浙里办 and 企业微信 on a local platform. They respond over HTTP
-as their documentation says, errors included. Nothing leaves this machine.
+"""The HTTP server for the fakes of the external logins 浙里办, 企业微信 and WeChat on a local platform. They respond
+over HTTP as their documentation says, errors included. Nothing leaves this machine.
 
 Their sign-in pages ask for no password. They list people, and things that can go wrong.
 """

@@ -233,7 +233,7 @@ async def show_arrived(page: ThisPage, next: Next = None, again: bool = False) -
         action=with_next(ARRIVED, arrived["next"]),
         own_account=_own_account(arrived),
         seen=_arrival_checksum(page),
-        register=with_next("/register", arrived["next"]),
+        register=with_next("/register", CONNECT),
         other=with_next("/login", arrived["next"]),
     )
 

@@ -13,6 +13,7 @@ from chassis.config import demo_mode
 from gateway.auth.sessions import DEVICE, PENDING, SESSION, for_target
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.http.lazy_routes import Router
+from gateway.http.user_agent import is_wechat
 from gateway.pages.auth.demo_accounts import list_demo_accounts
 from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, WEB_CLIENT, begin, finish
 from gateway.pages.auth.oauth_endpoints import redirect_to_client
@@ -154,6 +155,7 @@ def _sign_in_page(
         )
     else:
         add_phone = _add_phone(not_fresh, target)
+    in_wechat = is_wechat(page.request.headers.get("user-agent"))
     return page.render(
         "auth/login.html" if owner is None or owner["has_password"] else "auth/login_confirm.html",
         status=error[0],
@@ -163,9 +165,13 @@ def _sign_in_page(
         username=username or authorization.get("login_hint", ""),
         fault=error[1],
         upstreams=[
-            {"name": page.translate.pick(each["label"]), "address": _button(each["name"], authorization, target)}
+            {
+                "name": page.translate.pick(each["label"]),
+                "address": _button(each["name"], authorization, target),
+                "is_main": "only_in_wechat" in each,
+            }
             for each in usable_upstreams(authorization.get("upstreams", []), owner, reauthenticating_for)
-            if each["name"] != not_fresh
+            if each["name"] != not_fresh and (in_wechat or "only_in_wechat" not in each)
         ],
         upstream_notice=notice,
         has_codes=page.state.settings.has_sms and _takes_codes(target),

@@ -23,6 +23,7 @@ from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
 from services.cases.documents.prefilling.id_card_waiver import is_identified
+from services.cases.documents.results import payee
 from services.cases.documents.results.licences.choices import require_choice
 from services.cases.filing.application_checks import prepare_filing
 from services.cases.filing.application_payload import Application
@@ -69,6 +70,7 @@ def submit_case(
     case, draft = filed
     require_choice(tx, item, case, form)
     for_whom_answer.require_fitting(tx, item, case.applicant, form, filing.for_whom)
+    payee.require_may_file(tx, item, form, filing.for_whom)
     record_filer(tx, case.number, item, form)
     new = NewApplication(filing, item.description, form, draft, {case.item: case})
     new.attach_files(tx)

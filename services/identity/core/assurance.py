@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from onehall.contracts.actors import SILENT
+
 SELF_DECLARED, CHECKED, IN_PERSON = 1, 2, 3
 LEVELS = (SELF_DECLARED, CHECKED, IN_PERSON)
 
@@ -21,8 +23,9 @@ TWO_FACTORS = "mfa"
 
 def level_of(account_level: int, amr: Collection[str]) -> int:
     """Return the level of assurance of a sign-in. This is the level of the account. If the person has signed in with
-    two factors, it is at least `CHECKED`."""
-    return max(account_level, CHECKED) if TWO_FACTORS in amr else account_level
+    two factors, it is at least `CHECKED`. After a silent sign-in it is never higher than that."""
+    level = max(account_level, CHECKED) if TWO_FACTORS in amr else account_level
+    return min(level, CHECKED) if SILENT in amr else level
 
 
 def rank(acr: str) -> int:

@@ -13,13 +13,14 @@ from typing import Any
 
 from chassis.db import cooldown_keys
 from onehall.contracts import security
+from onehall.contracts.actors import SILENT
 from onehall.contracts.errors import SignInRefused
 from services.identity.authentication.auth_factors.domain import MULTI, UPSTREAM
 from services.identity.authentication.auth_factors.sign_in_methods import can_confirm_by_phone
 from services.identity.authentication.auth_factors.upstream_links import link
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.upstreams import encrypted_response, store
-from services.identity.authentication.upstreams.domain import AGE_MARGIN, NOT_FOR, UNKNOWN_AGE, Refusal, Why
+from services.identity.authentication.upstreams.domain import AGE_MARGIN, NOT_FOR, UNKNOWN_AGE, WECHAT, Refusal, Why
 from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
 from services.identity.core import metrics, password_hashing
 from services.identity.core import store as identity_store
@@ -52,6 +53,7 @@ class _Found:
     subject: str = ""
     why: Why | None = None
     refusal: Refusal | None = None
+    is_silent: bool = False
 
 
 def sign_in(
@@ -124,13 +126,17 @@ def _find(tx: Transaction, response: UpstreamResponse) -> _Found:
     """Find the account of the person who came back from the upstream. Until this transaction ends, nobody can give them
     another one."""
     person, session, vault = response.person, tx.session, tx.keys.vault
-    if not store.lock_person(session, response.upstream, person.subject):
+    kind = store.lock_person(session, response.upstream, person.subject)
+    if kind is None:
         return _Found(refusal=Refusal.CLOSED)
     document = document_of(person)
     linked = _find_linked(tx, response)
     if linked is not None:
         is_same = document is None or account_matching.has_same_number(tx, linked, document)
-        return _Found(linked, refusal=None if is_same else Refusal.OTHER_NUMBER)
+        return _Found(linked, refusal=None if is_same else Refusal.OTHER_NUMBER, is_silent=kind == WECHAT)
+    if kind == WECHAT:
+        # only its owner connects an account with WeChat
+        return _Found(why=Why.NAMELESS)
     # this also keeps others from confirming the same document at this moment
     if document is None or persons.is_free(session, vault, "", *document):
         return _Found(why=Why.NEW if is_name(person.name) else Why.NAMELESS)
@@ -181,6 +187,8 @@ def _open(
         return _refuse(tx, found.subject, Refusal.LOCKED, browser)
     if not set(account.roles).isdisjoint(NOT_FOR):
         return _refuse(tx, found.subject, Refusal.NEEDS_PASSWORD, browser)
+    if found.is_silent:
+        return _open_silently(tx, response, account, browser, needs_proof=needs_proof)
     if needs_proof and not can_confirm_by_phone(tx, account.subject):
         return _refuse(tx, found.subject, Refusal.NOT_FRESH, browser)
     if not upstream_accounts.record_use(tx, response):
@@ -195,6 +203,19 @@ def _open(
     if document is not None and response.person.has_shown_face:
         account_merge.merge_unclaimed(tx, document, account.subject)
     return _begin(tx, response, account, browser, needs_phone=needs_proof)
+
+
+def _open_silently(
+    tx: Transaction, response: UpstreamResponse, account: Account, browser: Browser, *, needs_proof: bool
+) -> dict[str, Any]:
+    if account.roles:
+        return _refuse(tx, account.subject, Refusal.NEEDS_PASSWORD, browser)
+    if needs_proof:
+        # a code would go to the same phone
+        return _refuse(tx, account.subject, Refusal.NOT_FRESH, browser)
+    upstream_accounts.record_use(tx, response)
+    here = replace(browser, request=None)
+    return two_factor.begin(tx, account.subject, here, (UPSTREAM, SILENT), _proved_at(tx, response))
 
 
 def _refuse(tx: Transaction, subject: str, refusal: Refusal, browser: Browser) -> dict[str, Any]:

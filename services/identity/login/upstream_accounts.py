@@ -24,7 +24,7 @@ from services.identity.authentication.auth_factors.reauthentication import lock_
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
 from services.identity.authentication.auth_factors.upstream_links import link
 from services.identity.authentication.upstreams import store
-from services.identity.authentication.upstreams.domain import NOT_FOR, Why
+from services.identity.authentication.upstreams.domain import NOT_FOR, WECHAT, Why
 from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
 from services.identity.core import password_hashing
 from services.identity.core import store as identity_store
@@ -98,13 +98,17 @@ def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
     arrived = take_arrival(tx, arrival)
     response, person, document = arrived.answer, arrived.answer.person, document_of(arrived.answer.person)
     # lock in the same order as a sign-in: the person, the document, the account
-    if not store.lock_person(tx.session, response.upstream, person.subject):
+    kind = store.lock_person(tx.session, response.upstream, person.subject)
+    if kind is None:
         raise InvalidInput([Fault(pointer="/account", rule="not", value="open")])
     if document is not None:
         persons.is_free(tx.session, tx.keys.vault, tx.actor.subject, *document)
     waiting_period.lock(tx.session, tx.actor.subject)
     account = lock_fresh_owner(tx, session).account
     linked = store.find_account(tx.session, response.upstream, person.subject)
+    is_wechat = kind == WECHAT
+    if is_wechat and account.roles:
+        raise InvalidInput([Fault(pointer="/account", rule="not", value="staff")])
     if not set(account.roles).isdisjoint(NOT_FOR):
         raise InvalidInput([Fault(pointer="/account", rule="not", value="upstream")])
     if linked not in (None, account.subject) or (document and not _is_theirs(tx, account, document, person.name)):
@@ -116,7 +120,8 @@ def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
         _confirm(tx, account, document, person.name, _level_of(tx, response))
         if person.has_shown_face:
             account_merge.merge_unclaimed(tx, document, account.subject)
-    sync_roles_at_sign_in(tx, response.upstream, person, account.subject)
+    if not is_wechat:
+        sync_roles_at_sign_in(tx, response.upstream, person, account.subject)
     return {"next": arrived.next}
 
 

@@ -18,7 +18,7 @@ from joserfc.errors import JoseError
 
 from chassis.db.database import Session
 from onehall.contracts import topology
-from onehall.contracts.actors import WORK_SCOPE
+from onehall.contracts.actors import SILENT, WORK_SCOPE
 from onehall.contracts.events import EvidenceAnswered
 from services.identity.core.accounts.domain import Account
 from services.identity.core.assurance import TWO_FACTORS, level_of
@@ -101,6 +101,9 @@ class Issuer:
     def includes_roles(self, client: Client, amr: Collection[str]) -> bool:
         """Return whether the client's tokens contain the roles of a member of staff who has signed in with these
         factors."""
+        if SILENT in amr:
+            # the person may have got a role after they signed in
+            return False
         has_enough = not self.two_factors_for_staff or TWO_FACTORS in amr
         return has_enough and is_staff_client(client.id, client.channel)
 
@@ -234,6 +237,8 @@ def issue_exchanged_token(provider: IssuingProvider, client: Client, exchange: E
         "acr": str(exchange.level),
         "jti": f"{family_of(exchange.actor)}.{visit}{new_secret()}",
     }
+    if SILENT in exchange.actor.get("amr", ()):
+        claims["amr"] = [SILENT]
     if exchange.hall is not None:
         claims["hall"] = exchange.hall
     if exchange.checks:

@@ -15,7 +15,7 @@ import yaml
 from playwright.sync_api import Browser, Page, expect
 
 from cli.local.platform import Platform
-from services.identity.demo_external_logins import WECOM, ZHELIBAN, logins
+from services.identity.demo_external_logins import WECHAT, WECOM, ZHELIBAN, logins
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import QUICK, base, browser, speak
 from tests.support.servers.processes import wait_until
@@ -38,7 +38,7 @@ def _connected(platform: Platform, onehall: Callable[..., str], tmp_path_factory
     file.write_text(yaml.safe_dump({"groups": {2: {"roles": ["officer"], "department": "civil-affairs"}}}))
     onehall("upstream", "staff", WECOM, str(file), "--apply")
     yield
-    for name in (ZHELIBAN, WECOM):
+    for name in (ZHELIBAN, WECOM, WECHAT):
         onehall("upstream", "remove", name, "--yes")
 
 

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Literal
+from typing import Any, Literal
 
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts.identity_verification import Route
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import BankAccount, ForWhom
+from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.holdings.subject import Subject
 from services.cases.core.origins import Origins, State
 from services.cases.core.store import LoadedCase
@@ -46,7 +49,17 @@ def find_payee(tx: Transaction, item: ServiceItem, found: LoadedCase) -> Payee |
     )
 
 
+def require_may_file(tx: Transaction, item: ServiceItem, form: Mapping[str, Any], for_whom: ForWhom) -> None:
+    """Raise `SignInTooOld` if the application names an account after a silent sign-in."""
+    if not tx.actor.is_silent:
+        return
+    if for_whom.account or any(form.get(name) for name in list_account_questions(item)):
+        require_usual_sign_in(tx.actor)
+
+
 def record_correction(tx: Transaction, number: str) -> None:
+    """Raise `SignInTooOld` after a silent sign-in."""
+    require_usual_sign_in(tx.actor)
     record_author(tx, number, find_route(tx.actor))
 
 

@@ -12,6 +12,7 @@ from typing import Any, Final
 from sqlalchemy import text
 
 from chassis.domain import for_whom as for_whom_fields
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts.actors import Actor
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.questions import list_account_questions
@@ -33,12 +34,15 @@ _CASES_BY_AUTHOR: Final = text(
 )
 
 
-def record_authors(actor: Actor, item: ServiceItem, before: Draft, after: Draft) -> Draft:
-    """Return the draft with the actor as the author of the accounts that a save has changed."""
+def record_authors(actor: Actor, item: ServiceItem, before: Draft, after: Draft, prefilled: Collection[str]) -> Draft:
+    """Return the draft with the actor as the author of the accounts that a save has changed. Raise `SignInTooOld` if
+    one was typed after a silent sign-in, because the owner would later file it as their own."""
     old = _read_accounts(item, before)
     changed = [name for name, account in _read_accounts(item, after).items() if account != old.get(name)]
     if not changed:
         return after
+    if any(name not in prefilled for name in changed):
+        require_usual_sign_in(actor)
     return replace(after, authors={**after.authors, **dict.fromkeys(changed, actor.hand)})
 
 

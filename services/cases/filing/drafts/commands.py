@@ -95,7 +95,7 @@ def save_draft(
     saved = for_whom.follow_choice(tx, offered, draft, saved)
     saved = licence_prefill.follow_choice(tx, offered, draft, saved)
     saved = prefills.drop_unfitting(tx, offered, draft, saved, values.keys() - filled.keys())
-    merge = replace(merge, draft=bank_accounts.record_authors(tx.actor, offered, draft, saved))
+    merge = replace(merge, draft=bank_accounts.record_authors(tx.actor, offered, draft, saved, filled))
     require_within_limits(merge.draft, draft, validator)
     access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     _persist(tx, merge.draft, before)

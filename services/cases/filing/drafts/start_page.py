@@ -7,8 +7,10 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.core.holdings.questions import list_account_questions
 from services.cases.core.route_check import require_route
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.requirement import require_verified
@@ -35,6 +37,9 @@ def get_start(
     offered = tx.catalogue.get_online(item)
     require_route(tx.catalogue, tx.actor, offered)
     require_verified(tx, item, account)
+    if tx.actor.is_silent and list_account_questions(offered):
+        # ask now, so that nobody fills in a form that they cannot send
+        require_usual_sign_in(tx.actor)
     drafts, existing = list_drafts(tx, item)["items"], list_existing(tx, offered)
     conditions: Sequence[Mapping[str, Any]] = offered.description.get("conditions", ())
     if not conditions:

@@ -22,6 +22,7 @@ from services.cases.documents.evidence.unusable_consents import LATER_PART, NOT_
 from services.cases.documents.for_whom import answer as for_whom_answer
 from services.cases.documents.for_whom.question import add_implied
 from services.cases.documents.prefilling import commands as prefilling
+from services.cases.documents.results import payee
 from services.cases.filing.drafts import commands as drafts
 from services.cases.filing.drafts import evidence as draft_evidence
 from services.cases.filing.idempotency import await_replication, require_repeat
@@ -57,6 +58,7 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     joint = replace(joint, number=number)
     filing = replace(filing, for_whom=add_implied(tx, item, filing.for_whom))
     for_whom_answer.require_fitting(tx, item, filing.applicant, filing.answers, filing.for_whom)
+    payee.require_may_file(tx, item, filing.answers, filing.for_whom)
     record_filer(tx, number, item, filing.answers)
     ready = domain.ready(store.load_parts(tx.session, number))
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}

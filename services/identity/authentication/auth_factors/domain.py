@@ -7,6 +7,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from onehall.contracts.actors import SILENT
+
 # the names of authentication methods in tokens (RFC 8176, section 2)
 PASSWORD, ONE_TIME, SMS, MULTI = "pwd", "otp", "sms", "mfa"
 KNOWLEDGE = "kba"
@@ -119,11 +121,11 @@ def amr_after(first: Iterable[str], kind: str, *, is_backed_up: bool = False) ->
 
 
 def has_no_password(amr: Iterable[str]) -> bool:
-    """Return whether the person signed in with a code instead of the password.
+    """Return whether the person signed in with a code instead of the password, or silently.
 
     They may have forgotten the password, or they may have found another person's phone.
     """
-    return KNOWLEDGE in amr
+    return KNOWLEDGE in amr or SILENT in amr
 
 
 def is_two_factors(amr: Iterable[str]) -> bool:

@@ -3,13 +3,13 @@ passkey, or an upstream that is open."""
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import Any, TypedDict
 
 from onehall.contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
 from services.identity.authentication.auth_factors import store as factors
 from services.identity.authentication.upstreams import login_buttons
 from services.identity.authentication.upstreams import store as upstreams
-from services.identity.authentication.upstreams.domain import NOT_FOR
+from services.identity.authentication.upstreams.domain import NOT_FOR, WECHAT
 from services.identity.core import password_hashing, store
 from services.identity.core.accounts.domain import Account
 from services.identity.core.identifiers import store as persons
@@ -51,7 +51,7 @@ class ReauthenticationMethods(TypedDict):
 
 def get_reauthentication_methods(tx: Transaction, account: Account) -> ReauthenticationMethods:
     subject, may_use_upstream = account.subject, set(account.roles).isdisjoint(NOT_FOR)
-    links = [each for each in upstreams.list_links(tx.session, subject) if each.is_open and may_use_upstream]
+    links = [each for each in upstreams.list_links(tx.session, subject) if _is_usual(each) and may_use_upstream]
     confirmed, by_phone = persons.list_confirmed(tx.session, subject), can_confirm_by_phone(tx, subject)
     helpers = {
         "recovery": not account.roles and (PHONE in confirmed or EMAIL in confirmed),
@@ -102,4 +102,9 @@ def _has_other_method(tx: Transaction, account: Account) -> bool:
     if factors.get_factors(tx.session, account.subject).passkeys:
         return True
     may_use_upstream = set(account.roles).isdisjoint(NOT_FOR) and login_buttons.any_exist(tx.session)
-    return may_use_upstream and any(each.is_open for each in upstreams.list_links(tx.session, account.subject))
+    return may_use_upstream and any(_is_usual(each) for each in upstreams.list_links(tx.session, account.subject))
+
+
+def _is_usual(link: Any) -> bool:
+    """Somebody who had only WeChat could never change their account again."""
+    return bool(link.is_open and link.kind != WECHAT)

@@ -10,6 +10,7 @@ from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.upstreams import login_buttons, store
+from services.identity.authentication.upstreams.domain import WECHAT
 from services.identity.core.transaction import Transaction
 
 KIND = "upstream"
@@ -31,6 +32,7 @@ def shown(tx: Transaction, subject: str) -> dict[str, Any]:
             "id": row.name,
             "label": row.label,
             "is_open": row.is_open,
+            "is_wechat": row.kind == WECHAT,
             "added_at": row.linked_at.isoformat(),
             "used_at": row.used_at.isoformat(),
         }

@@ -13,7 +13,8 @@ import json
 
 from chassis.webhooks import ssrf_guard
 from onehall.contracts import security
-from onehall.contracts.errors import Fault, InvalidInput, SessionEnded
+from onehall.contracts.actors import SILENT
+from onehall.contracts.errors import Fault, InvalidInput, SessionEnded, SignInTooOld
 from services.identity.authentication.push_endpoints import store
 from services.identity.authentication.push_endpoints.domain import (
     CHANNELS,
@@ -28,6 +29,7 @@ from services.identity.authentication.security_notices.commands import notify_ch
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.sessions.domain import MAX_BROWSER
 from services.identity.authentication.sessions.queries import require_owner
+from services.identity.authentication.upstreams import store as upstreams
 from services.identity.core import store as identity_store
 from services.identity.core.encryption import hash_secret, new_secret
 from services.identity.core.text_validation import is_text
@@ -49,6 +51,9 @@ def add_endpoint(tx: Transaction, secret: str, channel: str, address: object, br
     known = push_address(address) if channel == PUSH else wechat_address(address)
     if channel == PUSH:
         _require_possible(known["endpoint"])
+    elif SILENT in here.amr and known["endpoint"] not in upstreams.list_openids(tx.session, here.account.subject):
+        # whoever holds the phone could have the owner's notifications sent to their own WeChat
+        raise SignInTooOld
     if here.sid is None or not store.hold_session(tx.session, here.sid):
         raise SessionEnded
     endpoint = new_secret()

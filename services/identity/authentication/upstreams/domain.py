@@ -21,6 +21,10 @@ NOT_FOR = ("operator", "auditor")
 """The roles that cannot sign in with an upstream. These people keep their password and their second factor, because
 they can repair what an upstream has broken."""
 
+WECHAT = "wechat"
+"""The only kind of upstream whose sign-in is silent (`chassis.domain.silent_sign_in`). No member of staff can use it,
+and it never proves who somebody is."""
+
 
 class Why(StrEnum):
     """Why a person who came back sees a page first."""

@@ -9,6 +9,7 @@ from typing import Any
 
 from chassis.db.database import Session
 from services.identity.authentication.upstreams import store
+from services.identity.authentication.upstreams.domain import WECHAT
 
 CACHE_TTL_SECONDS = 25.0
 """For how many seconds the upstreams are cached. A timer of the service reads them more often. If the timer is late, a
@@ -41,13 +42,23 @@ def any_exist(session: Session) -> bool:
     return bool(_list(session))
 
 
-def offered(session: Session, *, needs_fresh: bool, max_age: timedelta | None = None) -> dict[str, Any]:
+def offered(
+    session: Session, *, needs_fresh: bool, max_age: timedelta | None = None, allows_silent: bool = True
+) -> dict[str, Any]:
     """Return the open upstreams for the sign-in page, as `upstreams`. The result is empty if there are none.
 
     `needs_fresh` says that the person must prove who they are now, even if they are signed in at the upstream.
-    Otherwise `max_age` is how old that sign-in may be.
+    Otherwise `max_age` is how old that sign-in may be. Each of them rules out WeChat, whose sign-in is silent.
     """
-    shown = [{"name": each["name"], "label": each["label"]} for each in _list(session) if each["is_open"]]
+    shown = []
+    for upstream in _list(session):
+        if not upstream["is_open"]:
+            continue
+        button = {"name": upstream["name"], "label": upstream["label"]}
+        if upstream["kind"] != WECHAT:
+            shown.append(button)
+        elif allows_silent and not needs_fresh and max_age is None:
+            shown.insert(0, button | {"only_in_wechat": True})
     if not shown:
         return {}
     if needs_fresh or max_age is None:

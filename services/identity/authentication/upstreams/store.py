@@ -11,16 +11,19 @@ from sqlalchemy.dialects.postgresql import JSONB, aggregate_order_by
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
+from services.identity.authentication.upstreams.domain import WECHAT
 from services.identity.authentication.upstreams.tables import upstream_arrivals, upstream_links, upstreams
 
 _UPSTREAM, _LINK, _ARRIVAL = upstreams.c, upstream_links.c, upstream_arrivals.c
 
-_LABEL = func.jsonb_build_object("name", _UPSTREAM.name, "label", _UPSTREAM.label, "is_open", _UPSTREAM.is_open)
+_LABEL = func.jsonb_build_object(
+    "name", _UPSTREAM.name, "kind", _UPSTREAM.kind, "label", _UPSTREAM.label, "is_open", _UPSTREAM.is_open
+)
 LABELS = select(
     func.jsonb_agg(aggregate_order_by(_LABEL, _UPSTREAM.added_at, _UPSTREAM.name), type_=JSONB)
 ).scalar_subquery()
-"""The `name` and the `label` of each upstream, and whether the sign-in page shows its button (`is_open`). It is None if
-there is no upstream. It is one value, so that another statement can read it, too."""
+"""The `name`, `kind` and `label` of each upstream, and whether the sign-in page shows its button (`is_open`). It is
+None if there is no upstream. It is one value, so that another statement can read it, too."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,13 +91,14 @@ def count_links(session: Session) -> dict[str, int]:
 # Links between accounts and people at an upstream
 
 
-def lock_person(session: Session, upstream: str, their_subject: str) -> bool:
+def lock_person(session: Session, upstream: str, their_subject: str) -> str | None:
     """Lock this person of the upstream until the transaction ends, so that only one transaction at a time decides which
-    account they get. Nobody can remove the upstream until then, either. Return whether people can sign in with it
-    now."""
+    account they get. Nobody can remove the upstream until then, either. Return its kind, or None if people cannot
+    sign in with it now."""
     lock = func.pg_advisory_xact_lock(func.hashtextextended(f"{upstream}\x1f{their_subject}", 50))
-    found = select(_UPSTREAM.is_open, lock).where(_UPSTREAM.name == upstream)
-    return bool(session.execute(found.with_for_update(read=True, key_share=True)).scalar())
+    found = select(_UPSTREAM.is_open, _UPSTREAM.kind, lock).where(_UPSTREAM.name == upstream)
+    row = session.execute(found.with_for_update(read=True, key_share=True)).first()
+    return row.kind if row and row.is_open else None
 
 
 def find_account(session: Session, upstream: str, their_subject: str) -> str | None:
@@ -117,11 +121,12 @@ def record_use(session: Session, upstream: str, their_subject: str, now: datetim
 
 
 def list_links(session: Session, subject: str) -> list[Any]:
-    """Return the upstreams with which the account is linked, with `name`, `label`, `is_open`, `linked_at`,
+    """Return the upstreams with which the account is linked, with `name`, `kind`, `label`, `is_open`, `linked_at`,
     `used_at` and `tells_time`. Somebody who is linked twice with one upstream gets one entry."""
     found = (
         select(
             upstreams.c.name,
+            upstreams.c.kind,
             upstreams.c.label,
             upstreams.c.is_open,
             func.min(_LINK.linked_at).label("linked_at"),
@@ -135,6 +140,12 @@ def list_links(session: Session, subject: str) -> list[Any]:
         .order_by(upstreams.c.name)
     )
     return list(session.execute(found))
+
+
+def list_openids(session: Session, subject: str) -> list[str]:
+    """Return the OpenIDs with which the account signs in inside WeChat."""
+    found = select(_LINK.their_subject).join(upstreams, _UPSTREAM.name == _LINK.upstream)
+    return list(session.execute(found.where(_LINK.subject == subject, _UPSTREAM.kind == WECHAT)).scalars())
 
 
 def move_links(session: Session, source: str, subject: str) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from chassis.messaging import outbox
 from onehall.contracts import typed
 from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, StepUpRequired
@@ -53,6 +54,7 @@ def require_manager(tx: Transaction, membership: object) -> CompanyMember:
 
 
 def lock_as_manager(tx: Transaction, membership: object) -> CompanyMember:
+    require_usual_sign_in(tx.actor)
     store.lock(tx.session, require_manager(tx, membership).company)
     require_not_refused(tx, tx.actor.subject)
     # the caller may have been removed while we waited for the lock
@@ -98,6 +100,7 @@ def invite(tx: Transaction, membership: str, person: object, role: str, items: S
 def accept(tx: Transaction, membership: str) -> None:
     """Accept an invitation to the caller. This is idempotent."""
     person = require_known_client(tx.actor)
+    require_usual_sign_in(tx.actor)
     store.lock(tx.session, person)
     invitation = _lock_company_of(tx, membership, of=person)
     if not invitation.is_invitation:
@@ -119,6 +122,7 @@ def accept(tx: Transaction, membership: str) -> None:
 def end(tx: Transaction, membership: str) -> None:
     """Remove a member or withdraw an invitation. With their own id, the caller leaves or declines."""
     person = require_known_client(tx.actor)
+    require_usual_sign_in(tx.actor)
     member = _lock_company_of(tx, membership)
     if store.load(tx.session, membership, tx.now, of=person) is None:
         own = find_member(store.list_members(tx.session, member.company, tx.now), person)

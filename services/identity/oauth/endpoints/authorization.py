@@ -12,11 +12,12 @@ from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import AccessDeniedError, InvalidRequestError
 from authlib.oidc.core.errors import ConsentRequiredError, LoginRequiredError
 
+from onehall.contracts.actors import SILENT
 from services.identity.authentication.auth_factors.sign_in_methods import get_reauthentication_methods
 from services.identity.authentication.sessions import store as sessions
 from services.identity.authentication.sessions.domain import BrowserSession
 from services.identity.authentication.upstreams import login_buttons
-from services.identity.core.assurance import IN_PERSON
+from services.identity.core.assurance import CHECKED, IN_PERSON
 from services.identity.core.encryption import hash_secret
 from services.identity.oauth import store as oauth_store
 from services.identity.oauth.domain import is_login_fresh, needs_consent
@@ -26,6 +27,8 @@ from services.identity.oauth.http import HttpRequest, ProviderRequest
 from services.identity.oauth.server import Provider
 
 Page = dict[str, Any]
+
+_STAFF_CHANNEL = "hall"
 
 
 class UnmetAuthenticationRequirements(OAuth2Error):
@@ -104,11 +107,26 @@ def _authorize(provider: Provider, auth_request: AuthorizationRequest, secret_ha
 def _is_accepted(provider: Provider, auth_request: AuthorizationRequest, signed_in: BrowserSession) -> bool:
     """Return whether the client accepts the person's browser session."""
     if _is_requested_person(provider, auth_request, signed_in):
+        if _needs_usual_sign_in(auth_request, signed_in):
+            return False
         return is_login_fresh(auth_request.required, signed_in, auth_request.request_id, provider.now)
     if signed_in.signed_in_for == auth_request.request_id:
         # we have already asked for a sign-in, but another person signed in again
         raise LoginRequiredError
     return False
+
+
+def _needs_usual_sign_in(auth_request: AuthorizationRequest, signed_in: BrowserSession) -> bool:
+    """Return whether the account has what the client asks for, but its silent sign-in has not. The person must then not
+    be sent to a counter."""
+    if SILENT not in signed_in.amr:
+        return False
+    if auth_request.client.channel == _STAFF_CHANNEL:
+        return True
+    claims = auth_request.request.claims
+    if auth_request.required.is_silent and not claims.must_reach:
+        return False
+    return claims.step_from(signed_in.level) is not None and claims.step_from(signed_in.account.assurance) is None
 
 
 def _is_requested_person(provider: Provider, auth_request: AuthorizationRequest, signed_in: BrowserSession) -> bool:
@@ -130,10 +148,14 @@ def _login_page(provider: Provider, auth_request: AuthorizationRequest, signed_i
     needs_fresh = required.demands_login or (
         signed_in is not None and not _is_requested_person(provider, auth_request, signed_in)
     )
+    is_level_enough = auth_request.request.claims.step_from(CHECKED) is None
+    allows_silent = is_level_enough and auth_request.client.channel != _STAFF_CHANNEL
     page = (
         {"page": "login"}
         | auth_request.page
-        | login_buttons.offered(provider.session, needs_fresh=needs_fresh, max_age=required.max_age)
+        | login_buttons.offered(
+            provider.session, needs_fresh=needs_fresh, max_age=required.max_age, allows_silent=allows_silent
+        )
     )
     if signed_in is not None and required.demands_login and login_buttons.any_exist(provider.session):
         page["owner"] = get_reauthentication_methods(provider.tx, signed_in.account)

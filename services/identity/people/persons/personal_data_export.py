@@ -10,6 +10,7 @@ from typing import Any, Final
 from sqlalchemy import Column, DateTime, Table, select
 
 from chassis.db.database import Session
+from chassis.domain.silent_sign_in import require_usual_sign_in
 from onehall.contracts import access
 from services.identity.authentication.auth_factors.tables import code_factors, passkeys, totp_factors
 from services.identity.authentication.push_endpoints.tables import endpoints
@@ -90,6 +91,7 @@ def get_personal_data(tx: Transaction) -> dict[str, Any]:
     for machine clients, and for people who act for somebody else.
     """
     account = require_person(tx)
+    require_usual_sign_in(tx.actor)
     session, subject = tx.session, account.subject
     particulars = store.decrypt_particulars(session, tx.keys.vault, subject)
     confirmed = store.list_confirmed(session, subject)

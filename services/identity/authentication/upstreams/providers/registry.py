@@ -5,6 +5,7 @@ from __future__ import annotations
 from services.identity.authentication.upstreams.base import Kind
 from services.identity.authentication.upstreams.providers import (
     openid,
+    wechat,
     wecom,
     zheliban,
     zheliban_servicecode,
@@ -12,5 +13,6 @@ from services.identity.authentication.upstreams.providers import (
 )
 
 KINDS: dict[str, Kind] = {
-    kind.name: kind for kind in (openid.KIND, zheliban.KIND, zheliban_servicecode.KIND, wecom.KIND, zhezhengding.KIND)
+    kind.name: kind
+    for kind in (openid.KIND, zheliban.KIND, zheliban_servicecode.KIND, wecom.KIND, zhezhengding.KIND, wechat.KIND)
 }

@@ -1,0 +1,58 @@
+"""The pages of the sign-in inside WeChat."""
+
+from __future__ import annotations
+
+import pytest
+
+from onehall.contracts.errors import SignInTooOld
+from tests.support.gateway.external_login import ARRIVED, ASKED, EN, REQUEST, opened
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
+
+IN_WECHAT = "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0.50"
+BUTTON = {"name": "wechat", "label": {"en": "WeChat"}, "only_in_wechat": True}
+
+
+class SilentRefused(FakeRpc):
+    """Refuses a call as the services do, by its actor."""
+
+    async def send(self, call):
+        if call.actor is not None and call.actor.is_silent:
+            raise SignInTooOld
+        return await super().send(call)
+
+
+def signed_in(rpc: FakeRpc, **settings) -> GatewayClient:
+    gateway = make_gateway_client(rpc, **settings)
+    for name in ("onehall_web", "onehall_session", "onehall_arrival"):
+        gateway.cookies.set(name, "secret")
+    return gateway
+
+
+@pytest.mark.parametrize(
+    ("agent", "is_shown"), [(IN_WECHAT, True), (f"{IN_WECHAT} wxwork/4.1", False), ("Firefox/140.0", False)]
+)
+def test_the_button_is_shown_only_inside_wechat_and_nobody_is_sent_there_unasked(agent, is_shown):
+    gateway, process = opened(FakeRpc({"identity.answer_authorization": ASKED | {"upstreams": [BUTTON]}}))
+    page = gateway.get(f"/login?next={REQUEST}", headers=EN | {"User-Agent": agent})
+    assert (page.status_code, process.asked) == (200, [])
+    assert ("Sign in with WeChat" in page.text) == is_shown
+    assert 'name="password"' in page.text
+
+
+def test_registering_leads_to_the_page_that_connects_the_login():
+    gateway, _ = opened(FakeRpc({"identity.get_arrival": ARRIVED | {"why": "nameless"}}))
+    assert 'href="/register?next=%2Faccount%2Fsecurity%2Fupstream"' in gateway.get("/login/arrived").text
+
+
+@pytest.mark.no_retry
+def test_a_page_that_needs_the_usual_sign_in_asks_for_it_and_leads_back():
+    gateway = signed_in(SilentRefused({"identity.get_web_session": web_session(amr=["fed", "silent"])}))
+    response = gateway.get("/items/medical-reimbursement/apply", headers={"Accept": "text/html"})
+    assert response.headers["location"] == "/login/start?next=%2Fitems%2Fmedical-reimbursement%2Fapply&fresh=true"
+
+
+@pytest.mark.no_retry
+def test_the_api_tells_the_services_that_the_sign_in_was_silent():
+    response = make_gateway_client(SilentRefused()).get("/api/v1/mandates", headers=bearer(amr=["fed", "silent"]))
+    assert response.status_code == 403
+    assert "prompt=login" in response.text
