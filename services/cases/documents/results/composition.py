@@ -283,11 +283,15 @@ def _select_relation(basis: Basis, concerned: ConcernedPerson | None) -> Relatio
     for_whom = basis.for_whom
     if concerned and for_whom.has_other_in_form:
         return None
-    is_replaced = concerned and for_whom.person and not is_same_name(concerned.name, for_whom.person.name)
-    # without a relation, a certificate would count as the applicant's own (`holder.is_for_concerned`)
-    if is_replaced and basis.plan.form != domain.CERTIFICATE:
-        return None
-    return for_whom.relation or _get_inherited(basis).relation
+    inherited = _get_inherited(basis)
+    relation = for_whom.relation or inherited.relation
+    named = for_whom.person or inherited.concerned
+    is_replaced = concerned and named and not is_same_name(concerned.name, named.name)
+    if not is_replaced or relation in (None, Relation.SELF):
+        return relation
+    # Without a relation, a certificate would count as the applicant's own (`holder.is_for_concerned`). `ADULT` says
+    # only that it is somebody else, and has the neutral title in every release that reads relations.
+    return Relation.ADULT if basis.plan.form == domain.CERTIFICATE else None
 
 
 def find_grounds(tx: Transaction, draft: Draft, grounds: Grounds) -> Grounds:

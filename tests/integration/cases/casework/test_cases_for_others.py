@@ -166,6 +166,14 @@ def test_the_relation_is_printed_only_for_the_person_whom_the_applicant_has_name
     assert office.rows(number)[title] == name
 
 
+@pytest.mark.parametrize(("name", "title"), [("赵宝", "子女或被监护人"), ("赵大", "涉及人员")])
+def test_a_replaced_person_loses_the_title_on_a_certificate_which_is_still_not_the_applicants(office, name, title):
+    number = file(office, "permit", {"relation": "child", "person": {"name": "赵宝"}})
+    approve(office, number, concerned={"name": name})
+    assert [row for row, value in office.rows(number).items() if value == name] == [title]
+    assert verify(office, number)["holder"] is None
+
+
 def test_staff_read_that_the_account_is_implausible(office):
     number = file(office, "benefit", {"account": {"number": "1" * 16, "holder": "陈大山"}})
     doubts = office.call("get_case", number, actor=office.officer).get("doubts", ())
