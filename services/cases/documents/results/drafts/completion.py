@@ -17,7 +17,7 @@ from services.cases.documents.attachments import store as attachments
 from services.cases.documents.results import photos
 from services.cases.documents.results.client import Client
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
-from services.cases.documents.results.drafts import payment_consistency, proposal, review, stated_values
+from services.cases.documents.results.drafts import payment_consistency, proposal, reopened, review, stated_values
 from services.cases.documents.results.drafts.licence_warnings import list_changed
 from services.cases.documents.results.edits import Edits, make_fault, read_edits
 from services.cases.documents.results.granted_fields import require_granted
@@ -29,7 +29,7 @@ def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note:
     """Return the result of an approval, or raise `InvalidInput`. Without a draft, nothing but `granted` is asked."""
     if not client.has_seen_draft:
         granted = require_granted(tx, basis.case, basis.plan, sent, client)
-        return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis, client), note, sent.newer))
+        return compose(tx, basis, Entries(granted, _keep_restrictions(tx, basis, sent, client), note, sent.newer))
     shown = proposal.propose(tx, basis)
     entered = sent.result or {}
     _require_unchanged(tx, shown, entered.get("digest"), client)
@@ -39,8 +39,11 @@ def complete(tx: Transaction, basis: Basis, sent: Details, client: Client, note:
         granted = require_granted(tx, basis.case, basis.plan, sent, client)
     except InvalidInput as error:
         raise InvalidInput([*error.faults, *faults]) from error
-    if VALID_UNTIL in granted:
+    is_named = _names_last_day(basis, sent, client)
+    if VALID_UNTIL in granted or (is_named and "valid_until" not in entered):
         edits = replace(edits, valid_until=None)
+    elif "until" in basis.plan.granted_days and not is_named:
+        edits = replace(edits, valid_until=reopened.find_last_day(tx, shown))
     if edits.payment:
         payment = payment_consistency.add_missing_month(edits.payment, granted)
         faults += payment_consistency.list_contradictions(payment, granted, client)
@@ -64,22 +67,27 @@ def _require_unchanged(tx: Transaction, shown: Draft, seen_digest: object, clien
         photos.prevent_replacement(tx, handed_in, photo)
 
 
-def _keep_restrictions(tx: Transaction, basis: Basis, client: Client) -> Edits | None:
+def _keep_restrictions(tx: Transaction, basis: Basis, sent: Details, client: Client) -> Edits | None:
     """A client that knows no drafts must not widen what an officer has granted before the case was reopened."""
     if basis.last_approval is None:
         return None
     shown = proposal.propose(tx, basis)
     # The amount may be the very error, and such a client could not correct it.
     last = replace(shown.entries.edits or Edits(), payment=None)
-    if client.is_department_system:
-        # It can send a last day, so it also decides that there is none.
+    if _names_last_day(basis, sent, client):
         return replace(last, valid_until=None)
-    if "until" in basis.plan.granted_days and not client.knows_granted and shown.result.valid_until is None:
-        issued, _ = basis.last_approval
-        return replace(last, valid_until=issued.valid_until)
-    if proposal.list_asked(tx, shown)["valid_until"] == "no":
-        return replace(last, valid_until=None)
-    return last
+    return replace(last, valid_until=reopened.find_last_day(tx, shown))
+
+
+def _names_last_day(basis: Basis, sent: Details, client: Client) -> bool:
+    """Return whether `granted` decides the last day. A null lifts an earlier one, and so does an officer who empties
+    the prefilled field on our page. A program that leaves the day out has not decided anything."""
+    if sent.granted is None:
+        return False
+    if client.is_department_system and VALID_UNTIL in sent.granted:
+        return True
+    field = basis.plan.granted_days.get("until")
+    return field is not None and (client.is_page or field in sent.granted)
 
 
 def _read_valid(tx: Transaction, shown: Draft, sent: Mapping[str, Any]) -> Edits:

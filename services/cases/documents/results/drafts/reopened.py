@@ -46,8 +46,10 @@ def repeat_edits(tx: Transaction, draft: Draft) -> Edits | None:
     edits = replace(
         find_default_edits(basis),
         values=_repeat_values(tx, draft, content, corrections),
-        valid_until=_repeat_last_day(draft, result, corrections),
     )
+    # A last day among the granted fields is repeated there (`list_granted`).
+    if "until" not in basis.plan.granted_days:
+        edits = replace(edits, valid_until=_repeat_last_day(draft, result, corrections))
     last = content.particulars
     if last is None:
         return edits
@@ -57,6 +59,17 @@ def repeat_edits(tx: Transaction, draft: Draft) -> Edits | None:
         concerned = basis.for_whom.officers_person or edits.concerned
     line = _repeat_line(basis, last.granted_line, corrections)
     return replace(edits, granted_line=line, payment=last.payment, concerned=concerned)
+
+
+def find_last_day(tx: Transaction, shown: Draft) -> date | None:
+    """Return the last day that an approval keeps if it names none. Unlike the entries, it survives a lost key."""
+    basis = shown.basis
+    if basis.last_approval is None:
+        return None
+    if shown.entries.edits and shown.entries.edits.valid_until:
+        return shown.entries.edits.valid_until
+    result, _ = basis.last_approval
+    return _repeat_last_day(shown, result, _load_corrections(tx, basis))
 
 
 def list_granted(tx: Transaction, draft: Draft) -> dict[str, Any]:
@@ -136,7 +149,7 @@ def _repeat_values(tx: Transaction, draft: Draft, issued: Content, corrections: 
 def _repeat_last_day(draft: Draft, issued: Result, corrections: Corrections) -> date | None:
     plan = draft.basis.plan
     last_day = issued.valid_until
-    if last_day is None or "until" in plan.granted_days or plan.validity.get("until") in corrections.answers:
+    if last_day is None or plan.validity.get("until") in corrections.answers:
         return None
     takes_last_day = draft.basis.approval.effect not in ("ends", "pays")
     if corrections.is_purpose_changed:
