@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from chassis.domain.responses.case_file import CaseFile
 from gateway.i18n import Catalogue
+from onehall.contracts.files import MEDIA_TYPES, PICTURES
 
 ASK: Final = "ask_for_photo"
 """The value of the button that asks the applicant for the photo."""
@@ -15,6 +16,8 @@ WITH_PHOTO: Final = "_with_photo"
 """The name of a hidden field in open pages from before release 0.4. If a form has it, a case is approved only if the
 photo is there. Today's pages say the same by `approval_fields.SENT`."""
 REQUESTED: Final = "case.photo-requested"
+
+_PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +40,8 @@ def missing_in(file: CaseFile, translate: Catalogue) -> MissingPhoto | None:
     """Return the photo that an open case lacks, or `None`."""
     code = printed_in(file["item"])
     files = [each for document in file["documents"]["asked"] if document["code"] == code for each in document["files"]]
-    if not code or file["case"]["decision"] or any(each["status"] == "clean" for each in files):
+    has_picture = any(each["status"] == "clean" and each["media_type"] in _PICTURES for each in files)
+    if not code or file["case"]["decision"] or has_picture:
         return None
     names = {each.get("code"): translate.pick(each["name"]) for each in file["item"]["documents"]}
     asked_at = [entry["at"] for entry in file["history"] if entry["event"] == REQUESTED]

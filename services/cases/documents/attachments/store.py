@@ -119,6 +119,7 @@ _FILED = text(
 )
 _DOCUMENTS = f"SELECT DISTINCT {document_in('attachments', ':number')} FROM attachments WHERE {_OF_CASE}"  # noqa: S608
 _DOCUMENTS_WITH_STATUS = text(f"{_DOCUMENTS} AND status = ANY(:statuses)")
+_DOCUMENTS_WITH_TYPE = text(f"{_DOCUMENTS} AND status = 'clean' AND media_type = ANY(:media_types)")
 # once a file is clean, `expires_at` is the time of its check; nobody could read the file before that time
 _RECEIVED_SINCE = text(f"{_DOCUMENTS} AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))")
 _HAS_UNSENT = text(
@@ -360,6 +361,11 @@ def list_handed_in(session: Session, number: str) -> set[str]:
 def list_checked(session: Session, number: str) -> set[str]:
     """Return the codes of documents for which the case has a clean file. Unchecked files may still be refused."""
     return set(session.execute(_DOCUMENTS_WITH_STATUS, {"number": number, "statuses": [domain.CLEAN]}).scalars())
+
+
+def list_checked_of_type(session: Session, number: str, media_types: Sequence[str]) -> set[str]:
+    """Return the codes of documents for which the case has a clean file of one of these types."""
+    return set(session.execute(_DOCUMENTS_WITH_TYPE, {"number": number, "media_types": list(media_types)}).scalars())
 
 
 def list_handed_in_since(session: Session, number: str, since: datetime) -> set[str]:

@@ -35,7 +35,7 @@ _STATES: Final = text(
     SELECT number, CASE WHEN EXISTS (
         SELECT FROM attachments AS file WHERE (file.number = cases.number OR file.joint = cases.joint)
             AND {store.document_in("file", "cases.number")} = printed.document
-            AND file.status = '{files.CLEAN}' AND NOT {store.is_unsent("file")}
+            AND file.status = '{files.CLEAN}' AND file.media_type = ANY(:pictures) AND NOT {store.is_unsent("file")}
     ) THEN '{ARRIVED}' WHEN EXISTS (
         SELECT FROM case_history WHERE case_history.number = cases.number AND event = '{CasePhotoRequested.type}'
     ) THEN '{REQUESTED}' ELSE '{MISSING}' END AS state
@@ -55,16 +55,21 @@ def list_states(tx: Transaction, listed: Iterable[Case]) -> dict[str, str]:
         for case in listed
         if case.status in states.OPEN and (document := printed_in(tx.item(case.item, case.item_version).description))
     }
-    values = {"numbers": list(printed), "documents": list(printed.values())}
+    values = {"numbers": list(printed), "documents": list(printed.values()), "pictures": list(_MEDIA_TYPES)}
     return {row.number: row.state for row in tx.session.execute(_STATES, values)} if printed else {}
 
 
 def photo_errors(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
     """Return an error if the certificate of this case would have no photo."""
     document = printed_in(item.description)
-    if document is None or document in store.list_checked(tx.session, case.number):
+    if document is None or _has_picture(tx, case, document):
         return []
     return [Fault(pointer=f"/documents/{document}", rule="printed", value=document)]
+
+
+def _has_picture(tx: Transaction, case: Case, document: str) -> bool:
+    """An API client may have handed in another type of file (`attachments.chosen_photos`)."""
+    return document in store.list_checked_of_type(tx.session, case.number, _MEDIA_TYPES)
 
 
 def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None:
@@ -79,8 +84,7 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
     if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(ASK)
     document = printed_in(tx.item(case.item, case.item_version).description)
-    has_photo = document in store.list_checked(tx.session, case.number)
-    if document is None or has_photo or case.status not in states.OPEN:
+    if document is None or _has_picture(tx, case, document) or case.status not in states.OPEN:
         raise ActionNotAllowed(ASK, case.status)
     history = cases.load_history(tx, case.number)
     if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - REQUEST_INTERVAL for entry in history):

@@ -16,6 +16,7 @@ from services.cases.core.transaction import Transaction
 from services.cases.core.views import due_view, promise_view
 from services.cases.documents.attachments.domain import printed_in
 from services.cases.documents.requirements.loaders import load_for_cases
+from services.cases.documents.results.photos import REQUESTED, list_states
 from services.cases.lists.my_cases import store
 from services.cases.lists.my_cases.queries import limits_of, list_offers_and_drafts, whose_of
 from services.cases.lists.my_cases.store import Row
@@ -126,10 +127,13 @@ def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]
     lacking = {number: checklist.lacking for number, checklist in load_for_cases(tx, to_check).items()}
     to_accept = [case for case in cases if _may(tx, case, items[case.number], "accept")]
     repeated = find_repeated(tx, to_accept)
+    # An API client may have handed in a PDF for the photo's document, which then does not lack.
+    photo_states = list_states(tx, [case for case in cases if photos[case.number] not in lacking.get(case.number, ())])
     for case in cases:
         due = promise_view(case, tx.calendars.of(case.region), tx.now)
         photo = photos[case.number]
-        if photo is not None and photo in lacking.get(case.number, ()):
+        is_requested = photo_states.get(case.number) == REQUESTED
+        if photo is not None and (is_requested or photo in lacking.get(case.number, ())):
             yield _entry(tx, case, PHOTO, items[case.number], [photo]) | {"due": due}
             continue
         next_step = ACCEPT if case in to_accept else WAIT

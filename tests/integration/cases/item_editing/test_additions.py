@@ -180,15 +180,75 @@ def test_a_bundle_is_still_filed_when_its_part_gets_and_loses_a_form(office, tmp
         assert office.file("both", form=office.become_citizen("city-app"))
 
 
-def test_a_lost_card_is_reissued_with_the_guides_own_photo(office):
-    office.publish(guide("lost-card", "残疾人证挂失补办", "照片"))
-    office.confirm("lost-card")
+def test_a_lost_card_is_reissued_with_the_guides_own_photo(office, lost_card):
     result = office.describe("lost-card")["result"]
     assert (result["effect"], result["photo"]) == ("replaces", "m-0")
     number = office.apply_for("lost-card", office.example("lost-card", **office.become_citizen()), ["m-0"])
     granted = {"licence_number": "C-1", "valid_until": "2099-12-31", "disability_kind": ["sight"]}
     office.approve(number, granted | {"disability_grade": "second"}, checked=True)
     assert office.read_rows(number)["残疾等级"] == "二级"
+
+
+@pytest.fixture
+def lost_card(office):
+    office.publish(guide("lost-card", "残疾人证挂失补办", "照片"))
+    office.confirm("lost-card")
+    return "lost-card"
+
+
+def list_upload_types(office, target, document, name):
+    """Return the types that the gateway's check lets pass."""
+    return office.call("begin_attachment", target, document, name, 1000)["types"]
+
+
+def test_a_client_still_uploads_a_pdf_for_the_chosen_photo_and_the_officer_asks_for_a_picture(office, lost_card):
+    draft = office.begin(lost_card, **office.become_citizen())
+    assert list_upload_types(office, {"draft": draft}, "m-0", "photo.png") == ["jpeg", "png"]
+
+    person = office.become_citizen("city-app")
+    draft = office.begin(lost_card, **person)
+    upload = office.call("begin_attachment", {"draft": draft}, "m-0", "scan.pdf", 1000)
+    received = office.call("receive_part", upload["id"], 0, f"{0:012}-{0:016}", 1000, True, None)
+    assert "pdf" in upload["types"]
+    assert "pdf" in received["types"]
+    office.call("delete_attachment", upload["id"])
+    office.upload({"draft": draft}, "m-0")
+    number = office.call("submit_case", lost_card, person, draft)["number"]
+
+    granted = {"licence_number": "C-2", "valid_until": "2099-12-31", "disability_kind": ["sight"]}
+    granted["disability_grade"] = "second"
+    with pytest.raises(InvalidInput, match="/documents/m-0"):
+        office.approve(number, granted, checked=True)
+    office.act(number, "accept")
+    assert "ask_for_photo" in office.open(f"/cases/{number}")
+    office.call("ask_for_photo", number, actor=office.officer)
+    office.upload({"number": number}, "m-0", name="photo.png", media_type="image/png")
+    office.approve(number, granted, checked=True)
+
+
+def test_a_bundle_takes_a_clients_pdf_for_the_chosen_photo_of_its_part(office, lost_card, tmp_path):
+    (tmp_path / "cards.yaml").write_text(
+        "{code: cards, name: 补证一件事, summary: 补证, department: agriculture, region: '511602',"
+        " parts: [{item: lost-card}, {item: jobless}]}",
+        "utf-8",
+    )
+    run_catalogue(office, "publish", tmp_path / "cards.yaml")
+    office.refresh()
+    person = office.become_citizen("city-app")
+    draft = office.begin("cards", **person)
+    assert "pdf" in list_upload_types(office, {"draft": draft}, "m-0", "scan.pdf")
+    office.upload({"draft": draft}, "m-0")
+    joint = office.call("submit_joint_case", "cards", person, draft)["number"]
+    assert "pdf" in list_upload_types(office, {"joint": joint}, "m-0", "again.pdf")
+
+
+@pytest.mark.parametrize("sent", [{}, {"confirmed": []}, {"confirmed": [], "granted": {}}])
+def test_a_client_that_sends_no_card_number_still_issues_a_decision(office, lost_card, sent):
+    number = office.apply_for(lost_card, office.become_citizen("city-app"), ["m-0"])
+    with pytest.raises(InvalidInput, match="/granted/licence_number"):
+        office.act(number, "accept_and_approve", API_OFFICER, confirmed=["all-warnings"], granted={})
+    office.act(number, "accept_and_approve", API_OFFICER, **sent)
+    assert office.call("get_result", number)["form"] == "decision"
 
 
 def test_the_application_stands_for_the_ticked_forms(office):

@@ -120,8 +120,13 @@ def list_own_schemas(approval: Approval, stated: Mapping[str, Any]) -> Fields:
 
 def _fit_to_client(approval: Approval, granted: Mapping[str, Any], client: Client) -> Approval:
     """A client that was written before the service joined a family sends no number, and perhaps no last day. It goes
-    on issuing decisions, because a certificate without these would be valid for ever."""
-    if approval.effect is None or client.asks_for_warnings or LICENCE_NUMBER in granted:
+    on issuing decisions, because a certificate without these would be valid for ever.
+
+    `confirmed` alone does not show that a client knows the family, because a service may join one at any time. A client
+    that shows drafts or replaces our page reads the required fields from the item.
+    """
+    reads_fields = client.has_seen_draft or (client.asks_for_warnings and client.asks_for_all_warnings)
+    if approval.effect is None or reads_fields or LICENCE_NUMBER in granted:
         return approval
     if approval.item.description["result"].get("complete"):
         return approval
