@@ -115,6 +115,7 @@ PROBLEM_OF_ERROR: dict[type[Exception], Problem] = {
     errors.BulletinChanged: Problem(412, "bulletin-changed"),
     errors.TextChanged: Problem(412, "text-changed"),
     errors.BulletinIsOwn: Problem(403, "bulletin-is-own"),
+    errors.UnreadableForm: Problem(500, "unreadable-form"),
     errors.ServiceUnavailable: Problem(503, "unavailable"),
     # not 410, since an operator can restore the file
     FileMissing: Problem(404, "file-missing"),

@@ -291,6 +291,11 @@ class BulletinIsOwn(ServiceError):
     """Raised when somebody wants to approve a bulletin that they have written themselves. Args: the bulletin."""
 
 
+class UnreadableForm(ServiceError):
+    """Raised when a filed form that the request needs is missing or damaged, or its key is lost. An empty form in its
+    place could let a benefit be paid twice. Args: a description for the log."""
+
+
 class ServiceUnavailable(ServiceError):
     """Raised when a part of the platform does not respond. The request may be retried later. Args: the part (`cases`,
     `database`, ...)."""
@@ -343,6 +348,7 @@ ERROR_OF_PATH: dict[str, type[ServiceError]] = {
         BulletinChanged,
         TextChanged,
         BulletinIsOwn,
+        UnreadableForm,
         ServiceUnavailable,
     )
 }

@@ -89,7 +89,7 @@ def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
     for row in rows:
         own = corrections.get((row.joint, row.item))
         changes = form_versions.describe_for_part(tx, tx.item(row.item, row.item_version), own) if own else []
-        form = form_loader.read(tx.ciphers.forms, row.form)
+        form = form_loader.read_or_none(tx.ciphers.forms, row.form)
         parts.append(dict(row._mapping, form=form, item_name=tx.catalogue.name_of(row.item), answer_changes=changes))
     return parts
 
@@ -126,7 +126,7 @@ def _require_themselves(actor: Actor) -> None:
 def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the caller's own applications, the newest first. Staff also get only their own.
 
-    Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
+    An unreadable `form` is None. Raise `NotPermitted` for API clients and for anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
     size, before = require_limit(limit), decode(cursor, is_case_number)
@@ -156,7 +156,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
         procedure = tx.item(case.item, case.item_version).procedure
         attached = files[case.number]
         for_whom = for_whom_store.decrypt(tx.ciphers.for_whom, case.number, stored[case.number].for_whom)
-        answers = form_loader.read(tx.ciphers.forms, stored[case.number].form)
+        answers = form_loader.read_or_none(tx.ciphers.forms, stored[case.number].form)
         filer = filers.get(case.joint or case.number)
         return {
             **case_view(case, tx.catalogue),
@@ -168,7 +168,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
             "downloads": OwnDownloads(
                 result=own_downloads.describe_result(tx, case, issued[case.number]),
                 notices=summarize_notices(entries[case.number], stored[case.number].notices),
-                forms=own_downloads.list_forms(tx, case, answers),
+                forms=[] if answers is None else own_downloads.list_forms(tx, case, answers),
                 uploads=own_downloads.list_uploads(tx, case, attached),
             ),
             "steps": records_for(tx, case, procedure, attached, entries[case.number]),

@@ -53,6 +53,7 @@ EXAMPLES = {
     "BulletinChanged": ("1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71", 4),
     "TextChanged": ("message", "k7mq-4xhd-w2pn", 3),
     "BulletinIsOwn": ("1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71",),
+    "UnreadableForm": ("a row of case_forms is missing",),
     "ServiceUnavailable": ("database",),
 }
 

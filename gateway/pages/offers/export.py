@@ -32,7 +32,9 @@ class Table:
     def add(self, row: ExportedRow, fields: Sequence[Field]) -> None:
         translate = self._translate
         state = translate.word("offer-state", row["state"])
-        if row["state"] == "granted" and not row["answers"]:
+        if row.get("is_unreadable"):
+            state = translate("granted-kind.unreadable")
+        elif row["state"] == "granted" and not row["answers"]:
             state = translate("list-offer.withheld")
         has_account = translate("form.yes" if row["has_account"] else "form.no")
         if row["unconfirmed"]:

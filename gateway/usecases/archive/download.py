@@ -24,7 +24,7 @@ from gateway.usecases.archive.package import Packer
 from gateway.usecases.archive.staff_names import add_names, list_unnamed
 from gateway.web.state import get_state
 from onehall.contracts.actors import Actor
-from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, TooManyAttempts
+from onehall.contracts.errors import ActionNotAllowed, NotFound, NotPermitted, TooManyAttempts, UnreadableForm
 
 MAX_DOWNLOADS: Final = 4
 """How many run at a time in one gateway. One caller gets half, so that an archive's system leaves room for staff."""
@@ -95,6 +95,9 @@ class Download:
                 export = await self._export(case["number"])
             except (ActionNotAllowed, NotFound, NotPermitted):
                 rows.append([Identifier(case["number"]), *blank, translate("archive.skipped")])
+                continue
+            except UnreadableForm:
+                rows.append([Identifier(case["number"]), *blank, translate("archive.unreadable-form")])
                 continue
             bag = Bag(self._zip, case["number"])
             async for piece in self._packer.pack(export, bag):

@@ -85,6 +85,8 @@ class ExportedRow(OfferRow):
     granted: list[Field]
     answers: list[Field]
     unconfirmed: list[str]
+    is_unreadable: NotRequired[bool]
+    """The case's form is damaged, so the row has no values to pay by."""
 
 
 class Overlap(TypedDict):

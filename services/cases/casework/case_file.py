@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any, Final, TypedDict
 
 from chassis.domain.for_whom import ACCOUNT_REQUEST, list_account_doubts
@@ -13,7 +14,7 @@ from chassis.domain.responses.result_drafts import ResultDraft
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
 from onehall.contracts.doubts import find_doubts
-from onehall.contracts.errors import ELSEWHERE, OWN_CASE, ActionNotAllowed, NotFound, NotPermitted
+from onehall.contracts.errors import ELSEWHERE, OWN_CASE, ActionNotAllowed, NotFound, NotPermitted, UnreadableForm
 from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from onehall.contracts.responses.form_versions import AnswerChangeList
 from services.cases.casework import earlier_cases, joint_case_file, offer_views, result_draft, second_attempts
@@ -196,7 +197,8 @@ def get_case_file(
     The access is logged if the reader is not the applicant. `language` is the reader's language. With `tells`, officers
     learn that another department has the case. An action on it reveals the same.
     """
-    loaded = store.load_with_history(tx, number) if is_case_number(number) else None
+    with _hiding_damage(tx, number):
+        loaded = store.load_with_history(tx, number) if is_case_number(number) else None
     if loaded is None:
         raise NotFound("case", number)
     found, history = loaded
@@ -485,8 +487,19 @@ def _explain_refusal(actor: Actor, case: Case) -> Exception:
     return NotPermitted(*refusal.args, ELSEWHERE) if is_other_department else refusal
 
 
+@contextmanager
+def _hiding_damage(tx: Transaction, number: str) -> Iterator[None]:
+    """Only those who may open a case learn that its form is unreadable."""
+    try:
+        yield
+    except UnreadableForm:
+        roles.require_visible(tx.actor, store.load_cases(tx.session, [number])[number])
+        raise
+
+
 def _require_visible(tx: Transaction, number: str) -> store.LoadedCase:
-    found = store.load_to_show(tx, number) if is_case_number(number) else None
+    with _hiding_damage(tx, number):
+        found = store.load_to_show(tx, number) if is_case_number(number) else None
     if found is None:
         raise NotFound("case", number)
     roles.require_visible(tx.actor, found.case)

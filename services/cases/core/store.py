@@ -379,6 +379,8 @@ class LoadedCase(NamedTuple):
     begun_from: str | None = None
     """The number of the case of which it is a second attempt."""
     has_erasure_request: bool = False
+    is_form_unreadable: bool = False
+    """Only `load_many_to_show` returns such a case. Its `form` is empty, and no decision may rest on that."""
 
 
 def insert_case(tx: Transaction, filing: Filing, begun: Case, *, day: date, draft: str | None) -> Filed | None:
@@ -493,9 +495,10 @@ def load_to_show(tx: Transaction, number: str) -> LoadedCase | None:
 
 
 def load_many_to_show(tx: Transaction, numbers: Collection[str]) -> dict[str, LoadedCase]:
-    """Map these numbers to what `load_to_show` returns. Unknown numbers are left out."""
+    """Map these numbers to what `load_to_show` returns. Unknown numbers are left out. One damaged case must not
+    stop a list, so check `is_form_unreadable`."""
     rows = tx.session.execute(_LOAD_MANY_TO_SHOW, {"numbers": list(numbers)}) if numbers else ()
-    return {row.number: _make_loaded(tx, row) for row in rows}
+    return {row.number: _make_loaded(tx, row, form_loader.read_or_none) for row in rows}
 
 
 def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[Entry]] | None:
@@ -507,14 +510,15 @@ def load_with_history(tx: Transaction, number: str) -> tuple[LoadedCase, list[En
     return _make_loaded(tx, row[:-1]), history
 
 
-def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
+def _make_loaded(tx: Transaction, row: Sequence[Any], read: form_loader.Reader = form_loader.read) -> LoadedCase:
     *row, prefilled, notices, for_whom, result_entries, begun_from, has_erasure_request = row
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files, filer, copy = row
     company = Company(**copy) if copy else None
     case = Case(*columns)
+    answers = read(tx.ciphers.forms, form)
     return LoadedCase(
         case,
-        form_loader.read(tx.ciphers.forms, form),
+        answers or {},
         references or [],
         has_opinions,
         has_declarations,
@@ -529,11 +533,17 @@ def _make_loaded(tx: Transaction, row: Sequence[Any]) -> LoadedCase:
         notices,
         begun_from,
         has_erasure_request,
+        is_form_unreadable=answers is None,
     )
 
 
 def load_form(tx: Transaction, number: str) -> dict[str, Any]:
     return form_loader.read(tx.ciphers.forms, _LOAD_FORM.execute(tx.session, {"number": number}).scalar_one())
+
+
+def find_form(tx: Transaction, number: str) -> dict[str, Any] | None:
+    """Return the form of another case than the one being decided, or None if it is unreadable."""
+    return load_readable_forms(tx, [number]).get(number)
 
 
 def load_forms(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:

@@ -116,6 +116,7 @@ def _find_naming(tx: Transaction, reference: str | None, values: dict[str, Any])
     candidates = tx.session.execute(_NAMING, values | {"hashes": hashes}).scalars().all()
     naming = []
     for number, found in load_many_to_show(tx, candidates).items():
-        if id_number in named_people.list_numbers(find_subject(tx, found)):
+        # An unreadable form cannot disprove the matching hash.
+        if found.is_form_unreadable or id_number in named_people.list_numbers(find_subject(tx, found)):
             naming.append(number)
     return naming

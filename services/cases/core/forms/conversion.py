@@ -13,6 +13,7 @@ from sqlalchemy import text
 
 from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
+from onehall.contracts.errors import UnreadableForm
 from services.cases.core.forms import loader, store
 from services.cases.core.forms.store import Plain
 
@@ -76,4 +77,4 @@ def _verify(session: Session, cipher: DataCipher, forms: Mapping[str, Plain]) ->
         form = loader.decrypt(cipher, "content", content).decode() if plain.form else None
         digest = loader.decrypt(cipher, "request", request) if plain.request else b""
         if Plain(form, digest) != plain:
-            raise loader.UnreadableForm(f"the form of {key} reads back differently")
+            raise UnreadableForm(f"the form of {key} reads back differently")

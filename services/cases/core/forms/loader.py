@@ -10,21 +10,21 @@ from __future__ import annotations
 import json
 import logging
 import uuid
+from collections.abc import Callable
 from typing import Any, Final, TypeAlias
 
 from chassis.crypto.encryption import DataCipher, DecryptionError
+from onehall.contracts.errors import UnreadableForm
 
 log = logging.getLogger(__name__)
 
 Stored: TypeAlias = dict[str, Any] | str | None
 """Plain answers, or the id and the ciphertext of a row of `case_forms` in hexadecimal. It fits into JSON rows, too."""
 
+Reader: TypeAlias = Callable[[DataCipher, Stored], dict[str, Any] | None]
+"""`read` or `read_or_none`."""
+
 _ID_BYTES: Final = 16
-
-
-class UnreadableForm(Exception):
-    """Raised when a form is missing or damaged, or its key is lost. An empty form in its place could let a benefit be
-    paid twice."""
 
 
 def of_case(case: str = "cases") -> str:
@@ -62,8 +62,7 @@ def read_or_none(cipher: DataCipher, stored: Stored) -> dict[str, Any] | None:
     """For lists, suggestions and jobs, which one damaged case must not stop. No decision may rest on None."""
     try:
         return read(cipher, stored)
-    except UnreadableForm as error:
-        log.error("%s", error)  # noqa: TRY400 - a stack trace would add nothing
+    except UnreadableForm:
         return None
 
 
@@ -75,10 +74,16 @@ def read_request(cipher: DataCipher, plain: bytes, encrypted: str | None) -> byt
 def decrypt(cipher: DataCipher, column: str, encrypted: str | None) -> bytes:
     """`encrypted` is the value of `select_encrypted`."""
     if encrypted is None:
-        raise UnreadableForm("a row of case_forms is missing")
+        raise _report("a row of case_forms is missing")
     raw = bytes.fromhex(encrypted)
     row_id = uuid.UUID(bytes=raw[:_ID_BYTES])
     try:
         return cipher.decrypt(raw[_ID_BYTES:], bind_to(column, row_id))
     except DecryptionError:
-        raise UnreadableForm(f"row {row_id} of case_forms is damaged, or its key is missing") from None
+        raise _report(f"row {row_id} of case_forms is damaged, or its key is missing") from None
+
+
+def _report(problem: str) -> UnreadableForm:
+    """Log the damage here, because lists go on without the form, and an RPC logs its errors only as refusals."""
+    log.error("%s", problem)
+    return UnreadableForm(problem)

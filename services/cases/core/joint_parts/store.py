@@ -230,10 +230,13 @@ def list_seen(session: Session, joint: str) -> set[str]:
 
 
 def load_forms(tx: Transaction, joint: str) -> dict[str, dict[str, Any]]:
-    """Map each item to its current form. Parts that were withdrawn before they began are left out."""
-    return {
-        row.item: form_loader.read(tx.ciphers.forms, row.form) for row in tx.session.execute(_FORMS, {"joint": joint})
-    }
+    """Map each item to its current form. Parts that were withdrawn before they began are left out. So are those
+    with an unreadable form, which cannot be decided, and must not stop the other parts."""
+    forms = {}
+    for row in tx.session.execute(_FORMS, {"joint": joint}):
+        if (form := form_loader.read_or_none(tx.ciphers.forms, row.form)) is not None:
+            forms[row.item] = form
+    return forms
 
 
 class PartEntry(NamedTuple):

@@ -7,7 +7,8 @@ it: `onehall doctor` then lists the case until somebody has reviewed it.
 
 from __future__ import annotations
 
-from typing import Final
+from collections.abc import Mapping
+from typing import Any, Final
 
 from sqlalchemy import text
 
@@ -33,7 +34,7 @@ _FLAG_FOR_REVIEW = text("UPDATE evidence_to_recheck SET doubted_at = :at, sequen
 def recheck(transaction: TransactionFactory) -> int:
     """Recheck the next cases, each in a transaction of its own. Return how many were rechecked.
 
-    Cases that somebody is working on are left for the next time.
+    Cases that somebody is working on, or whose form is unreadable, are left for the next time.
     """
     with transaction() as tx:
         numbers = list(tx.session.execute(_WAITING, {"most": BATCH}).scalars())
@@ -46,19 +47,18 @@ def _recheck(transaction: TransactionFactory, number: str) -> bool:
         # a correction locks the case before it changes the row of `evidence_to_recheck`, so this has to do the same
         joint_cases.lock_of(tx.session, number)
         case = cases.try_lock_case(tx.session, number)
-        if case is None:
+        form = cases.find_form(tx, number) if case else None
+        if case is None or form is None:
             return False
-        if _keeps_outdated(tx, case):
+        if _keeps_outdated(tx, case, form):
             tx.session.execute(_FLAG_FOR_REVIEW, {"number": number, "at": tx.now, "sequence": case.sequence})
         else:
             tx.session.execute(_DONE, {"number": number})
         return True
 
 
-def _keeps_outdated(tx: Transaction, case: Case) -> bool:
+def _keeps_outdated(tx: Transaction, case: Case, form: Mapping[str, Any]) -> bool:
     """End the outdated evidence of an open case. Return whether a decision rests on outdated evidence."""
-    found = cases.load_case_with_form(tx, case.number)
-    form = found[1] if found else {}
     sources = sources_of(tx.item(case.item, case.item_version).description, tx.catalogue)
     outdated = [
         evidence

@@ -72,6 +72,7 @@ def needs_of(tx: Transaction, joint: str) -> list[Need]:
     return [
         Need(part, source, forms[part.item])
         for part in parts
+        if part.item in forms
         for source in sources_of(
             conditional_documents.resolve(items[part.item], forms[part.item]), tx.catalogue
         ).values()

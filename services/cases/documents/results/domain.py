@@ -198,6 +198,8 @@ class Licence:
     situation: str | None
     followed_by: str | None
     """The number of the case that has replaced or ended it."""
+    is_form_unreadable: bool = False
+    """Its `situation` is then unknown."""
 
 
 def find_rare_characters(result: Result, content: Content) -> str:

@@ -204,7 +204,10 @@ def describe_publicly(
         return {"holder": None}
     # anybody can type a company's name, and the document may have no other
     if questions := list_marked(item, _OF_COMPANY):
-        answers = {**(form or cases.load_form(tx, result.number)), **content.fields}
+        form = form or cases.find_form(tx, result.number)
+        if form is None:
+            return {"holder": None}
+        answers = {**form, **content.fields}
         if any(answers.get(question) for question in questions):
             name = facts.find_answer(item.description["form"], answers, facts.NAME)
             return {"holder": mask(name), "is_held_by_person": True}

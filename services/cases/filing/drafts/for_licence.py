@@ -78,7 +78,7 @@ def _begin(
         if filed is None and (begun is None or _is_same_choice(begun.form, answers)):
             break
         is_open = filed is not None and filed[0].status not in ENDED
-        if filed and is_open and _is_same_choice(cases.load_form(tx, filed[0].number), answers):
+        if filed and is_open and _is_same_choice(cases.find_form(tx, filed[0].number) or answers, answers):
             return {"draft": None, "case": filed[0].number, "files": []}
     require_verified(tx, item, account)
     if begun is None:

@@ -102,10 +102,9 @@ def _has_changed_person(tx: Transaction, item: ServiceItem, before: Draft, draft
     """Name and number may arrive in separate saves, so both drafts are compared with the first attempt."""
     if not draft.begun_from or _identify_in_draft(tx, item, before) == _identify_in_draft(tx, item, draft):
         return False
-    loaded = cases.load_with_history(tx, draft.begun_from)
-    if loaded is None:
+    found = cases.load_many_to_show(tx, [draft.begun_from]).get(draft.begun_from)
+    if found is None or found.is_form_unreadable:
         return False
-    found, _ = loaded
     first = find_subject(tx, found)
     return names_another_person(tx, item, draft, first) and not names_another_person(tx, item, before, first)
 

@@ -66,7 +66,7 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     require_verified(tx, offered.code, account)
     if draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is not None:
         return {"draft": draft, "case": None, "files": []}
-    answered = cases.load_form(tx, result.number)
+    answered = cases.find_form(tx, result.number) or {}
     before = tx.item(result.item, result.item_version).form
     found = _answers(tx, offered, before, answered, result, content, account or {})
     answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))

@@ -108,13 +108,21 @@ def get_offer_export(tx: Transaction, list_id: str, first_line: int = 0) -> list
     offers = store.load_page(tx, offer_list.id, first_line, BATCH_SIZE)
     granted = cases.load_cases(tx.session, [offer.case for offer in offers if offer.case and offer.state == "granted"])
     readable = {number: case for number, case in granted.items() if roles.roles_of(tx.actor, case)}
-    forms = cases.load_forms(tx, readable)
+    forms = cases.load_readable_forms(tx, readable)
     contents = results.load_newest_contents(tx.session, tx.ciphers.results, list(readable))
     _log_access(tx, [offer for offer in offers if offer.case not in readable], readable.values())
     rows = []
     for offer in sliced(offers):
-        row: ExportedRow = {**_describe_row(tx, offer, ()), "granted": [], "answers": [], "unconfirmed": []}
-        if case := readable.get(offer.case or ""):
+        case = readable.get(offer.case or "")
+        is_unreadable = case is not None and case.number not in forms
+        row: ExportedRow = {
+            **_describe_row(tx, offer, ()),
+            "is_unreadable": is_unreadable,
+            "granted": [],
+            "answers": [],
+            "unconfirmed": [],
+        }
+        if case and not is_unreadable:
             item = tx.item(case.item, case.item_version)
             asked = {name: question.schema for name, question in item.form.questions.items() if not question.columns}
             row["answers"] = describe_values(asked, forms[case.number])

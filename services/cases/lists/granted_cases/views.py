@@ -72,7 +72,7 @@ def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:
         return "revoked"
     if case.is_from_offer:
         return "offer"
-    if grant.content.is_lost:
+    if grant.content.is_lost or case.loaded.is_form_unreadable:
         return "unreadable"
     if find_corrected(grant, case.grants):
         return "correction"
@@ -117,7 +117,7 @@ def _describe_payment(payment: Payment | None) -> GrantedPayment | None:
 
 def _describe_account(tx: Transaction, case: GrantedCase, grant: Grant) -> PaidAccount | None:
     """A row that must not be paid from this table has no account."""
-    if grant.revoked_on or case.is_from_offer:
+    if grant.revoked_on or case.is_from_offer or case.loaded.is_form_unreadable:
         return None
     payee = find_payee(tx, case.item, case.loaded)
     # releases up to 0.7 recorded no account in a result

@@ -31,6 +31,7 @@ from services.cases.core.for_whom.domain import BankAccount
 from services.cases.core.handling import notes
 from services.cases.documents.results import commands as results
 from tests.support.cases.archive import Archive, make_archive_system
+from tests.support.cases.damage import damaged_form
 from tests.support.cases.for_whom import say_for_whom
 from tests.support.cases.joint import Birth
 from tests.support.cases.linking import COMPANY
@@ -367,6 +368,19 @@ def test_a_part_has_only_the_files_that_it_asked_for(cases_database, office):
     assert packed == codes & {document["code"] for document in asked["documents"]}
     assert record["answers"].keys() <= asked["form"]["properties"].keys()
     assert record["joint_number"] == birth.number
+
+
+def test_a_batch_names_a_case_with_a_damaged_form_and_has_the_others(office):
+    damaged, intact = office.end_another(), office.end_another()
+    office.page(office.supervisor)
+    page = office.client.get("/department/archive?ended_from=2026-03-02&ended_until=2026-03-02").text
+    query = dict(re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page))
+    with damaged_form(office, damaged):
+        response = office.client.get("/department/archive/batch", params=query)
+    assert open_batch(response).keys() == {intact}
+    transfer_list = ZipFile(io.BytesIO(response.content)).read("transfer-list.csv").decode("utf-8-sig")
+    (line,) = [line for line in transfer_list.splitlines() if damaged in line]
+    assert "申请表无法读取" in line
 
 
 def test_a_supervisor_downloads_a_period_in_batches_without_their_own_case(office, monkeypatch):

@@ -6,13 +6,12 @@ from dataclasses import replace
 import pytest
 
 from chassis.db import cooldown_keys
-from onehall.contracts.errors import IdempotencyKeyReused
+from onehall.contracts.errors import IdempotencyKeyReused, UnreadableForm
 from services.cases.core import store as cases
 from services.cases.core.duplicate_claims.commands import backfill_hashes, is_backfill_behind
 from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.forms import conversion, store
-from services.cases.core.forms.loader import UnreadableForm
 from services.cases.core.handling.idempotency import KEY_TTL, is_repeated
 from services.cases.core.joint_parts import store as joint_parts
 from services.cases.documents.prefilling.store import iterate_answered

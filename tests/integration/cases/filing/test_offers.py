@@ -29,6 +29,7 @@ from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.offers import store
 from services.cases.item_editing.offer_lists import jobs, upload
 from tests.support.cases.city import Replica
+from tests.support.cases.damage import damaged_form
 from tests.support.cases.grounds import list_sources
 from tests.support.cases.offers import (
     AMOUNT,
@@ -424,6 +425,9 @@ def test_without_proof_nothing_is_seen_and_the_officer_gets_the_row(city, actor,
     city.act(case["number"], "accept_and_approve", granted={"amount": "400"})
     [row] = city.call("get_offer_export", offer_list, actor=EDITOR)
     assert (row["state"], row["granted"][0]["value"]) == ("granted", "400.00")
+    with damaged_form(city, case["number"]):
+        [row] = city.call("get_offer_export", offer_list, actor=EDITOR)
+    assert (row["is_unreadable"], row["granted"]) == (True, [])
 
 
 def test_a_withdrawal_or_a_strangers_refusal_frees_the_row_and_a_revocation_does_not(city):

@@ -166,7 +166,11 @@ def _names_other_holder(tx: Transaction, item: ServiceItem, licence: Licence, an
     issuer = tx.item(result.item, result.item_version)
     before = list_stated_numbers(tx, licence)
     if not before:
-        before = read_numbers(tx.catalogue, issuer, cases.load_form(tx, result.number)).own
+        form = cases.find_form(tx, result.number)
+        if form is None:
+            # Nobody knows whose licence it is, so the officer checks that.
+            return True
+        before = read_numbers(tx.catalogue, issuer, form).own
     after = read_numbers(tx.catalogue, item, answers).own
     return bool(before and after) and set(before).isdisjoint(after)
 

@@ -113,6 +113,8 @@ def is_licence(tx: Transaction, approved: Licence) -> bool:
     result = approved.result
     if is_for_concerned(tx, result, approved.content):
         return False
+    if approved.is_form_unreadable:
+        return result.paper != domain.DECISION
     answers = {SITUATION: approved.situation}
     effect = find_effect(tx.item(result.item, result.item_version), answers)
     if effect is None and result.item in tx.catalogue:

@@ -10,7 +10,6 @@ from functools import cache
 from typing import Any, Final
 
 from onehall.contracts.actors import is_company
-from onehall.contracts.questions.conditional_documents import QUESTION as SITUATION
 from services.cases.catalogue.applicant_facts import ID_NUMBER, MARK
 from services.cases.core.holdings.domain import Holder, Holdings, list_numbers
 from services.cases.core.holdings.index import read_numbers
@@ -190,8 +189,10 @@ def _load(
     if not numbers:
         return found
     day = _find_first_day(tx, case, holdings)
-    for result, content, form in licence_store.list_granted(tx.session, tx.ciphers, numbers, day, case.submitted_at):
-        licence = Licence(result, content, form.get(SITUATION), None)
+    for result, content, answers in licence_store.list_granted(tx.session, tx.ciphers, numbers, day, case.submitted_at):
+        licence = licence_store.make_licence(result, content, answers)
+        # An empty form differs from no other, so its licence counts as the named holder's, and as the same again.
+        form = answers or {}
         held = Held(licence, form, _is_of_named(tx, plan, case, holder, licence, form))
         if result.number not in own and not held.is_of_named:
             # a change has passed the licence on to somebody else

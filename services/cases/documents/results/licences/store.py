@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import date, datetime
 from typing import Any, Final
 
@@ -74,21 +74,31 @@ def list_licences(
     """List a holder's approvals of this type or these items: all of one case, or else those that nothing has ended.
     One more than `MAX_PER_TYPE` shows that there are older ones."""
     values = {"holder": holder, "paper": paper, "items": items, "number": number, "most": MAX_PER_TYPE + 1}
-    return [
-        Licence(
-            *store.from_row(row, ciphers.results), form_loader.read(ciphers.forms, form).get(SITUATION), followed_by
-        )
-        for *row, form, followed_by in session.execute(_LICENCES, values)
-    ]
+    licences = []
+    for *row, stored, followed_by in session.execute(_LICENCES, values):
+        result, content = store.from_row(row, ciphers.results)
+        form = form_loader.read_or_none(ciphers.forms, stored)
+        licences.append(make_licence(result, content, form, followed_by))
+    return licences
+
+
+def make_licence(
+    result: Result, content: Content, form: Mapping[str, Any] | None, followed_by: str | None = None
+) -> Licence:
+    if form is None:
+        return Licence(result, content, None, followed_by, is_form_unreadable=True)
+    return Licence(result, content, form.get(SITUATION), followed_by)
 
 
 def list_granted(
     session: Session, ciphers: Ciphers, numbers: Collection[str], day: date, since: datetime
-) -> list[tuple[Result, Content, dict[str, Any]]]:
+) -> list[tuple[Result, Content, dict[str, Any] | None]]:
     """List the approvals of these cases, and their successors, that are valid on the day or were revoked `since`, each
-    with its form."""
+    with its form, or None if that is unreadable."""
     rows = session.execute(_GRANTED, {"numbers": list(numbers), "day": day, "since": since})
-    return [(*store.from_row(row, ciphers.results), form_loader.read(ciphers.forms, form)) for *row, form in rows]
+    return [
+        (*store.from_row(row, ciphers.results), form_loader.read_or_none(ciphers.forms, form)) for *row, form in rows
+    ]
 
 
 def list_approvals(session: Session, ciphers: Ciphers, holder: str, items: list[str]) -> list[Licence]:
