@@ -114,9 +114,16 @@ def is_same(entered: str, found: str, method: Method, simplify: Simplify) -> boo
     return one == other
 
 
-def fold_text(value: str, simplify: Simplify) -> str:
-    """Return a key for an index. Texts that are the same by `Method.TEXT` have equal keys."""
-    return simplify(_without_dots(without_accents(_normal(value, Method.TEXT))))
+def list_text_keys(value: str, simplify: Simplify) -> set[str]:
+    """Return the keys for an index. Texts that are the same by `Method.TEXT` have at least one key in common.
+
+    Nearly every text has one key. But `is_same` may simplify it with or without its dots and accents, and simplifying
+    depends on the neighbours: 乾·隆 becomes 干·隆, while the word 乾隆 stays.
+    """
+    spellings = {_normal(value, Method.TEXT)}
+    for plain in (without_accents, _without_dots):
+        spellings |= set(map(plain, spellings))
+    return {_without_dots(without_accents(simplify(spelling))) for spelling in spellings}
 
 
 def _compared(

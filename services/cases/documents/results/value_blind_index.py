@@ -20,14 +20,14 @@ from chassis.util.chinese_scripts import to_simplified
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import outlines
 from services.cases.documents.results.outlines import Outline
-from services.cases.rules.evidence_comparison import fold_text
+from services.cases.rules.evidence_comparison import list_text_keys
 
 MIN_RESULTS: Final = 100
 """An account with fewer results is not indexed, because decrypting them all is fast enough."""
 BATCH_SIZE: Final = 500
 
-_VERSION: Final = 1
-"""Raise it when `fold_text` changes."""
+_VERSION: Final = 2
+"""Raise it when `list_text_keys` changes."""
 
 # two ranges of the index, so that an account whose results are all indexed costs no scan
 _LOCK_OUTDATED: Final = Prepared(
@@ -86,7 +86,8 @@ def update(tx: Transaction, holder: str) -> int:
         form = outlines.read_form(tx, outline)
         shape = _make_shape(tx, outline, form)
         texts = [value for value in (*outline.fields.values(), *form.values()) if isinstance(value, str)]
-        rows.append({"id": outline.id, "shape": shape, "hashes": _hash(tx, shape, texts)})
+        keys = {key for value in texts for key in list_text_keys(value, to_simplified)}
+        rows.append({"id": outline.id, "shape": shape, "hashes": _hash(tx, shape, keys)})
     if rows:
         tx.session.execute(_SAVE, {"rows": json.dumps(rows), "ids": [row["id"] for row in rows]})
     return len(rows)
@@ -117,11 +118,21 @@ def find_cases(
             continue
         if not is_in_scope(sample):
             filtered.append(sample.shape)
-        elif texts := list_texts(sample):
+        elif keys := _list_required_keys(list_texts(sample)):
             filtered.append(sample.shape)
-            hashes.append(" ".join(_hash(tx, sample.shape, texts)))
+            hashes.append(" ".join(_hash(tx, sample.shape, keys)))
     values = {"accounts": list({sample.holder for sample in samples}), "filtered": filtered, "hashes": hashes}
     return set(_FIND.execute(tx.session, values).scalars())
+
+
+def _list_required_keys(texts: Iterable[str]) -> set[str]:
+    """A text with several keys rules nothing out, because a match needs only one of them."""
+    required: set[str] = set()
+    for value in texts:
+        keys = list_text_keys(value, to_simplified)
+        if len(keys) == 1:
+            required |= keys
+    return required
 
 
 def _make_prefix(tx: Transaction, holder: str) -> str:
@@ -135,5 +146,5 @@ def _make_shape(tx: Transaction, outline: Outline, form: Mapping[str, Any]) -> s
     return _make_prefix(tx, outline.holder) + tx.ciphers.answers.hash(json.dumps(shape, sort_keys=True))
 
 
-def _hash(tx: Transaction, shape: str, texts: Iterable[str]) -> list[str]:
-    return sorted({tx.ciphers.answers.hash(f"{shape}\0{fold_text(value, to_simplified)}") for value in texts})
+def _hash(tx: Transaction, shape: str, keys: Iterable[str]) -> list[str]:
+    return sorted(tx.ciphers.answers.hash(f"{shape}\0{key}") for key in keys)
