@@ -24,7 +24,7 @@ from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.aliyun_signature import query_string, signed_headers
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
 from services.notify.channels.http_errors import classify_http_error
 from services.notify.rendering import CODE, NOTICE, RECOVERY
 
@@ -123,6 +123,27 @@ always has the same form."""
 _OF_SIGNATURES = ("isv.SMS_SIGN", "isv.SIGN_")
 """The prefixes of error codes that mean that our signature, the sender's name in a text message, is wrong."""
 
+_OF_THE_ACCOUNT = (
+    *_OF_SIGNATURES,
+    "isp.",
+    "isv.ACCOUNT_",
+    "isv.AMOUNT_NOT_ENOUGH",
+    "isv.DAY_LIMIT_CONTROL",
+    "isv.DENY_IP_RANGE",
+    "isv.MONTH_LIMIT_CONTROL",
+    "isv.OUT_OF_SERVICE",
+    "isv.PRODUCT_UN",
+    "Forbidden",
+    "InternalError",
+    "InvalidAccessKeyId",
+    "InvalidTimeStamp",
+    "ServiceUnavailable",
+    "SignatureDoesNotMatch",
+    "Throttling",
+)
+"""The prefixes of error codes that concern our account, its money or quota, or the provider. Further messages would
+fail, too."""
+
 
 class Aliyun:
     """Sends SMS through Alibaba Cloud. `now` returns the Unix time, with which requests are signed. The provider
@@ -206,6 +227,6 @@ def _failure(code: str) -> NotSent:
         return Refused(code)
     if code in _TEXT_REFUSED:
         return TextRefused(code)
-    # the cause is the account, its money or quota, or the provider; an operator has to fix it, and further messages
-    # would fail too
-    return Unavailable(code)
+    if code.startswith(_OF_THE_ACCOUNT):
+        return Unavailable(code)
+    return Unexplained(code)

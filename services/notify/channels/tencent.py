@@ -23,7 +23,7 @@ from pydantic import Field, SecretStr
 from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
 from services.notify.channels.http_errors import classify_http_error
 from services.notify.channels.tencent_signature import CONTENT_TYPE, authorization
 
@@ -144,6 +144,25 @@ _TEXT_REFUSED = (
 """Error codes that concern the template. It would be refused for all other numbers, too, because what we put into it
 always has the same form."""
 
+_OF_THE_ACCOUNT = (
+    "AuthFailure",
+    "UnauthorizedOperation",
+    "RequestLimitExceeded",
+    "ServiceUnavailable",
+    "LimitExceeded.App",
+    "LimitExceeded.DailyLimit",
+    "FailedOperation.InsufficientBalanceInSmsPackage",
+    "FailedOperation.MissingSignature",
+    "FailedOperation.SignatureIncorrectOrUnapproved",
+    "InvalidParameter.AppidAndBizId",
+    "InvalidParameterValue.SdkAppIdNotExist",
+    "InternalError.RequestTimeException",
+    "InternalError.Sig",
+    "InternalError.Timeout",
+)
+"""The prefixes of error codes that concern our account, its money or quota, or the provider. Further messages would
+fail, too."""
+
 
 class Tencent:
     """Sends SMS through Tencent Cloud. `now` returns the Unix time, with which requests are signed. The provider
@@ -237,5 +256,6 @@ def _failure(code: str) -> NotSent:
         return Refused(code)
     if code in _TEXT_REFUSED:
         return TextRefused(code)
-    # the cause is the account or the provider; an operator has to fix it, and further messages would fail too
-    return Unavailable(code)
+    if code.startswith(_OF_THE_ACCOUNT):
+        return Unavailable(code)
+    return Unexplained(code)

@@ -8,20 +8,27 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
-from services.notify.channels.wechat_account import WechatAccount, WechatAccountSettings
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
+from services.notify.channels.wechat_account import OF_THE_ACCOUNT, WechatAccount, WechatAccountSettings
 from services.notify.domain import CHANNELS, WECHAT
 
-_BUSY = (-1, 45009, 45011)
+_IN_REVIEW = 40252
+"""WeChat has picked the message for review, and delivers it by itself if it passes. So it counts as sent."""
+
+_BUSY = (-1, 40251, 45009, 45011)
 """Error codes after which the same message may succeed later: the system is busy, or the quota is used up."""
 
-_OF_THE_PERSON = (40003, 43004, 43101, 45015)
+_OF_THE_PERSON = (40003, 43004, 43019, 43101, 45015, 48002)
 """Error codes that concern only this person: the OpenID belongs to another account, or the person does not follow our
-account, or has not agreed to get messages."""
+account, is on its block list, or has not agreed to get messages."""
 
-_OF_THE_TEXT = (40036, 40037, 40039, 40048, 40066, 43107, 45168, 47001, 47003, 87014)
-"""Error codes that concern the text: there is no such template, or it is banned; its fields or the link are wrong; or a
-filter refuses the words."""
+_OF_THE_MESSAGE = (40249, 40250, 87014)
+"""Error codes about the words of this message. All notifications share one template, so `TextRefused` would hold back
+everybody's."""
+
+_OF_THE_TEXT = (40036, 40037, 40039, 40048, 40066, 43107, 43116, 45168, 47001)
+"""Error codes that concern the template: there is no such template, it is banned, or the link is wrong. 47003 is not
+among them, because it can mean a wrong field of the template, and also one value that does not fit its field."""
 
 _QUOTA_SECONDS = 3600
 
@@ -59,7 +66,8 @@ class Wechat:
             "data": {there: {"value": values[here]} for here, there in names.items()},
         }
         response = await self._account.post("/cgi-bin/message/template/send", body)
-        if code := int(response.get("errcode", 0)):
+        code = int(response.get("errcode", 0))
+        if code not in (0, _IN_REVIEW):
             raise _failure(code)
         return str(response["msgid"]) if "msgid" in response else None
 
@@ -73,11 +81,12 @@ class Wechat:
 
 
 def _failure(code: int) -> NotSent:
-    if code in _OF_THE_PERSON:
+    if code in (*_OF_THE_PERSON, *_OF_THE_MESSAGE):
         return Refused(str(code))
     if code in _BUSY:
         return Deferred(str(code), _QUOTA_SECONDS if code != -1 else None)
     if code in _OF_THE_TEXT:
         return TextRefused(str(code))
-    # the account or its rights; an operator has to act, and other messages would fail too
-    return Unavailable(str(code))
+    if code in OF_THE_ACCOUNT:
+        return Unavailable(str(code))
+    return Unexplained(str(code))

@@ -18,6 +18,10 @@ from services.notify.channels.http_errors import NOT_SENT
 
 _OLD_TOKEN = (40001, 40014, 42001)
 
+OF_THE_ACCOUNT = (*_OLD_TOKEN, 40013, 40125, 40164, 41001, 48001, 48004, 48006, 50002)
+"""Error codes about the secret, the list of servers, or the rights of our WeChat account. With them, every other
+request would be refused, too."""
+
 _EARLY_SECONDS = 300
 """How many seconds before its end an access token is renewed. The old token stays valid for five minutes after that."""
 

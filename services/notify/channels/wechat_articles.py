@@ -25,7 +25,7 @@ from services.notify.channels.base import (
     Unavailable,
     Underway,
 )
-from services.notify.channels.wechat_account import NoAnswer, WechatAccount
+from services.notify.channels.wechat_account import OF_THE_ACCOUNT, NoAnswer, WechatAccount
 from services.notify.channels.wechat_picture_conversion import as_small_jpeg
 
 REMOVED: Final = "bulletin.removed"
@@ -48,9 +48,6 @@ time, nobody has asked."""
 _BUSY = (-1, 45011)
 _QUOTA = 45009
 _QUOTA_SECONDS = 3600
-_OF_THE_ACCOUNT = (40001, 40013, 40014, 40125, 40164, 41001, 42001, 48001, 48004, 48006, 50002)
-"""Error codes about the secret, the list of servers, or the rights of our WeChat account. With them, every other
-article would be refused, too."""
 
 _NO_SUCH_DRAFT = 40007
 _NO_SUCH_ARTICLE = 53600
@@ -192,7 +189,7 @@ def _checked(response: dict[str, Any]) -> dict[str, Any]:
 
 
 def _failure(code: int) -> NotSent:
-    if code in _OF_THE_ACCOUNT:
+    if code in OF_THE_ACCOUNT:
         return Unavailable(str(code))
     if code == _QUOTA:
         return Deferred(str(code), _QUOTA_SECONDS)

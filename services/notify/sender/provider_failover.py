@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -21,6 +21,7 @@ from services.notify.channels.base import (
     TextRefused,
     Unanswered,
     Unavailable,
+    Unexplained,
 )
 from services.notify.domain import MAIL
 from services.notify.sender.circuit_breaker import ProviderState
@@ -28,7 +29,8 @@ from services.notify.sender.daily_limits import DailyLimits
 from services.notify.sender.rejected_templates import ProviderText, RefusedTexts
 
 MAX_INTERRUPTED = 5
-"""How many messages in a row may be interrupted before we assume that the provider does not work."""
+"""For how many addresses in a row messages may be interrupted before we assume that the provider does not work. The
+retries of one message do not show it."""
 
 MAX_REFUSED = 5
 """How many people in a row may be refused by a mail server before we assume that the cause is ours. Many servers say
@@ -80,7 +82,7 @@ class Route:
         }
         self.texts = RefusedTexts()
         self._probing: set[str] = set()
-        self._interrupted: Counter[str] = Counter()
+        self._interrupted: defaultdict[str, set[str]] = defaultdict(set)
         self._refused: defaultdict[str, set[str]] = defaultdict(set)
         """The addresses that each mail server has refused since it last took a mail."""
 
@@ -104,15 +106,13 @@ class Route:
                     errors.append(reached)
                 except NotSent as refusal:
                     error = self._unless_all_refused(channel, provider.name, message, refusal)
-                    if self._shows_outage(provider.name, error):
+                    if self._shows_outage(provider.name, message, error):
                         unavailable[provider.name] = error.seconds or 0.0
                         if isinstance(error, AccountRefused):
                             # the message is not the cause, so it waits until the account works again
                             error = Unavailable(error.reason)
                     errors.append(error)
-                    # after a code without a response the next provider is tried, because people would rather get a code
-                    # twice than wait
-                    if isinstance(error, Deferred | Interrupted) and not (is_urgent and isinstance(error, Unanswered)):
+                    if not _may_try_next_provider(error, is_urgent):
                         break
         return SendResult(error=_verdict(errors), unavailable=unavailable)
 
@@ -133,7 +133,7 @@ class Route:
             self._probing.discard(provider.name)
         dependency_health.mark_up(dependency_health.provider(provider.name))
         self.texts.take(text_key)
-        self._interrupted[provider.name] = 0
+        self._interrupted.pop(provider.name, None)
         self._refused.pop(provider.name, None)
         return reference
 
@@ -144,13 +144,16 @@ class Route:
         refused.add(message.address)
         return RefusesAll(error.reason) if len(refused) >= MAX_REFUSED or self.states[name].failures else error
 
-    def _shows_outage(self, name: str, error: NotSent) -> bool:
+    def _shows_outage(self, name: str, message: Message, error: NotSent) -> bool:
         """Whether an error shows that a provider is down, so that it gets no messages for a while. A single interrupted
         message does not show it, because the message may be the cause. Several in a row do."""
         if isinstance(error, Interrupted):
-            self._interrupted[name] = (self._interrupted[name] + 1) % MAX_INTERRUPTED
+            addresses = self._interrupted[name]
+            addresses.add(message.address)
             is_known = isinstance(error, AccountRefused) and self.states[name].failures > 0
-            is_down = self._interrupted[name] == 0 or is_known
+            is_down = len(addresses) >= MAX_INTERRUPTED or is_known
+            if is_down:
+                addresses.clear()
         else:
             is_down = isinstance(error, Unavailable | RefusesAll) and not isinstance(error, BackingOff)
         if is_down:
@@ -159,6 +162,15 @@ class Route:
             state = self.states[name]
             self.states[name] = replace(state, failures=state.failures + 1, rests_for=1.0)
         return is_down
+
+
+def _may_try_next_provider(error: NotSent, is_urgent: bool) -> bool:
+    if isinstance(error, Unexplained):
+        return True
+    if isinstance(error, Unanswered):
+        # people would rather get a code twice than wait
+        return is_urgent
+    return not isinstance(error, Deferred | Interrupted)
 
 
 def _verdict(errors: Sequence[NotSent]) -> NotSent:
@@ -171,6 +183,8 @@ def _verdict(errors: Sequence[NotSent]) -> NotSent:
         return silent
     if isinstance(errors[-1], Deferred | Interrupted) and not isinstance(errors[-1], DailyLimitReached):
         return errors[-1]
+    if unexplained := next((error for error in errors if isinstance(error, Unexplained)), None):
+        return unexplained
     if reached := next((error for error in errors if isinstance(error, DailyLimitReached)), None):
         # a provider that is down may be back long before tomorrow
         down = next((error for error in errors if isinstance(error, Unavailable)), None)

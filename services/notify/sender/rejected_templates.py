@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import logging
 import time
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
@@ -27,8 +27,8 @@ PROBE_SECONDS: Final = 15.0
 longer to respond."""
 
 MAX_UNEXPLAINED: Final = 5
-"""How many messages with the same text a provider may refuse in a row with a code that we do not know. After that, we
-assume that it refuses the text."""
+"""For how many addresses in a row a provider may refuse the same text with a code that we do not know. After that, we
+assume that it refuses the text. The retries of one message show nothing about the others."""
 
 
 class ProviderText(NamedTuple):
@@ -52,7 +52,7 @@ class RefusedTexts:
         self._now = now
         self._blocked_until: dict[ProviderText, float] = {}
         self._reasons: dict[ProviderText, str] = {}
-        self._unexplained: Counter[ProviderText] = Counter()
+        self._unexplained: defaultdict[ProviderText, set[str]] = defaultdict(set)
         self._changes: dict[ProviderText, tuple[str, str] | None] = {}
 
     def require_taken(self, key: ProviderText) -> None:
@@ -65,11 +65,13 @@ class RefusedTexts:
         self._blocked_until[key] = self._now() + PROBE_SECONDS
 
     def judge(self, key: ProviderText, message: Message, error: NotSent) -> NotSent:
-        """Return the error that a provider's refusal stands for. After the fifth refusal in a row with an unknown code,
+        """Return the error that a provider's refusal stands for. After an unknown code for the fifth address in a row,
         this is `TextRefused`."""
         if isinstance(error, Unexplained):
-            self._unexplained[key] += 1
-            if self._unexplained[key] >= MAX_UNEXPLAINED:
+            addresses = self._unexplained[key]
+            if len(addresses) < MAX_UNEXPLAINED:
+                addresses.add(message.address)
+            if len(addresses) == MAX_UNEXPLAINED:
                 error = TextRefused(error.reason)
         if isinstance(error, TextRefused):
             self._refuse(key, message.template, error.reason)

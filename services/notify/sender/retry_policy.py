@@ -6,7 +6,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from chassis.util import clock
-from services.notify.channels.base import NotSent, Refused, TextRefused, Unanswered, Unavailable, Underway
+from services.notify.channels.base import NotSent, Refused, TextRefused, Unanswered, Unavailable, Underway, Unexplained
 from services.notify.deliveries import FAILED, NOTIFICATION, OF_ACCOUNTS, PENDING, SENT, TEXT_REFUSED, TEXT_SECONDS
 from services.notify.domain import EXTRA_CHANNELS
 from services.notify.letters.domain import PRINTING
@@ -28,6 +28,9 @@ BEHIND_CODE_SECONDS = 5.0
 
 MAX_UNANSWERED = 3
 """How many attempts may end without a response from the provider. After that, the message fails."""
+
+MAX_UNEXPLAINED_ATTEMPTS = 5
+"""How often a message is tried that a provider refuses with a code that we do not know. After that, it fails."""
 
 _WORDS = {
     "NotWanted": EXPIRED,
@@ -60,6 +63,8 @@ def outcome_of(
         return Outcome(FAILED, error=code_of(error))
     if isinstance(error, Unanswered):
         return _after_no_response(claim, error)
+    if isinstance(error, Unexplained) and claim.attempts >= MAX_UNEXPLAINED_ATTEMPTS:
+        return Outcome(FAILED, error=code_of(error))
     if isinstance(error, TextRefused):
         # a digest waits for its text, because it is one email and its notifications would be many messages
         if has_fallbacks and may_fall_back(claim) and claim.delivery_type.kind == NOTIFICATION:

@@ -153,14 +153,25 @@ _SETTLE = Prepared(
     """,
 )
 
-# A deferral overwrites the reason for which a message was held all night. So the first three count from their retry:
-# their pauses add up to less than the quarter of an hour after which a message is late
+# A message that is retried counts from its retry, and those behind it do not count, because one full mailbox is no
+# outage. They count from their creation only if five recipients of a channel have had more than three attempts. The
+# first three never do, because a deferral overwrites the reason for which a message was held all night
 _PENDING = text(
     """
+    WITH retried AS (
+        SELECT channel, recipient, number, attempts FROM deliveries
+        WHERE status = 'pending' AND split_part(last_error, ' ', 1) IN ('deferred', 'interrupted')
+    ), failing AS (
+        SELECT channel FROM retried WHERE attempts > 3 GROUP BY channel HAVING count(DISTINCT recipient) >= 5
+    )
     SELECT count(*) AS pending, COALESCE(EXTRACT(epoch FROM now() - min(
         CASE
             WHEN is_put_off THEN next_attempt_at
-            WHEN last_error LIKE 'deferred %' AND attempts <= 3 THEN least(next_attempt_at, now())
+            WHEN attempts > 3 AND channel IN (SELECT channel FROM failing) THEN created_at
+            WHEN split_part(last_error, ' ', 1) IN ('deferred', 'interrupted') THEN least(next_attempt_at, now())
+            WHEN ARRAY[channel, recipient, number] IN (
+                SELECT ARRAY[channel, recipient, number] FROM retried WHERE number IS NOT NULL
+            ) THEN now()
             ELSE created_at
         END
     )), 0) AS oldest_seconds

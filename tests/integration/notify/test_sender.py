@@ -16,7 +16,16 @@ from sqlalchemy import text
 from chassis.db.database import Database, Session
 from onehall.contracts.errors import ServiceUnavailable
 from services.notify import store
-from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
+from services.notify.channels.base import (
+    Deferred,
+    Interrupted,
+    Message,
+    NotSent,
+    Refused,
+    Unanswered,
+    Unavailable,
+    Unexplained,
+)
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
 from services.notify.preferences import commands as preferences
@@ -367,9 +376,9 @@ def test_pending_deliveries_are_measured(post):
     assert oldest_seconds == pytest.approx(60, abs=5)
 
 
-@pytest.mark.parametrize(("attempts", "waited"), [(1, 0), (4, 9 * 3600)])
-def test_a_message_that_is_deferred_after_the_night_is_late_only_if_that_goes_on(post, attempts, waited):
-    post.add("a")
+@pytest.mark.parametrize(("people", "attempts", "waited"), [("abcde", 1, 0), ("abcde", 4, 9 * 3600), ("a", 9, 0)])
+def test_deferred_messages_are_late_only_if_that_goes_on_for_several_people(post, people, attempts, waited):
+    post.add(*people)
     post.run(
         "UPDATE deliveries SET created_at = now() - interval '9 hours', last_error = 'deferred 451',"
         " next_attempt_at = now() + interval '1 minute'"
@@ -377,7 +386,16 @@ def test_a_message_that_is_deferred_after_the_night_is_late_only_if_that_goes_on
     for _ in range(attempts):
         post.run("UPDATE deliveries SET attempts = attempts + 1")
     with post.database.transaction() as session:
-        assert deliveries.count_pending(session) == (1, pytest.approx(waited, abs=5))
+        assert deliveries.count_pending(session) == (len(people), pytest.approx(waited, abs=5))
+
+
+def test_a_message_behind_a_deferred_one_of_its_case_is_not_late(post):
+    post.add("a")
+    post.run("UPDATE deliveries SET last_error = 'deferred 452', attempts = 9, next_attempt_at = now() + interval '1h'")
+    post.add("a")
+    post.run("UPDATE deliveries SET number = '1', created_at = created_at - interval '9 hours'")
+    with post.database.transaction() as session:
+        assert deliveries.count_pending(session) == (2, 0)
 
 
 # Several providers and channels
@@ -450,6 +468,39 @@ def test_crash_loop_sends_a_mail_at_most_three_times(post, server):
         post.send(sender)
     assert {row.status for row in post.rows().values()} == {"sent"}
     assert taken.keys() == {f"{name}@example.org" for name in people}
+
+
+class PickyProvider(ScriptedProvider):
+    """A provider that raises its error only for Wang's messages."""
+
+    async def send(self, message: Message) -> str | None:
+        if message.address.startswith("wang"):
+            return await super().send(message)
+        self.taken[message.address] += 1
+        return None
+
+
+@pytest.mark.parametrize(("error", "attempts"), [(Unexplained("99999"), 5), (Interrupted("403"), 11)])
+def test_the_retries_of_one_message_end_and_hold_back_nobody_else(post, error, attempts):
+    picky = PickyProvider("mail", error)
+    sender = post.sender({"mail": [picky]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")})
+    post.add("wang")
+    for _ in range(12):
+        post.send(sender)
+        post.pass_minutes(500)
+        with post.database.transaction() as session:
+            assert session.execute(text("SELECT max(failures) FROM providers")).scalar_one() == 0
+    assert (picky.call_counts, post.rows()["wang"].status) == (attempts, "failed")
+    post.add("li")
+    post.send(sender)
+    assert picky.taken == {"li@example.org": 1}
+
+
+def test_after_an_unknown_code_the_next_provider_takes_the_message(post):
+    providers = [ScriptedProvider("first", Unexplained("99999")), ScriptedProvider("second")]
+    post.add("wang")
+    post.send(post.sender({"mail": providers}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")}))
+    assert post.rows()["wang"].provider == "second"
 
 
 def test_provider_timeout_is_retried_with_backoff(post):

@@ -10,7 +10,7 @@ import pytest
 
 from cli.local.fakes import sms_provider
 from services.notify.channels.approved_sms_templates import Approved, approved_for
-from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable, Unexplained
 from services.notify.channels.tencent import Tencent
 from services.notify.channels.tencent_signature import authorization
 from services.notify.rendering import Text
@@ -151,6 +151,7 @@ def test_incomplete_sms_configuration_logs_a_warning(
         ("InvalidParameterValue.TemplateWithDirtyWords", TextRefused, None),
         ("FailedOperation.PhoneNumberInBlacklist", Refused, None),
         ("LimitExceeded.AppDailyLimit", Unavailable, None),
+        ("FailedOperation.OfNextYear", Unexplained, None),
     ],
 )
 def test_only_account_wide_errors_pause_all_messages(

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import httpx2
 import pytest
 
-from services.notify.channels.base import Deferred, Message, Refused, TextRefused, Unavailable
+from services.notify.channels.base import Deferred, Message, Refused, TextRefused, Unavailable, Unexplained
 from services.notify.channels.wechat import Wechat, WechatSettings
 from services.notify.channels.wechat_account import WechatAccount
 from services.notify.rendering import Text
@@ -67,7 +67,8 @@ def test_a_token_that_ended_early_is_renewed_once(account):
     ("code", "error"),
     [
         *((43004, Refused), (43101, Refused), (45009, Deferred), (-1, Deferred), (48001, Unavailable)),
-        *((40037, TextRefused), (47003, TextRefused), (87014, TextRefused)),
+        *((40037, TextRefused), (43116, TextRefused), (47003, Unexplained), (99999, Unexplained)),
+        *((40249, Refused), (40250, Refused), (43019, Refused), (87014, Refused), (40251, Deferred)),
     ],
 )
 def test_error_codes_are_classified(account, code, error):
@@ -75,6 +76,11 @@ def test_error_codes_are_classified(account, code, error):
     with pytest.raises(error) as refused:
         send(account, WANG)
     assert refused.value.reason == str(code)
+
+
+def test_a_message_that_is_held_for_review_counts_as_sent(account):
+    account.answer = 40252
+    assert send(account, WANG) == [None]
 
 
 def test_foreign_openid_is_refused_and_a_wrong_secret_is_an_outage(account):
