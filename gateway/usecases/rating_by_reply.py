@@ -1,4 +1,4 @@
-"""Rates a case by a reply to its invitation: a digit, sent back as a text message or in WeChat.
+"""Rates a case by a reply to its invitation: a score, sent back as a text message or in WeChat.
 
 Only `identity` gets the phone number or the WeChat id, and says whose it is. `notify` finds the last invitation of this
 person, which names the case. Its progress code, which is in every invitation, then allows the rating. So nobody has to
@@ -7,13 +7,13 @@ sign in.
 
 from __future__ import annotations
 
-import unicodedata
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
 
 from chassis.util import request_context
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import cases, identity, notify, rating
+from gateway.usecases.reply_scores import ScoredReply, is_opt_out, read_score
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import CaseAlreadyRated, NotFound
 
@@ -33,25 +33,40 @@ class Reply(NamedTuple):
     text: str
     at: datetime
 
-
-def score_in(text: str) -> int | None:
-    """Return the score in a reply: a digit from 1 to 5, as people type it, such as `5`, `５` or `5分。`. Return `None`
-    if the reply says anything else."""
-    digit = unicodedata.normalize("NFKC", text[:20]).strip(" \t\r\n.,!。、！分")
-    return int(digit) if digit in ("1", "2", "3", "4", "5") else None
+    @property
+    def timestamp(self) -> str:
+        return self.at.astimezone(UTC).isoformat()
 
 
 async def rate(rpc: Rpc, reply: Reply) -> str | None:
-    """Rate the case to which the person was invited last, if their reply is a digit. Each case can be rated once.
-    Return the outcome, or `None` if the reply is not a digit."""
-    score = score_in(reply.text)
-    if score is None:
+    """Rate the case to which the person was invited last. Each case can be rated once. Return the outcome, or `None` if
+    the reply has no score."""
+    scored = read_score(reply.text)
+    if scored is None:
         return None
     subject = await rpc.by(_PLATFORM).call(identity.find_sender, reply.channel, reply.address)
     if subject is None:
         return NOT_INVITED
-    at = reply.at.astimezone(UTC).isoformat()
-    number = await rpc.by(_PLATFORM).call(notify.find_invitation, subject, reply.provider, at)
+    return await _rate_last_case(rpc, subject, reply, scored)
+
+
+async def rate_or_answer(rpc: Rpc, reply: Reply) -> None:
+    """Rate by a text message, or else tell an invited person that their reply was not counted."""
+    if not reply.text.strip() or is_opt_out(reply.text):
+        return
+    subject = await rpc.by(_PLATFORM).call(identity.find_sender, reply.channel, reply.address)
+    if subject is None:
+        return
+    scored = read_score(reply.text)
+    if scored is not None and await _rate_last_case(rpc, subject, reply, scored) == RATED:
+        return
+    # a further digit may correct the first one, or be meant for an earlier case. Only the person knows
+    is_digit = scored is not None and scored.comment is None and any(each.isdigit() for each in reply.text)
+    await rpc.by(_PLATFORM).call(notify.answer_reply, subject, reply.provider, reply.timestamp, is_digit)
+
+
+async def _rate_last_case(rpc: Rpc, subject: str, reply: Reply, scored: ScoredReply) -> str:
+    number = await rpc.by(_PLATFORM).call(notify.find_invitation, subject, reply.provider, reply.timestamp)
     if number is None:
         return NOT_INVITED
     statuses = await rpc.by(_PLATFORM).call(cases.list_standing, [number])
@@ -61,11 +76,13 @@ async def rate(rpc: Rpc, reply: Reply) -> str | None:
         return NOT_INVITED
     # rate limit by person, because all replies come from the provider's IP address
     request_context.client_ip.set(f"reply {subject}"[:100])
-    return await _rate(rpc, number, code, score)
+    return await _rate(rpc, number, code, scored)
 
 
-async def _rate(rpc: Rpc, number: str, code: str, score: int) -> str:
-    content: dict[str, Any] = {"score": score}
+async def _rate(rpc: Rpc, number: str, code: str, scored: ScoredReply) -> str:
+    content: dict[str, Any] = {"score": scored.score}
+    if scored.comment:
+        content["comment"] = scored.comment
     try:
         shown = await rpc.call(cases.get_encounters_by_code, number, code)
         await rpc.call(rating.rate_encounter, shown, None, content, {})

@@ -281,6 +281,14 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
             return rating_invitation_lookup.find_invitation(session, self.actor, recipient, provider, replied_at, days)
 
     @rpc
+    def answer_reply(self, recipient: str, provider: str, replied_at: str, is_digit: bool) -> None:
+        days = self.settings.rating_reply_days
+        with self.database.transaction() as session:
+            rating_invitation_lookup.answer_reply(
+                session, self.actor, recipient, provider, replied_at, days, is_digit=is_digit
+            )
+
+    @rpc
     def list_given_up(self) -> dict[str, Any]:
         with self.database.transaction() as session:
             return delivery_tracking.list_failed(session, self.actor) | {

@@ -19,7 +19,7 @@ from starlette.responses import JSONResponse, Response
 from gateway.http.lazy_routes import Router
 from gateway.rpc.client import Rpc
 from gateway.rpc.methods import notify
-from gateway.usecases.rating_by_reply import Reply, rate
+from gateway.usecases.rating_by_reply import Reply, rate_or_answer
 from gateway.web.state import get_state
 from onehall.contracts.errors import InvalidInput
 
@@ -136,10 +136,10 @@ async def take_sms_receipts(request: Request, provider: str, secret: str) -> Res
 
 @router.post("/sms/{provider}/{secret}/replies")
 async def take_sms_replies(request: Request, provider: str, secret: str) -> Response:
-    """Receive people's replies to text messages from a provider. A digit rates the case of the last invitation. Other
-    texts have no effect, and are not stored.
+    """Receive people's replies to text messages from a provider. A score rates the case of the last invitation. Other
+    texts are answered, and are not stored.
 
-    After an error, the provider posts all replies again. Replies that have already rated a case then change nothing.
+    After an error, the provider posts all replies again. Replies that have already rated a case then rate nothing.
     """
     adapter = _require_provider(request, provider, secret)
     body = (await request.body()).strip()
@@ -147,7 +147,7 @@ async def take_sms_replies(request: Request, provider: str, secret: str) -> Resp
     for payload in _results(b"[%b]" % body if body.startswith(b"{") else body):
         reply = adapter.read_reply(payload)
         if reply is not None:
-            await rate(get_state(request).rpc, reply)
+            await rate_or_answer(get_state(request).rpc, reply)
     return JSONResponse(adapter.acknowledgement)
 
 

@@ -8,6 +8,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from gateway.api.schemas import TIME_FORMAT, Body, Code, Text
+from gateway.web.input_limits import MAX_COMMENT
 
 
 class ContactsQuestion(Body):
@@ -66,7 +67,7 @@ class UnreachableMails(Body):
 class PhoneReply(Body):
     provider: Code
     phone: Code
-    text: Text = Field(max_length=20)
+    text: Text = Field(max_length=MAX_COMMENT)
     at: AwareDatetime = Field(strict=False, description="when the reply arrived")
 
 

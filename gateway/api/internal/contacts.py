@@ -24,7 +24,7 @@ from gateway.api.internal.contact_schemas import (
 from gateway.api.response_models import describes
 from gateway.api.router_factory import make_router
 from gateway.rpc.methods import cases, identity, rating
-from gateway.usecases.rating_by_reply import Reply, rate
+from gateway.usecases.rating_by_reply import Reply, rate_or_answer
 from onehall.contracts.authorization import Target, is_represented_by
 from onehall.contracts.city import Unstaffed
 
@@ -115,9 +115,9 @@ async def mark_unreachable(services: Services, actor: ContactsActor, said: Unrea
 
 @router.post("/contacts/replies", status_code=204, response_class=Response)
 async def take_reply(services: Services, _: ContactsActor, said: PhoneReply) -> Response:
-    """Pass on somebody's reply to a text message. If the reply is a digit, it rates the case to which this person was
-    invited last."""
-    await rate(services, Reply("sms", said.provider, said.phone, said.text, said.at))
+    """Pass on somebody's reply to a text message. If the reply has a score, it rates the case to which this person
+    was invited last. Otherwise an invited person is told that it was not counted."""
+    await rate_or_answer(services, Reply("sms", said.provider, said.phone, said.text, said.at))
     return Response(status_code=204)
 
 

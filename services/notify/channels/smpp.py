@@ -19,6 +19,7 @@ from chassis.config.settings import ProcessSettings
 from services.notify.channels import smpp_receipts
 from services.notify.channels.base import Message, NotSent, Receipt, Refused, Unanswered, Unavailable, Unexplained
 from services.notify.channels.smpp_receipt_matching import ReceiptMatcher
+from services.notify.channels.smpp_replies import ReplyJoiner
 from services.notify.channels.sms_segments import joining_header, split
 
 log = logging.getLogger(__name__)
@@ -97,7 +98,7 @@ class Smpp:
         self.per_minute = settings.smpp_a_minute
         self._settings = settings
         self._ids = ReceiptMatcher(lambda report: on_receipt(Receipt(None, self.name, report.reason, report.reference)))
-        self._on_reply = on_reply
+        self._replies = ReplyJoiner(on_reply)
         # codes have slots of their own in `Route`, but the SMSC counts all messages together
         self._window = asyncio.Semaphore(self.max_concurrent)
         self._connecting: asyncio.Task[smpp34.Smsc] | None = None
@@ -204,8 +205,8 @@ class Smpp:
         while isinstance(received := await session.next(), smpp34.DeliverSmEvent):
             if report := smpp_receipts.read(received):
                 self._ids.add_receipt(report, received.source_addr)
-            elif self._settings.smpp_takes_replies and (reply := smpp_receipts.read_reply(received)) is not None:
-                self._on_reply(received.source_addr, reply)
+            elif self._settings.smpp_takes_replies:
+                self._replies.add(received.source_addr, received)
         self._session = None
 
 

@@ -63,7 +63,7 @@ def read(received: Delivered) -> Report | None:
     if received.esm_class & _TYPE != _RECEIPT:
         return None
     more = {each.tag: each.value for each in received.tlvs}
-    text = _text(received.short_message or more.get(_PAYLOAD, b""), received.data_coding)
+    text = decode(content_of(received), received.data_coding)
     reference = more.get(_REFERENCE, b"").rstrip(b"\0").decode("latin-1") or _found(_ID, text)
     number = int.from_bytes(more.get(_NUMBER, b""), "big")
     state = _find_final_state(number, _found(_STATE, text).upper())
@@ -75,12 +75,14 @@ def read(received: Delivered) -> Report | None:
     return Report(reference, f"{state} {error}" if error.strip("0") else state)
 
 
-def read_reply(received: Delivered) -> str | None:
-    """Return the text that a person has sent to us, or None if this comes from the short message centre itself."""
-    if received.esm_class & _TYPE:
-        return None
+def is_reply(received: Delivered) -> bool:
+    """Whether a person has sent this, and not the short message centre itself."""
+    return not received.esm_class & _TYPE
+
+
+def content_of(received: Delivered) -> bytes:
     more = {each.tag: each.value for each in received.tlvs}
-    return _text(received.short_message or more.get(_PAYLOAD, b""), received.data_coding)
+    return received.short_message or more.get(_PAYLOAD, b"")
 
 
 def _find_final_state(number: int, written: str) -> str | None:
@@ -95,7 +97,7 @@ def _find_final_state(number: int, written: str) -> str | None:
     return state
 
 
-def _text(content: bytes, coding: int) -> str:
+def decode(content: bytes, coding: int) -> str:
     return content.decode("utf-16-be" if coding == UCS2 else "latin-1", "replace")
 
 

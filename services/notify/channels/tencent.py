@@ -69,6 +69,7 @@ class TencentSettings(ProcessSettings):
     sms_offer_templates: Templates = ""
     sms_company_templates: Templates = ""
     sms_record_templates: Templates = ""
+    sms_reply_templates: Templates = ""
     sms_received_templates: Templates = ""
     sms_decided_templates: Templates = ""
     sms_collect_templates: Templates = ""
@@ -79,6 +80,7 @@ class TencentSettings(ProcessSettings):
     sms_abroad_offer_templates: Templates = ""
     sms_abroad_company_templates: Templates = ""
     sms_abroad_record_templates: Templates = ""
+    sms_abroad_reply_templates: Templates = ""
     sms_abroad_news_templates: Templates = ""
     sms_a_minute: int | None = Field(
         default=None, ge=1, description="how many text messages Tencent Cloud accepts in a minute"

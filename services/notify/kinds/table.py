@@ -30,6 +30,7 @@ COMPANY_INVITED: Final = "company.invited"
 NEW_REPRESENTATIVE: Final = "company.representative-changed"
 REPRESENTATIVE_REPLACED: Final = "company.representative-replaced"
 MEMBER_REMOVED: Final = "company.member-removed"
+REPLY_NOT_COUNTED: Final = "rating.reply-not-counted"
 UNSTAFFED: Final = "work.unstaffed"
 OF_NOBODY: Final = "work.escalating-department"
 
@@ -260,6 +261,8 @@ OF_COMPANIES: Final = _by_name(
 """The one event `company.members-changed` causes all of these."""
 
 _WITH_OWN_HANDLER: Final = _by_name(
+    Kind(REPLY_NOT_COUNTED, ACTION, Audience.PERSON, pages.CASE, fields.CASE, Reference.CASE,
+         at_night=AtNight.OWN_ACT, sms_template="reply", is_about_rating=True),
     Kind("account.registered", ACTION, Audience.PERSON, pages.HOME, fields.LINK, Reference.NOTHING),
     Kind("company.stated", ACTION, Audience.PERSON, pages.COMPANIES, fields.ITEM, Reference.NOTHING,
          sms_template="company"),

@@ -2,18 +2,20 @@
 is sent. Most providers have one approved text for all of them, and each costs money.
 
 A request or a decision is never dropped, because an officer would then be asked to call the applicant
-(`applicant_reached_reports`).
+(`applicant_reached_reports`). The invitation to rate says something else, so it follows a little later.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import timedelta
 from typing import Final
 
 from sqlalchemy import text
 
 from chassis.db.database import Session
+from onehall.contracts.events import RatingInvited
 from services.notify.domain import SMS
 from services.notify.kinds.definition import AtNight
 from services.notify.kinds.table import OF_APPOINTMENTS, OF_CASES, OF_OUTCOMES, OF_REVOCATIONS, REQUESTS, kind_of
@@ -22,6 +24,9 @@ from services.notify.sender.delivery_attempt_types import Claim
 
 HOLD_SECONDS: Final = 3
 """How long a text message waits for the other events of its request, which arrive one by one."""
+INVITATION_SECONDS: Final = 45
+"""How long an invitation to rate waits behind a decision. By default, providers take one message for a number in 30
+seconds."""
 HELD: Final = "deferred coalescing"
 
 _KINDS: Final = OF_CASES | OF_APPOINTMENTS | OF_OUTCOMES | OF_REVOCATIONS
@@ -34,15 +39,16 @@ _COMPARE = text(
     """
     SELECT CAST(own.id AS text) AS id,
         nullif(greatest(own.created_at + make_interval(secs => :hold), now()), now()) AS held_until,
-        EXISTS (
-            SELECT FROM deliveries AS other
+        own.created_at + make_interval(secs => :behind) > now() AS is_fresh,
+        ARRAY(
+            SELECT other.event FROM deliveries AS other
             WHERE other.recipient = own.recipient AND other.channel = own.channel AND other.status <> 'failed'
               AND other.correlation_id = own.correlation_id AND other.event = ANY (:events)
               AND other.created_at - own.created_at BETWEEN interval '-1 minute' AND interval '1 minute'
               AND (other.number = own.number OR own.event <> ALL (:urgent))
               AND (other.event = ANY (:essential), other.event = ANY (:urgent), own.created_at, own.id)
                 > (false, own.event = ANY (:urgent), other.created_at, other.id)
-        ) AS is_outranked
+        ) AS outranked_by
     FROM deliveries AS own WHERE own.id = ANY (CAST(:ids AS uuid[]))
     """
 )
@@ -55,9 +61,13 @@ def coalesce(session: Session, claims: Sequence[Claim]) -> Sequence[Claim]:
         return claims
     by_id = {claim.id: claim for claim in claims}
     values = {"ids": ids, "hold": HOLD_SECONDS, "events": list(_KINDS), "essential": _ESSENTIAL, "urgent": _URGENT}
-    for row in session.execute(_COMPARE, values):
+    for row in session.execute(_COMPARE, values | {"behind": INVITATION_SECONDS}):
         claim = by_id[row.id]
-        if row.is_outranked:
+        is_first_invitation = claim.event == RatingInvited.type and RatingInvited.type not in row.outranked_by
+        if row.outranked_by and is_first_invitation:
+            if row.is_fresh:
+                by_id[row.id] = replace(claim, held_until=claim.created_at + timedelta(seconds=INVITATION_SECONDS))
+        elif row.outranked_by:
             by_id[row.id] = replace(claim, is_over=True)
         elif kind_of(claim.event).at_night is not AtNight.OWN_ACT:
             by_id[row.id] = replace(claim, held_until=row.held_until)

@@ -14,9 +14,8 @@ from services.notify.gateway_api_client import Api
 
 log = logging.getLogger(__name__)
 
-MAX_LENGTH: Final = 20
-"""How many characters a reply may have. Longer ones are ignored: a rating is one digit, and nobody should read anything
-else."""
+MAX_LENGTH: Final = 1_000
+"""How many characters of a reply are passed on: as many as a rating's comment may have."""
 BACKOFF_SECONDS: Final = (5.0, 60.0, 600.0)
 """The backoff in seconds between attempts to forward a reply to the gateway."""
 
@@ -31,11 +30,11 @@ class Replies:
         self._under_way: set[asyncio.Task[None]] = set()
 
     def take(self, number: str, text: str) -> None:
-        if len(text) <= MAX_LENGTH:
-            payload = {"provider": self._provider, "phone": number, "text": text, "at": clock.now().isoformat()}
-            task = asyncio.create_task(self._pass_on(payload))
-            self._under_way.add(task)
-            task.add_done_callback(self._under_way.discard)
+        text = text.replace("\0", "")[:MAX_LENGTH]
+        payload = {"provider": self._provider, "phone": number, "text": text, "at": clock.now().isoformat()}
+        task = asyncio.create_task(self._pass_on(payload))
+        self._under_way.add(task)
+        task.add_done_callback(self._under_way.discard)
 
     async def _pass_on(self, payload: dict[str, Any]) -> None:
         for pause in (*BACKOFF_SECONDS, None):

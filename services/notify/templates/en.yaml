@@ -118,6 +118,7 @@ short-subjects:
   draft.item-withdrawn: Service has closed
   draft.expired: Draft deleted
   rating.reminded: Please rate us
+  rating.reply-not-counted: Reply not counted
   message.received: Message received
   message.handed-on: Message forwarded
   message.prolonged: Answer takes longer
@@ -952,6 +953,13 @@ events:
       😠 Very dissatisfied: {{ rate_1 }}
       {% endif %}
 
+  rating.reply-not-counted:
+    subject: "Your reply was not counted as a rating. Rate or write to us here"
+    body: |
+      A reply counts as a rating only if it has a digit from 1 to 5, and only once for each application.
+
+      You can rate the service, change your rating or write to the department on the page of your application.
+
   rating.reminded:
     subject: "You can still rate our service: {{ item }}"
     body: |
@@ -1276,7 +1284,7 @@ sms:
   recovery: "{{ subject }}: {{ link }} Give this link to nobody."
   taken: "This number has an account already, so we sent no code. Yours? Sign in. Not yours? Use an email address, or come to a counter."
   request: "Somebody asks to do things for you here. See who and what: {{ link }} Do not agree if you do not know them."
-  rate: "Or reply with a digit: 5 very satisfied, 4, 3, 2, 1 very dissatisfied."
+  rate: "Or reply with a digit: 5 very satisfied, 4, 3, 2, 1 very dissatisfied. Replies are not anonymous."
 
 # a mail that lists several events. Variables: count, news (subjects and links)
 digest:

@@ -28,7 +28,7 @@ from tests.support.repository import ROOT
 TEMPLATES = [
     f"sms_{where}{kind}_templates"
     for where in ("", "abroad_")
-    for kind in ("news", "answer", "offer", "company", "record")
+    for kind in ("news", "answer", "offer", "company", "record", "reply")
 ]
 LOCAL = {name: sms_provider.SETTINGS[f"ONEHALL_{name.upper()}"] for name in TEMPLATES}
 """The providers' templates for text messages that a local run uses if nothing is set."""
@@ -88,6 +88,7 @@ def test_other_sms_notifications_ask_to_sign_in(post: SmsHarness) -> None:
         ("offer.made", "不用申請"),
         ("company.stated", "填寫了您的企業"),
         ("record.read-at-counter", "查詢了您的個人記錄"),
+        ("rating.reply-not-counted", "未計入評價"),
     ],
 )
 def test_offers_and_warnings_have_their_own_sms(post: SmsHarness, event: str, words: str) -> None:

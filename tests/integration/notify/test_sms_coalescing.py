@@ -30,7 +30,7 @@ def approve(town: Town, person: str, *events: str, number: str = "") -> str:
 @pytest.mark.parametrize(
     ("events", "sent"),
     [
-        (("case.accepted", "case.approved", "rating.invited"), "case.approved"),
+        (("case.accepted", "case.approved"), "case.approved"),
         (("case.approved", "collection.announced"), "case.approved"),
         (("case.resumed", "collection.announced"), "collection.announced"),
         (("case.resumed", "case.transferred"), "case.resumed"),
@@ -46,6 +46,17 @@ def test_somebody_with_only_a_phone_gets_the_most_important_message(town: Town, 
     with town.database.transaction() as session:
         inbox = session.execute(text("SELECT event FROM messages WHERE recipient = :person"), {"person": person})
         assert set(inbox.scalars()) == set(events)
+
+
+def test_one_invitation_to_rate_follows_the_decisions(town: Town, monkeypatch) -> None:
+    monkeypatch.setattr(sms_coalescing, "INVITATION_SECONDS", 600)
+    person = town.settle_in("wang", email="")
+    for _ in range(2):
+        approve(town, person, "case.approved", "rating.invited")
+    town.deliver()
+    assert town.received_by(person) == [("sms", "case.approved")] * 2
+    town.pass_hours(1)
+    assert town.received_by(person)[2:] == [("sms", "rating.invited")]
 
 
 def test_emails_are_not_coalesced(town: Town) -> None:

@@ -12,7 +12,7 @@ from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.identity.core.identifiers import store as persons
 from services.identity.core.identifiers.domain import Particulars
 from services.identity.people.persons.sender_lookup import find_sender
-from services.notify.rating_invitation_lookup import find_invitation
+from services.notify.rating_invitation_lookup import answer_reply, find_invitation
 
 API_CLIENT = Actor("onehall", "onehall", scopes=("contacts",))
 
@@ -56,11 +56,18 @@ def invite(notify_database):
         with notify_database.transaction() as session:
             return find_invitation(session, actor, person, provider, (now - replied).isoformat(), days=7)
 
-    return add, find
+    def answer(is_digit=False):
+        """Return the cases about which the person has been answered."""
+        with notify_database.transaction() as session:
+            answer_reply(session, API_CLIENT, person, "smpp", now.isoformat(), days=7, is_digit=is_digit)
+            answers = "SELECT number FROM deliveries WHERE recipient = :person AND event LIKE '%not-counted'"
+            return sorted(session.execute(text(answers), {"person": person}).scalars())
+
+    return add, find, answer
 
 
 def test_a_reply_answers_the_last_invitation_before_it(invite):
-    add, find = invite
+    add, find, _ = invite
     hour, day = timedelta(hours=1), timedelta(days=1)
     add("old", 8 * day)
     assert find() is None
@@ -75,3 +82,12 @@ def test_a_reply_answers_the_last_invitation_before_it(invite):
     assert find(provider="tencent") is None
     with pytest.raises(NotPermitted):
         find(actor=Actor("wang", "web"))
+
+
+def test_each_invitation_allows_one_answer(invite):
+    add, _, answer = invite
+    assert answer() == []
+    add("first", timedelta(hours=2))
+    add("second", timedelta(hours=1))
+    assert [answer(), answer()] == [["second"], ["second"]]
+    assert [answer(is_digit=True), answer(is_digit=True)] == [["first", "second"], ["first", "second"]]

@@ -36,6 +36,7 @@ def test_service_handles_every_event_that_it_notifies_of() -> None:
     handled = {event for entrypoints in handlers for each in entrypoints for event in getattr(each, "types", ())}
     assert KINDS.keys() & published <= handled
     assert KINDS.keys() - published <= {
+        table.REPLY_NOT_COUNTED,
         *table.TO_STAFF,
         *table.OF_APPOINTMENTS,
         *table.OF_OUTCOMES,

@@ -5,6 +5,7 @@ import time
 
 import pytest
 
+from gateway.usecases.reply_scores import ScoredReply, read_score
 from onehall.contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
 from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
@@ -23,6 +24,7 @@ def rpc():
         {
             "identity.find_sender": WANG,
             "notify.find_invitation": NUMBER,
+            "notify.answer_reply": None,
             "cases.list_standing": {NUMBER: {"status": "closed", "progress_code": CODE}},
             "cases.get_encounters_by_code": SHOWN,
             "rating.rate_encounter": {"is_anonymous": False},
@@ -55,8 +57,64 @@ def test_only_identity_receives_the_phone_number(rpc):
     assert {name for name, arguments, _ in rpc.calls if PHONE in str(arguments)} == {"identity.find_sender"}
 
 
-@pytest.mark.parametrize("text", ["", "0", "6", "55", "TD", "good", "1 or 2", "５５", "5" * 1000])
-def test_any_other_text_has_no_effect(rpc, text):
+@pytest.mark.parametrize(
+    ("text", "score", "comment"),
+    [
+        ("５分。", 5, None),
+        ("不满意", 2, None),
+        ("非常滿意！", 5, None),
+        ("2 不满意", 2, "不满意"),
+        ("2不太满意，等了3天", 2, "不太满意，等了3天"),
+        ("1分，态度太差", 1, "态度太差"),
+        ("1分 跑了三趟", 1, "跑了三趟"),
+        ("1，态度很不好", 1, "态度很不好"),
+        ("3 基本满意", 3, "基本满意"),
+        ("3分，有点慢", 3, "有点慢"),
+        ("5 很好，谢谢\0", 5, "很好，谢谢"),
+        ("1 Very dissatisfied", 1, "Very dissatisfied"),
+        ("5 stars, Thanks", 5, "Thanks"),
+    ],
+)
+def test_a_score_counts_if_its_words_agree(text, score, comment):
+    assert read_score(text) == ScoredReply(score, comment)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        *("0", "6", "55", "good", "1 or 2", "５５", "5" * 1000, "1 满意", "1分，很好", "5 不满意", "4 not satisfied"),
+        *(
+            "3天了",
+            "2 天了还没办好，太慢",
+            "5分钟就办好了，谢谢",
+            "1.5小时，太慢",
+            "1、态度差 2、太慢",
+            "2星期了",
+            "3 不满意",
+        ),
+    ],
+)
+def test_a_digit_in_doubt_is_no_score(text):
+    assert read_score(text) is None
+
+
+def test_the_words_become_the_comment(rpc):
+    reply(rpc, "tencent", TENCENT | {"text": "1分，态度太差"})
+    assert rpc.of("rating.rate_encounter")[0][2] == {"score": 1, "comment": "态度太差"}
+    assert rpc.of("notify.answer_reply") == []
+
+
+def test_a_reply_that_is_not_counted_is_answered(rpc):
+    reply(rpc, "tencent", TENCENT | {"text": "3天了"})
+    assert rpc.of("rating.rate_encounter") == []
+    rpc.answers["rating.rate_encounter"] = CaseAlreadyRated(NUMBER)
+    reply(rpc, "tencent", TENCENT)
+    asked = (WANG, "tencent", "2027-01-01T00:00:00+00:00")
+    assert rpc.of("notify.answer_reply") == [(*asked, False), (*asked, True)]
+
+
+@pytest.mark.parametrize("text", ["", "TD", "ｔｄ。", "退订", "我要退訂", "R", "STOP"])
+def test_an_opt_out_is_never_answered(rpc, text):
     assert reply(rpc, "tencent", TENCENT | {"text": text}).status_code == 200
     assert rpc.calls == []
 
@@ -106,7 +164,7 @@ def test_digit_in_wechat_gets_a_reply(rpc):
 
 
 def test_an_smsc_passes_replies_on_through_the_sender(rpc):
-    payload = {"provider": "smpp", "phone": f"86{PHONE}", "text": "5", "at": "2027-01-01T00:00:00Z"}
+    payload = {"provider": "smpp", "phone": f"86{PHONE}", "text": "5分，" + "办得快" * 99, "at": "2027-01-01T00:00:00Z"}
     gateway = make_gateway_client(rpc)
     assert gateway.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="cases")).status_code == 403
     assert gateway.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="contacts")).status_code == 204
