@@ -87,6 +87,8 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
             "server URL is `ONEHALL_BASE_URL` with `/callbacks/wechat`, in plain text mode"
         ),
     )
+    wechat_app_id: str = ""
+    wechat_template: str = ""
     assistants: bool = Field(
         default=False,
         description="`on` offers [tools for assistants](docs/integrate/assistants.md) at `/mcp`, as the demo does",

@@ -62,7 +62,9 @@ def _list_checks() -> dict[str, list[Check]]:
         rating_has_places_file=partial(_read, "rating", partial(table_checks.has_places_file, "rating")),
     )
     checks = {
-        "identity": identity_checks.list_checks(int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default_days)),
+        "identity": identity_checks.list_checks(
+            int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default_days), os.environ.get("ONEHALL_WECHAT_APP_ID", "")
+        ),
         "cases": cases_checks.list_checks(sources),
     }
     # a missing setting has a finding of its own

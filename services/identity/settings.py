@@ -74,6 +74,7 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
     signing_key_days: int = Field(
         default=90, ge=1, le=3650, description="after how many days new signing keys replace the old ones"
     )
+    wechat_app_id: str = ""
     broker_token_seconds: int = Field(
         default=600, ge=1, le=3600, description="how long a token for the broker is valid"
     )

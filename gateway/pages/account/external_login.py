@@ -316,17 +316,25 @@ async def _connecting(page: Page, error: str = "") -> Response:
         arrived=arrived,
         seen=_arrival_checksum(page),
         account=visitor.name,
+        offers_notifications=_can_notify(page, arrived),
         other=_own_account(arrived),
         fault=error,
     )
+
+
+def _can_notify(page: Page, arrived: dict[str, Any]) -> bool:
+    """Return whether the person came from the WeChat account that sends notifications. No other knows their OpenID."""
+    settings = page.state.settings
+    return bool(settings.wechat_template) and arrived.get("wechat_app_id") == settings.wechat_app_id
 
 
 @router.post(CONNECT)
 async def connect(page: ThisPage) -> Response:
     if not await _has_seen(page):
         return RedirectResponse(CONNECT, 303)
+    wants_notifications = bool(text_in(await page.form(), "notify"))
     try:
-        connected = await Owner(page, CONNECT).call(identity.connect_arrival, _arrival(page))
+        connected = await Owner(page, CONNECT).call(identity.connect_arrival, _arrival(page), wants_notifications)
     except InvalidInput as invalid:
         return await _connecting(page, page.translate(f"upstream.not-{invalid.faults[0]['value']}"))
     response = RedirectResponse(url_after_sign_in(connected["next"]), 303)

@@ -45,7 +45,7 @@ class NotificationTargets:
 def are_offered(page: Page) -> bool:
     """Return whether notifications in browsers or in chats are set up."""
     settings = page.state.settings
-    return bool(settings.push_public_key or settings.wechat_token.get_secret_value())
+    return bool(settings.push_public_key or settings.wechat_template or settings.wechat_token.get_secret_value())
 
 
 @router.get("")

@@ -191,8 +191,12 @@ async def add_passkey(page: ThisPage) -> Response:
 async def remove_factor(page: ThisPage) -> Response:
     posted = await page.form()
     which = str(posted.get("which", ""))[:2_000] or None
+    kind, chat = _field(posted, "kind"), _field(posted, "chat")
+    if chat == "ask":
+        return page.render("account/wechat_remove.html", which=which)
+    options = {"stops_notifications": True} if chat == "stop" else {}
     try:
-        await Owner(page).call(identity.remove_factor, _field(posted, "kind"), which)
+        await Owner(page).call(identity.remove_factor, kind, which, **options)
     except InvalidInput as invalid:
         return await _security_page(page, describe_error(invalid.faults[0], page.translate))
     return _done()

@@ -14,12 +14,13 @@ from services.identity.diagnostics import client_expiries, external_logins
 from services.identity.people.initial_setup import store as accounts
 
 
-def list_checks(signing_key_days: int) -> list[Check]:
+def list_checks(signing_key_days: int, wechat_app_id: str = "") -> list[Check]:
     max_key_age = timedelta(days=signing_key_days)
     return [
         *table_checks.list_common("identity"),
         Check(partial(client_expiries.find, max_key_age), Finding(State.UNSEEN, "clients-unseen")),
         Check(external_logins.find, Finding(State.UNSEEN, "logins-unseen")),
+        Check(partial(external_logins.find_other_wechat_account, wechat_app_id)),
         Check(find_missing_operator),
     ]
 

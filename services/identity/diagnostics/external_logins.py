@@ -7,6 +7,7 @@ from datetime import datetime
 from chassis.db.database import Session
 from chassis.diagnostics.findings import Finding, State
 from services.identity.authentication.upstreams import store
+from services.identity.authentication.upstreams.domain import WECHAT, read_wechat_app_id
 from services.identity.people.staff import role_mapping_store
 
 
@@ -21,6 +22,18 @@ def find(session: Session) -> list[Finding]:
             found.append(Finding(State.WRONG, "staff-check-fails", name | {"count": staff.failing}, next=step))
         if staff.paused:
             found.append(Finding(State.NOTE, "staff-paused", name | {"count": staff.paused}, next=step))
+    return found
+
+
+def find_other_wechat_account(app_id: str, session: Session) -> list[Finding]:
+    """Return a finding for each WeChat login of another account than `app_id`, which sends the notifications."""
+    if not app_id:
+        return []
+    found = []
+    for row in store.list_all(session):
+        if row.kind == WECHAT and read_wechat_app_id(row.source) != app_id:
+            values = {"upstream": row.name, "login": read_wechat_app_id(row.source), "sender": app_id}
+            found.append(Finding(State.WRONG, "wechat-accounts-differ", values))
     return found
 
 

@@ -17,7 +17,7 @@ class DiagnosticEntrypoints(IdentityBase):
     def list_findings(self) -> IdentityFindings:
         inspection = Inspection(self.database, self.actor)
         return IdentityFindings(
-            findings=inspection.run(checks.list_checks(self.settings.signing_key_days)),
+            findings=inspection.run(checks.list_checks(self.settings.signing_key_days, self.settings.wechat_app_id)),
             logins_added_at=inspection.read(_load_logins),
             posts=inspection.read(staff.count_posts),
             can_verify_online=inspection.read(self._can_verify_online),

@@ -13,7 +13,7 @@ from onehall.contracts.errors import SessionEnded
 from services.identity.authentication.counter_presence.domain import mask_name
 from services.identity.authentication.upstreams import encrypted_response, store
 from services.identity.authentication.upstreams.base import Person
-from services.identity.authentication.upstreams.domain import ARRIVALS, Why
+from services.identity.authentication.upstreams.domain import ARRIVALS, WECHAT, Why, read_wechat_app_id
 from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
 from services.identity.core import store as identity_store
 from services.identity.core.encryption import hash_secret, new_secret
@@ -85,7 +85,7 @@ def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
     is_new = known.why in (Why.NEW, Why.COUNTER)
     match = account_matching.find_match(tx, person, document) if is_new else None
     may_be_staff = is_new and match is None and account_matching.may_be_staff(tx, known.answer)
-    return {
+    shown = {
         "why": known.why,
         "match": account_matching.STAFF if may_be_staff else match,
         "upstream": known.answer.upstream,
@@ -94,6 +94,9 @@ def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
         "number": mask(*document) if document else "",
         "next": known.next,
     }
+    if upstream is not None and upstream.kind == WECHAT:
+        return shown | {"wechat_app_id": read_wechat_app_id(upstream.source)}
+    return shown
 
 
 def document_of(person: Person) -> tuple[str, str] | None:

@@ -23,6 +23,8 @@ from onehall.contracts.events import AccountRegistered
 from services.identity.authentication.auth_factors.reauthentication import lock_fresh_owner
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
 from services.identity.authentication.auth_factors.upstream_links import link
+from services.identity.authentication.push_endpoints import domain as endpoints
+from services.identity.authentication.sessions.push_subscriptions import add_endpoint
 from services.identity.authentication.upstreams import store
 from services.identity.authentication.upstreams.domain import NOT_FOR, WECHAT, Why
 from services.identity.authentication.upstreams.encrypted_response import UpstreamResponse
@@ -87,9 +89,10 @@ def has_address(tx: Transaction, subject: str) -> bool:
     return bool(known.phone or known.email)
 
 
-def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
+def connect(tx: Transaction, session: str, arrival: str, wants_notifications: bool = False) -> dict[str, Any]:
     """Link the account that is signed in with this browser session, because the person has said that it is theirs. Give
-    it the roles of the person's groups there. Return the page `next` that they originally requested.
+    it the roles of the person's groups there. Return the page `next` that they originally requested. With
+    `wants_notifications`, a WeChat login also gets their notifications.
 
     They must have just signed in, with all their factors. Raise the errors of `require_fresh_owner`, and `SessionEnded`
     if they took too long. Raise `InvalidInput` if the account belongs to somebody else, as the two ID numbers say, or
@@ -122,6 +125,8 @@ def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
             account_merge.merge_unclaimed(tx, document, account.subject)
     if not is_wechat:
         sync_roles_at_sign_in(tx, response.upstream, person, account.subject)
+    elif wants_notifications:
+        add_endpoint(tx, session, endpoints.WECHAT, {"endpoint": person.subject}, "WeChat")
     return {"next": arrived.next}
 
 

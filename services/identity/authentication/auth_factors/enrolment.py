@@ -111,16 +111,19 @@ def finish_code_factor(call: Call, secret: str, challenge: str, code: str) -> li
     return codes
 
 
-def remove_factor(tx: Transaction, secret: str, kind: str, which: str | None) -> None:
+def remove_factor(
+    tx: Transaction, secret: str, kind: str, which: str | None, stops_notifications: bool = False
+) -> None:
     """Remove a second factor from the account, or its link with an upstream. Raise `NotFound` if the account does not
     have it. Raise `InvalidInput` if the owner could then no longer sign in, or if it is the last second factor of a
     member of staff, who must have one.
 
-    With the last factor, the recovery codes are removed, too, because they do not count as a factor.
+    With the last factor, the recovery codes are removed, too, because they do not count as a factor. With
+    `stops_notifications`, the chat of a WeChat login is removed with it.
     """
     account = lock_fresh_owner(tx, secret).account
     if kind == upstream_links.KIND:
-        upstream_links.unlink(tx, account.subject, which or "")
+        upstream_links.unlink(tx, account.subject, which or "", stops_notifications=stops_notifications)
     elif not _remove(tx.session, account.subject, kind, which):
         raise NotFound("factor", kind)
     if kind in (PASSKEY, upstream_links.KIND):

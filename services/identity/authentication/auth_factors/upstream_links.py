@@ -8,9 +8,11 @@ from typing import Any
 from onehall.contracts import security
 from onehall.contracts.errors import NotFound
 from services.identity.authentication.auth_factors.sign_in_methods import has_password
+from services.identity.authentication.push_endpoints import store as endpoints
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.upstreams import login_buttons, store
 from services.identity.authentication.upstreams.domain import WECHAT
+from services.identity.core.encryption import hash_secret
 from services.identity.core.transaction import Transaction
 
 KIND = "upstream"
@@ -33,6 +35,7 @@ def shown(tx: Transaction, subject: str) -> dict[str, Any]:
             "label": row.label,
             "is_open": row.is_open,
             "is_wechat": row.kind == WECHAT,
+            "has_chat": row.kind == WECHAT and bool(_list_chats(tx, subject, row.name)),
             "added_at": row.linked_at.isoformat(),
             "used_at": row.used_at.isoformat(),
         }
@@ -41,8 +44,16 @@ def shown(tx: Transaction, subject: str) -> dict[str, Any]:
     return {"upstreams": links, "has_password": has_password(tx, subject)}
 
 
-def unlink(tx: Transaction, subject: str, upstream: str) -> None:
+def unlink(tx: Transaction, subject: str, upstream: str, *, stops_notifications: bool = False) -> None:
     """Remove the account's link with an upstream. The caller has locked the account. Raise `NotFound` if there is
     none."""
+    if stops_notifications:
+        endpoints.remove(tx.session, _list_chats(tx, subject, upstream))
     if not store.remove_links(tx.session, subject, upstream):
         raise NotFound("factor", KIND)
+
+
+def _list_chats(tx: Transaction, subject: str, upstream: str) -> list[str]:
+    """Return the ids of the account's chats that belong to this WeChat login. A relative's chat is not among them."""
+    hashes = {hash_secret(openid) for openid in store.list_openids(tx.session, subject, upstream)}
+    return [row.id for row in endpoints.list_of(tx.session, [subject]) if row.address_hash in hashes]

@@ -26,6 +26,15 @@ WECHAT = "wechat"
 and it never proves who somebody is."""
 
 
+def wechat_source(app_id: str) -> str:
+    """Return the `source` of a WeChat login. Each account has its own OpenID for a person."""
+    return f"{WECHAT} {app_id}"
+
+
+def read_wechat_app_id(source: str) -> str:
+    return source.removeprefix(wechat_source(""))
+
+
 class Why(StrEnum):
     """Why a person who came back sees a page first."""
 

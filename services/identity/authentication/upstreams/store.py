@@ -142,9 +142,11 @@ def list_links(session: Session, subject: str) -> list[Any]:
     return list(session.execute(found))
 
 
-def list_openids(session: Session, subject: str) -> list[str]:
-    """Return the OpenIDs with which the account signs in inside WeChat."""
+def list_openids(session: Session, subject: str, upstream: str | None = None) -> list[str]:
+    """Return the OpenIDs with which the account signs in inside WeChat, with this upstream or with any."""
     found = select(_LINK.their_subject).join(upstreams, _UPSTREAM.name == _LINK.upstream)
+    if upstream is not None:
+        found = found.where(_LINK.upstream == upstream)
     return list(session.execute(found.where(_LINK.subject == subject, _UPSTREAM.kind == WECHAT)).scalars())
 
 

@@ -26,7 +26,7 @@ from services.identity.authentication.upstreams.base import (
     Unavailable,
     Unreadable,
 )
-from services.identity.authentication.upstreams.domain import WECHAT
+from services.identity.authentication.upstreams.domain import WECHAT, wechat_source
 from services.identity.authentication.upstreams.http_client import code_of, fetch_json, message_of
 from services.identity.authentication.upstreams.url_validation import HttpsUrl
 
@@ -54,8 +54,7 @@ class WechatOptions(Options):
 
     @property
     def source(self) -> str:
-        # each account has its own OpenID for a person
-        return f"{WECHAT} {self.app_id}"
+        return wechat_source(self.app_id)
 
 
 class Wechat:

@@ -12,6 +12,7 @@ from sqlalchemy import text
 from onehall.contracts.errors import InvalidInput, SignInTooOld
 from services.identity.authentication.auth_factors import enrolment
 from services.identity.authentication.auth_factors.sign_in_methods import get_reauthentication_methods
+from services.identity.authentication.push_endpoints.commands import addresses_of
 from services.identity.authentication.security_notices.commands import notify_change
 from services.identity.authentication.sessions.push_subscriptions import add_endpoint
 from services.identity.authentication.upstreams import commands
@@ -22,10 +23,14 @@ from services.identity.delegation.companies import members
 from services.identity.delegation.mandate_requests import commands as mandate_requests
 from services.identity.delegation.mandates import commands as mandates
 from services.identity.delegation.postal_addresses import commands as postal_addresses
+from services.identity.demo_external_logins import WECHAT_APP_ID
+from services.identity.diagnostics.external_logins import find_other_wechat_account
+from services.identity.login import upstream_accounts
 from services.identity.oauth.delegation import MANDATE_TOKEN
 from services.identity.people.account_recovery import dispute_change
 from services.identity.people.persons import contact_change
 from services.identity.people.persons.personal_data_export import get_personal_data
+from services.identity.people.persons.security_overview import get_security
 from tests.support.identity.external_login import remove
 from tests.support.identity.oauth_driver import claims_of, returned
 from tests.support.identity.wechat import LOGIN, new_phone_owner, wechat
@@ -217,3 +222,38 @@ def test_it_waits_until_the_upgrade_is_finished(driver):
     with pytest.raises(InvalidInput, match="upgrade finish"), driver.database.transaction() as session:  # noqa: PT012
         session.execute(text("DELETE FROM finished_releases"))
         commands.add_upstream(driver.tx(session), KINDS["wechat"], "wechat", LOGIN.label, LOGIN.settings)
+
+
+# Notifications
+
+
+def chat_of(d):
+    return call(d, addresses_of, [d.account.subject])[1].get(d.account.subject)
+
+
+@pytest.mark.parametrize("is_ticked", [True, False])
+def test_only_the_tick_sends_notifications_to_the_same_openid(driver, wechat, is_ticked):
+    person, arrival = arrive(wechat)
+    assert wechat.page(arrival)["wechat_app_id"] == WECHAT_APP_ID
+    call(driver, upstream_accounts.connect, driver.session, arrival, is_ticked)
+    assert chat_of(driver) == (person.subject if is_ticked else None)
+    assert call(driver, get_security, driver.session)["upstreams"][0]["has_chat"] == is_ticked
+
+
+@pytest.mark.parametrize("stops", [True, False])
+def test_removing_the_login_stops_only_its_own_chat_and_only_if_asked(driver, wechat, stops):
+    person, arrival = arrive(wechat)
+    relative = new_phone_owner().subject
+    call(driver, add_endpoint, driver.session, "wechat", {"endpoint": relative}, "WeChat")
+    driver.after(seconds=1)
+    call(driver, upstream_accounts.connect, driver.session, arrival, True)
+    call(driver, enrolment.remove_factor, driver.session, "upstream", "wechat", stops)
+    assert wechat.account_of(person) is None
+    assert chat_of(driver) == (relative if stops else person.subject)
+
+
+@pytest.mark.parametrize(("app_id", "codes"), [(WECHAT_APP_ID, []), ("", []), ("wx2", ["wechat-accounts-differ"])])
+def test_doctor_reports_a_login_of_another_account(driver, wechat, app_id, codes):
+    with driver.database.transaction() as session:
+        lines = [finding.to_line("en") for finding in find_other_wechat_account(app_id, session)]
+    assert [line.code for line in lines] == codes

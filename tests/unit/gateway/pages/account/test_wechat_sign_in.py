@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from onehall.contracts.errors import SignInTooOld
-from tests.support.gateway.external_login import ARRIVED, ASKED, EN, REQUEST, opened
+from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUEST, opened
 from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
 
 IN_WECHAT = "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0.50"
@@ -56,3 +58,34 @@ def test_the_api_tells_the_services_that_the_sign_in_was_silent():
     response = make_gateway_client(SilentRefused()).get("/api/v1/mandates", headers=bearer(amr=["fed", "silent"]))
     assert response.status_code == 403
     assert "prompt=login" in response.text
+
+
+@pytest.mark.parametrize(
+    ("app_id", "template", "is_offered"),
+    [("wx1", "T subject=a", True), ("wx2", "T subject=a", False), ("wx1", "", False)],
+)
+def test_the_tick_is_offered_only_if_this_account_sends_notifications(app_id, template, is_offered):
+    answers = {"identity.get_web_session": web_session(), "identity.get_arrival": ARRIVED | {"wechat_app_id": "wx1"}}
+    rpc = FakeRpc(answers | {"identity.connect_arrival": {"next": "/cases"}})
+    gateway = signed_in(rpc, wechat_app_id=app_id, wechat_template=template)
+    page = gateway.get("/account/security/upstream", headers=EN).text
+    assert ("Tell me about my applications in WeChat" in page) == is_offered
+    assert " checked" not in page
+    posted = {"seen": re.findall(r'name="seen" value="(\w+)"', page)[0], "notify": "1" if is_offered else ""}
+    gateway.post("/account/security/upstream", data=posted, headers=FORM)
+    assert rpc.of("identity.connect_arrival") == [("secret", "secret", is_offered)]
+
+
+def test_removing_the_login_first_asks_about_its_notifications():
+    rpc = FakeRpc({"identity.get_web_session": web_session(), "identity.remove_factor": None})
+    posted = {"kind": "upstream", "which": "wechat", "chat": "ask"}
+    page = signed_in(rpc).post("/account/security/remove", data=posted, headers=FORM)
+    assert "Stop the news in WeChat too?" in page.text
+    assert rpc.of("identity.remove_factor") == []
+
+
+def test_notifications_can_be_stopped_without_the_callback():
+    rpc = FakeRpc(
+        {"identity.get_web_session": web_session(), "notify.open_inbox": {"items": [], "next": None, "unread": 0}}
+    )
+    assert 'href="/inbox/browsers"' in signed_in(rpc, wechat_template="T subject=a").get("/inbox").text
