@@ -2,11 +2,12 @@
 // or what somebody has typed without spaces. All other words stay whole.
 
 // Chinese text can be broken after each character anyway, and addresses of pages at their slashes
-#let _word = regex("[\S&&[^/\p{Han}\u{3000}-\u{303f}\u{ff00}-\u{ffef}]]{12,}")
+#let _letter = "[\S&&[^/\p{Han}\u{3000}-\u{303f}\u{ff00}-\u{ffef}]]"
 
-#let broken(body) = layout(column => {
+// Words below the length `shortest` are not measured, which saves time.
+#let broken(body, shortest: 12) = layout(column => {
   // an empty box allows a new line, and is no character that somebody could copy
-  show _word: word => context {
+  show regex(_letter + "{" + str(shortest) + ",}"): word => context {
     if measure(word).width <= column.width { word } else { word.text.clusters().join(box()) }
   }
   body

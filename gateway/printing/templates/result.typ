@@ -1,4 +1,5 @@
 // One A4 page or more. All that it says comes as data, never as markup: what people wrote is not run.
+#import "column_widths.typ": list-ranges, share-width
 #import "long_words.typ": broken
 
 #let said = json(bytes(sys.inputs.said))
@@ -109,29 +110,38 @@
   closing
 }
 
-// A record's rows. Only its texts wrap, so that hundreds of rows take few pages.
-#let entries(annex) = {
+// A record's rows. If they do not fit upright, they are printed across the page.
+#let entries(annex) = context {
+  let inset = 1.6mm
+  let ranges = list-ranges(annex, inset)
+  let least = ranges.map(range => range.least).sum()
+  let is-flipped = least > page.width - 2 * margin.x
+  let width = (if is-flipped { page.height } else { page.width }) - 2 * margin.x
+  // Eight amounts of twelve digits need smaller type even then.
+  let scale = calc.min(1, width / least)
+  set page(flipped: true) if is-flipped
+  heading(level: 2, annex.title)
   block(sticky: true, annex.note)
-  let has-text = "text" in annex.formats
+  set text(size: scale * 1em)
   table(
-    columns: annex.formats.map(format => if format == "text" or not has-text { 1fr } else { auto }),
+    columns: share-width(ranges, width / scale).map(column => column * scale),
     align: annex.formats.map(format => if format == "amount" { right } else { left }),
-    inset: 1.6mm,
+    inset: inset * scale,
     stroke: 0.5pt + luma(190),
-    table.header(..annex.columns.map(title => table.cell(fill: rgb(said.pale), text(weight: "bold", fill: brand, title)))),
-    ..annex.rows.map(row => row.zip(annex.formats).map(((cell, format)) => if format == "text" { broken(cell) } else { cell })).flatten()
+    table.header(..annex.columns.map(title => table.cell(fill: rgb(said.pale), broken(text(weight: "bold", fill: brand, title), shortest: 6)))),
+    ..annex.rows.map(row => row.zip(ranges).map(((cell, range)) => table.cell(breakable: false, if range.wraps { broken(cell, shortest: 6) } else { cell }))).flatten()
   )
 }
 
-#if said.annex.len() > 0 { pagebreak() }
+#if said.annex.len() > 0 { pagebreak(weak: true) }
 #for annex in said.annex {
-  heading(level: 2, annex.title)
   set text(size: 9pt)
   set par(leading: 0.65em)
   if "formats" in annex {
     entries(annex)
     continue
   }
+  heading(level: 2, annex.title)
   table(
     columns: (auto, ..annex.columns.slice(1).map(_ => 1fr)),
     inset: 2mm,
