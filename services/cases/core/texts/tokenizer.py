@@ -11,12 +11,8 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from typing import Final
 
 from chassis.util.chinese_scripts import to_simplified
-
-MAX_TOKENS: Final = 500
-"""The largest number of words that are indexed for one text. A note of 2,000 characters very rarely has more."""
 
 _RUNS = re.compile(r"[㐀-鿿豈-﫿]+|[^\W_㐀-鿿豈-﫿]+")
 _LONG_NUMBER = re.compile(r"\d{7,}")
@@ -28,7 +24,7 @@ def tokenize(text: str) -> list[str]:
     found: dict[str, None] = {}
     for run in _RUNS.findall(unicodedata.normalize("NFKC", to_simplified(text)).casefold()):
         found.update(dict.fromkeys(_tokens_of(run)))
-    return list(found)[:MAX_TOKENS]
+    return list(found)
 
 
 def _tokens_of(run: str) -> list[str]:

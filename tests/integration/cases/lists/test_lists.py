@@ -9,18 +9,20 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import text
 
+from chassis.db import job_scheduler
 from onehall.contracts.actors import Actor, Mandate
 from onehall.contracts.errors import InvalidInput, NotPermitted
 from services.cases import personal_data_export
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.core.handling import notes
-from services.cases.core.texts.note_index import index_notes
+from services.cases.core.texts.note_index import REINDEX_LONG, index_notes
 from services.cases.core.texts.tokenizer import tokenize
 from services.cases.filing import application_checks, submission
 from services.cases.filing.application_payload import Application
 from services.cases.integrations.subscriptions import queries as subscription_queries
 from services.cases.lists import export, person_search, queries, worklist
+from tests.support.cases.driver import Driver
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.encryption_keys import CIPHERS
@@ -175,6 +177,22 @@ def test_internal_notes_are_found_by_who_may_read_them(listed, cases_database):
     assert listed(replace(OFFICER, department=OTHER), q="社会保险") == []
     assert listed(Actor(subject=case["applicant"], client="web"), q="社会保险") == []
     assert listed(q="13812345678") == [], "people are not found by their numbers"
+
+
+def test_the_longest_note_is_found_by_its_last_words_also_after_an_upgrade(listed, cases_database):
+    number = listed(status="open")[4]["number"]
+    text = "".join(chr(0x4E00 + offset) for offset in range(1_995)) + "，围栏破损"
+    with cases_database.transaction() as session:
+        notes.add_note(transaction(session, OFFICER, datetime.now(UTC)), number, text)
+    assert [case["number"] for case in listed(q="围栏破损")] == [number]
+
+    jobs = Driver(cases_database).given(now=None, timers=((REINDEX_LONG, "on_reindex_long_notes"),))
+    jobs.sql("UPDATE case_notes SET words = words[1:500] WHERE number = :number", number=number)
+    jobs.do(lambda tx: job_scheduler.at(tx.session, tx.now, REINDEX_LONG, "1.0.0", {}))
+    while jobs.pass_time():
+        pass
+    assert jobs.do(lambda tx: index_notes(tx.session, tx.ciphers, 10)) == 1
+    assert [case["number"] for case in listed(q="围栏破损")] == [number]
 
 
 def test_a_case_that_matches_by_item_and_by_note_is_listed_once(listed, cases_database):
