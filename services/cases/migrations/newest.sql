@@ -1327,7 +1327,8 @@ CREATE UNLOGGED TABLE record_enquiries (
     status text NOT NULL,
     asked_at timestamp with time zone NOT NULL,
     taken_until timestamp with time zone,
-    content bytea
+    content bytea,
+    evidence uuid
 );
 
 CREATE TABLE record_proofs (
@@ -1365,7 +1366,8 @@ CREATE TABLE registries (
     record_types text[] DEFAULT '{}'::text[] NOT NULL,
     max_requests integer DEFAULT 4 NOT NULL,
     region text,
-    at_counter boolean DEFAULT false NOT NULL
+    at_counter boolean DEFAULT false NOT NULL,
+    for_applications boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE registry_questions (
@@ -1759,7 +1761,7 @@ CREATE TABLE withdrawn_seals (
     at timestamp with time zone NOT NULL
 );
 
-INSERT INTO alembic_version VALUES ('0160');
+INSERT INTO alembic_version VALUES ('0161');
 
 INSERT INTO calendar_in_force VALUES (true, 0, '');
 

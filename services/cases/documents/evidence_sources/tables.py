@@ -41,6 +41,7 @@ registries = Table(
     Column("max_requests", Integer, nullable=False, server_default="4"),
     Column("region", Text),
     Column("at_counter", Boolean, nullable=False, server_default="false"),
+    Column("for_applications", Boolean, nullable=False, server_default="false"),
 )
 
 # one row for each question; its search keys are deleted when it is finished
