@@ -77,6 +77,9 @@ UPSTREAM_SESSION = "onehall_upstream"
 TICKET = "onehall_ticket"
 """The id of the ticket at a clerk's counter. With it, the pages of a visit offer "Call next" without an RPC."""
 TICKET_NUMBER = "onehall_ticket_number"
+IGNORED_SUBMITS = "onehall_ignored"
+"""The cookie that names the last confirmations that were sent too early. A reload sends them again, however much
+later, so it lasts as long as the session (`gateway.web.double_submit_guard`)."""
 SESSION_COOKIES = (
     SESSION,
     TICKET,
@@ -93,17 +96,15 @@ SESSION_COOKIES = (
     WORK_COUNTS,
     JUST_DECIDED,
     NEW_TEXT_SIZE,
+    IGNORED_SUBMITS,
 )
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
 since nobody signs in there by password."""
-KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT)
+KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE, SESSION_DISTRICT, IGNORED_SUBMITS)
 """The cookies that are deleted when a session at a kiosk ends, so that the next person does not find them."""
 LAST_SUBMIT = "onehall_acted"
 """The cookie with the time of the last form submission that has led to another page. It is deleted with this page
 (`gateway.web.double_submit_guard`)."""
-IGNORED_SUBMITS = "onehall_ignored"
-"""The cookie that names the last confirmations that were sent too early. A reload sends them again, however much
-later, so it lasts until the browser is closed (`gateway.web.double_submit_guard`)."""
 BOUNCE_NOTICE_SHOWN = "onehall_told"
 """The cookie that names a session in which the person was already notified that emails do not reach them."""
 TOUR = "onehall_tour"

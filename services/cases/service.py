@@ -18,6 +18,7 @@ from services.cases.city_entrypoints import CityEntrypoints
 from services.cases.core.base import rpc_in_transaction
 from services.cases.core.service import CoreEntrypoints
 from services.cases.diagnostics.service import DiagnosticEntrypoints
+from services.cases.documents.applicant_identity import closed_accounts
 from services.cases.documents.results import account_merge as result_merge
 from services.cases.documents.service import DocumentEntrypoints
 from services.cases.filing.service import FilingEntrypoints
@@ -66,6 +67,7 @@ class CasesService(
     def on_account_erased(self, session: Session, envelope: Envelope) -> None:
         assert isinstance(envelope.data, AccountErased)  # noqa: S101 - on_event selects by type
         account_erasure.erase_account(session, envelope.data.account)
+        closed_accounts.mark_closed(self.within(session), envelope.data.account)
 
     @on_event("accounts.joined", at_once=True)
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:

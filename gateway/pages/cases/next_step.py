@@ -211,7 +211,8 @@ def _fetch(shown: Shown) -> NextStep | None:
     if there and there.get("status") == "revoked":
         return NextStep(shown.translate("result.no-more"), is_wish=True)
     if there and "withheld" in there:
-        return NextStep(shown.translate.word("answer-withheld", there["withheld"]), is_fetched_at=True)
+        reason = there["withheld"]
+        return NextStep(shown.translate.word("answer-withheld", reason), is_fetched_at=reason != "counter-off")
     is_download = "download" in result.get("delivery", ())
     if there and there.get("has_file") and not result["electronic"] and is_download and case.get("collection") != READY:
         # a kiosk redirects this to the page of the result, which says where to get the file

@@ -41,7 +41,9 @@ from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.appointment_text import appointment_of, may_arrange
+from gateway.web.outcome_words import find_wording
 from gateway.web.page import Page, text_in
+from onehall.contracts.collection import ANSWER
 from onehall.contracts.errors import Fault
 from onehall.contracts.questions import Document, Form
 
@@ -67,7 +69,14 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         **_describe_approval(page, file, posted, common["faults"], may_approve=may_approve),
         **_describe_typed(file, posted, may_approve=may_approve),
         **_worklist(page, file, posted),
+        "note_readers": _describe_note_readers(page, file),
     }
+
+
+def _describe_note_readers(page: Page, file: CaseFile) -> str:
+    if find_wording(file) != ANSWER or "asks_withholding" in file:
+        return ""
+    return page.translate("answer.note-readers")
 
 
 def _list_available_actions(page: Page, file: CaseFile) -> list[str]:

@@ -35,10 +35,14 @@ async def show_result(page: ThisPage, number: str) -> Response:
     try:
         return await _show(page, number)
     except NotPermitted as error:
-        if ANSWER_WITHHELD not in error.args or page.actor.works_on_cases:
-            raise
-        # Lists do not know that an answer is withheld. The case's page says why, and where to collect it.
-        return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
+        return _redirect_if_withheld(page, number, error)
+
+
+def _redirect_if_withheld(page: Page, number: str, error: NotPermitted) -> Response:
+    """Lists and messages do not know that an answer is withheld. The case's page says why, and where to collect it."""
+    if ANSWER_WITHHELD not in error.args:
+        raise error
+    return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
 
 
 async def _show(
@@ -117,6 +121,8 @@ async def download_result(page: ThisPage, number: str, language: Annotated[str, 
         )
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
+    except NotPermitted as error:
+        return _redirect_if_withheld(page, number, error)
 
 
 @router.get("/{number:code}/notices/{sequence:id}", dependencies=[MayBeSaved])
@@ -137,6 +143,8 @@ async def download_sealed_result(page: ThisPage, number: str) -> Response:
         return await download_sealed(page.rpc, page.state.files.store, page.actor, number)
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
+    except NotPermitted as error:
+        return _redirect_if_withheld(page, number, error)
 
 
 @router.get("/{number:code}/result/file", dependencies=[MayBeSaved])
@@ -148,6 +156,8 @@ async def download_result_file(page: ThisPage, number: str) -> Response:
         return await page.state.files.download_result(page.actor, number)
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
+    except NotPermitted as error:
+        return _redirect_if_withheld(page, number, error)
 
 
 @router.post("/{number:code}/result/revocation")

@@ -51,7 +51,7 @@ def describe_result(tx: Transaction, case: Case, issued: Sequence[tuple[Result, 
     if not issued:
         return None
     result, content = issued[-1]
-    if find_answer_refusal(tx.actor, case, content):
+    if find_answer_refusal(tx, case, content):
         return None
     item = tx.item(result.item, result.item_version)
     return OwnResult(name=name_result(result, content, item), issued_on=result.issued_on.isoformat())

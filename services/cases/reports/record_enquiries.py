@@ -12,8 +12,8 @@ from chassis.domain.responses.records import ClerkEnquiryReport, RecordCompariso
 from chassis.domain.working_days import add_months, day_of, start_of
 from onehall.contracts.errors import NotPermitted
 from services.cases.core.transaction import Transaction
+from services.cases.documents.counter_lookups import CLERK_DAILY_LIMIT
 from services.cases.documents.records import counts
-from services.cases.documents.records.access import CLERK_DAILY_LIMIT
 from services.cases.reports.statistics.params import read_month
 
 _CITY_DIGITS: Final = 4

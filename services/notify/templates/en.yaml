@@ -1137,7 +1137,7 @@ events:
   record.read-at-counter:
     subject: "A clerk has looked up your record"
     body: |
-      A clerk at a service hall has looked up one of your records, such as social insurance, or opened a proof of it.
+      A clerk at a service hall has looked up one of your records, such as social insurance, or opened a proof or the answer to your enquiry.
 
       If you asked for this, you need not do anything. If not, report it in your access log, or tell a service hall.
   company.stated:

@@ -35,6 +35,8 @@ class FilerRecord(TypedDict):
     matches: list[list[str]]
     counter_contact: NotRequired[CounterContact]
     can_read_record: NotRequired[bool]
+    closed_account: NotRequired[str]
+    """The applicant's account, if it was closed while the case was open or its answer uncollected."""
 
 
 def save(tx: Transaction, number: str, record: FilerRecord) -> None:
@@ -58,6 +60,11 @@ def list_matches(tx: Transaction, numbers: list[str]) -> dict[str, list[list[str
         if record := decrypt(tx, filing, content):
             matches[number] = record["matches"]
     return matches
+
+
+def load(tx: Transaction, number: str) -> FilerRecord | None:
+    found = tx.session.execute(_LIST, {"numbers": [number]}).one_or_none()
+    return decrypt(tx, number, found.content) if found else None
 
 
 def lock(tx: Transaction, number: str) -> FilerRecord | None:

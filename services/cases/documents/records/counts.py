@@ -51,12 +51,6 @@ _SUMS = text(
     FROM record_counts WHERE hour >= :since GROUP BY registry
     """
 )
-_ADD_FOR_CLERK = text(
-    """
-    INSERT INTO clerk_enquiries AS known (day, clerk, hall, enquiries) VALUES (:day, :clerk, :hall, 1)
-    ON CONFLICT (day, clerk) DO UPDATE SET enquiries = known.enquiries + 1, hall = :hall RETURNING enquiries
-    """
-)
 _OF_CLERKS = text(
     """
     SELECT clerk, hall, sum(enquiries) AS enquiries, max(enquiries) AS busiest_day FROM clerk_enquiries
@@ -77,11 +71,6 @@ def add(session: Session, by_register: Mapping[str, Counts], now: datetime) -> N
 
 def load_sums(session: Session, since: datetime) -> dict[str, Counts]:
     return {register: Counts(*map(int, sums)) for register, *sums in session.execute(_SUMS, {"since": since})}
-
-
-def add_for_clerk(session: Session, day: date, clerk: str, hall: str | None) -> int:
-    """Return the clerk's count of the day."""
-    return int(session.execute(_ADD_FOR_CLERK, {"day": day, "clerk": clerk, "hall": hall}).scalar_one())
 
 
 def list_clerks(session: Session, since: date, until: date) -> list[ClerkEnquiries]:

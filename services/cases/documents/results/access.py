@@ -11,7 +11,7 @@ from services.cases.city.cross_region.issuing_authority import Issuer, issuer_of
 from services.cases.core import store as cases
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import store
-from services.cases.documents.results.answer_access import find_answer_refusal
+from services.cases.documents.results.answer_access import find_answer_refusal, note_reading
 from services.cases.documents.results.domain import Content, Result
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import roles
@@ -24,7 +24,7 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
     """Return the case and the result of its last decision.
 
     Raise the same `NotFound` for an unknown case, somebody else's case, and a case without a decision. Raise
-    `NotPermitted` for an answer that the actor may not read.
+    `NotPermitted` for an answer that the actor may not read. A clerk's reading of an answer is counted.
     """
     load = cases.lock_case if for_update else cases.load_case
     case = load(tx.session, number) if is_case_number(number) else None
@@ -35,8 +35,9 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
     if found is None:
         raise NotFound("result", case.number)
     result, content = found
-    if find_answer_refusal(tx.actor, case, content):
+    if find_answer_refusal(tx, case, content):
         raise NotPermitted("read_answer", ANSWER_WITHHELD)
+    note_reading(tx, case, result, content)
     return case, result, content
 
 

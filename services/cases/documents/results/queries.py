@@ -29,7 +29,7 @@ from services.cases.documents.results import (
     value_grounds,
 )
 from services.cases.documents.results.access import issuer_in, require_holder, require_own, require_result
-from services.cases.documents.results.answer_access import find_answer_refusal
+from services.cases.documents.results.answer_access import find_answer_refusal, is_clerks_lookup
 from services.cases.documents.results.domain import Content, Result
 from services.cases.documents.results.licences import family, renewal_views
 from services.cases.documents.results.licences.outdated import list_outdated
@@ -114,8 +114,11 @@ def summary(tx: Transaction, case: Case) -> dict[str, Any] | None:
         "status": result.status,
         "granted": granted,
     }
-    if refusal := find_answer_refusal(tx.actor, case, content):
+    if refusal := find_answer_refusal(tx, case, content):
         return shown | {"granted": [], "withheld": refusal}
+    if is_clerks_lookup(tx.actor, case, content):
+        # A clerk may open the case for other reasons, so only the result's own page shows the answer, and counts.
+        return shown | {"granted": []}
     if notes.may_read(tx.actor, case):
         shown |= grounds_view.describe_for_staff(tx, result, content, item)
     if result.valid_until and _is_renewal_offered(tx, result, content):
@@ -151,12 +154,20 @@ def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict
         "rare_characters": domain.find_rare_characters(result, content),
         "photo": shown_photo(tx, result, item),
         **({"remedy": content.remedy} if content.remedy else {}),
+        **_describe_closed_account(tx, case, content),
         "delivered_by": case.delivered_by,
         "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
         "downloads": [download_view(row) for row in download_store.list_downloads(tx.session, result.id, MAX_SHOWN)],
         **_revoking(tx, case, result),
         "reasons": list(domain.REVOCATION_REASONS),
     }
+
+
+def _describe_closed_account(tx: Transaction, case: Case, content: Content) -> dict[str, bool]:
+    """No visit has identified whoever collects this answer, so the clerk has to compare their card with it."""
+    if tx.actor.subject != case.applicant and is_clerks_lookup(tx.actor, case, content):
+        return {"may_concern_another": True}
+    return {}
 
 
 def _revoking(tx: Transaction, case: Case, result: Result) -> dict[str, bool]:

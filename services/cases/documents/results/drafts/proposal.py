@@ -8,12 +8,14 @@ from dataclasses import replace
 
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
 from services.cases.core.for_whom.domain import Relation
+from services.cases.core.information_requests import may_be_information_request
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import domain, money_format, views
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import reopened, stated_values
 from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
+from services.cases.rules.online_forms import is_on_pages
 
 
 def propose(tx: Transaction, basis: Basis) -> Draft:
@@ -81,6 +83,9 @@ def _ask_concerned(tx: Transaction, basis: Basis) -> Asking:
     if concerns == "other":
         # the child or employee in the form may be that other person
         return "required" if basis.for_whom.relation in (Relation.CHILD, Relation.EMPLOYEE) else "named"
+    if basis.is_answer and is_on_pages(tx.actor) and not may_be_information_request(tx, basis.case):
+        # Only the officer sees another person's name in an upload or in free text, and access depends on it.
+        return "required"
     is_settled = concerns == "applicant" or is_listed(tx.catalogue, basis.item)
     return "required" if basis.may_pay and not is_settled else "folded"
 

@@ -6,7 +6,7 @@ import pytest
 
 from onehall.contracts.actors import STAFF_ROLES, SYSTEM, Actor, Mandate, new_client_id
 from onehall.contracts.errors import NotFound, NotPermitted, ServiceError, StepUpRequired, TooManyAttempts
-from services.cases.documents.records import access
+from services.cases.documents import counter_lookups
 from tests.support.cases.driver import SUPERVISOR
 from tests.support.cases.records import AUDITOR, FUND, SOCIAL
 
@@ -128,7 +128,7 @@ def test_each_staff_entrypoint_admits_only_its_roles(person):
 
 
 def test_a_clerks_reading_is_limited_logged_and_notified(person, monkeypatch):
-    monkeypatch.setattr(access, "CLERK_DAILY_LIMIT", 2)
+    monkeypatch.setattr(counter_lookups, "CLERK_DAILY_LIMIT", 2)
     person.switch_counter(True)
     earlier = person.prove()
     unopened = person.prove()

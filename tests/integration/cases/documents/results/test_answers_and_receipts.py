@@ -1,5 +1,6 @@
 """An enquiry ends with an answer that only the person reads, and a report with a receipt. Neither is "approved"."""
 
+import html
 import io
 import re
 from dataclasses import replace
@@ -23,7 +24,8 @@ from tests.support.gateway.fakes import web_session
 from tests.support.gateway.item_editing import PageForm
 
 SECRET = "累计缴费186个月"
-TYPED = {"result.granted_line": SECRET}
+NOBODY = {"result.concerns_nobody": "1"}
+TYPED = {"result.granted_line": SECRET} | NOBODY
 SITUATIONS = [{"code": "look", "name": "查询档案"}, {"code": "move", "name": "转出档案"}]
 
 
@@ -69,7 +71,9 @@ def find_approvals(text):
 
 def test_no_client_closes_an_enquiry_without_an_answer(office):
     number = office.apply("proof")
-    assert translate("rule.answerOrFile") in office.press(number, {"result.granted_line": " ", "note": "好"}).text
+    assert (
+        translate("rule.answerOrFile") in office.press(number, NOBODY | {"result.granted_line": " ", "note": "好"}).text
+    )
     with pytest.raises(InvalidInput, match="answerOrFile"):
         office.act(number, "accept_and_approve")
     automatic = confirmed("proof", {"": "answers"}, automatic={"assurance": 3})
@@ -88,10 +92,10 @@ def test_an_answer_is_printed_for_the_person_and_may_be_asked_again(office):
 
 def test_a_file_is_an_answer_and_only_its_download_delivers_it(office):
     number = office.apply("proof")
-    posted = PageForm(office.open(number).text, "acts").fields | {"action": "accept_and_approve"}
+    posted = PageForm(office.open(number).text, "acts").fields | NOBODY | {"action": "accept_and_approve"}
     sent = office.client.post(f"/cases/{number}/actions", data=posted, files={"result_file": ("proof.pdf", PDF)})
     assert sent.status_code == 303
-    assert browse(office, replace(office.citizen, acr=2), f"/cases/{number}/result/file").status_code == 403
+    assert browse(office, replace(office.citizen, acr=2), f"/cases/{number}/result/file").status_code == 303
     office.call("note_result_download", number, "zh-Hans", "0" * 64, office.call("get_result", number)["result"])
     assert office.call("get_result", number)["delivered_by"] is None
     assert browse(office, office.citizen, f"/cases/{number}/result/file").content == PDF
@@ -129,7 +133,10 @@ def test_every_door_is_closed_to_other_readers_of_the_case(office):
     for reader, is_linked in ((own, True), (lower, False)):
         [exported] = office.call("list_own_cases", None, None, actor=reader)["items"]
         assert bool(exported["downloads"]["result"]) == is_linked
-    assert translate("problem.answer-withheld.detail") in browse(office, lower, f"/cases/{number}/result.pdf").text
+    for reader, reason in ((lower, "level"), (replace(CLERK, client="web", channel="web"), "no-visit")):
+        for door in ("result", "result.pdf", "result/file", "result/sealed"):
+            assert browse(office, reader, f"/cases/{number}/{door}").headers["location"] == f"/cases/{number}"
+        assert translate(f"answer-withheld.{reason}") in html.unescape(browse(office, reader, f"/cases/{number}").text)
 
 
 @pytest.mark.parametrize("channel", ["web", "kiosk"])
@@ -159,7 +166,7 @@ def test_only_a_counter_hands_out_an_answer_that_may_be_about_somebody_else(offi
     if warning == "unverified":
         office.account = {"name": "陈大山", "is_name_confirmed": False, "documents": [], "verification": None}
     number = office.apply("proof", id_number=new_id_number())
-    result = {"digest": office.draft(number)["digest"], "granted_line": SECRET}
+    result = {"digest": office.draft(number)["digest"], "granted_line": SECRET, "concerns_nobody": True}
     with pytest.raises(InvalidInput, match=warning):
         office.act(number, "accept_and_approve", result=result)
     office.act(number, "accept_and_approve", result=result, confirmed=[warning])
@@ -168,8 +175,17 @@ def test_only_a_counter_hands_out_an_answer_that_may_be_about_somebody_else(offi
     assert office.call("get_result", number, actor=at_counter(office.citizen, "id-number"))["may_concern_another"]
 
 
+def test_the_officer_says_on_the_page_whether_an_answer_concerns_somebody_else(office):
+    number = office.apply("proof")
+    assert translate("answer.note-readers") in office.open(number).text
+    assert translate("rule.personOrNobody") in office.press(number, {"result.granted_line": SECRET}).text
+    assert office.approve(number, replace(office.officer, client="office-app"), granted_line=SECRET) == {}
+
+
 def test_each_situation_has_its_own_ending(office):
-    assert office.approve(office.apply("archive", situation="look")) == {"/result/granted_line": "answerOrFile"}
+    assert office.approve(office.apply("archive", situation="look"), concerns_nobody=True) == {
+        "/result/granted_line": "answerOrFile"
+    }
     moved = office.apply("archive", situation="move")
     assert office.approve(moved) == {}
     assert office.printed(moved)["title"] == "准予办理决定书"
