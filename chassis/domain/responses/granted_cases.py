@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, Literal, TypedDict
+from typing import Final, Literal, NotRequired, TypedDict
 
 from onehall.contracts.identity_verification import Route
 from onehall.contracts.responses.offers import Field, Names
@@ -57,6 +57,8 @@ class GrantedPayment(TypedDict):
 
 class GrantedRow(TypedDict):
     kind: RowKind
+    collection: NotRequired[str]
+    """`answer` or `receipt` if the result approves nothing"""
     case: str
     document: str
     issued_on: str

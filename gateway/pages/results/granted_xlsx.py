@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Final
 
 from chassis.domain.responses.granted_cases import GrantedRow, GrantedRows, PaidAccount
@@ -29,6 +30,10 @@ class GrantedWorkbook:
         self._apart = _Table("granted-cases.sheet-apart", translate)
 
     def add(self, batch: GrantedRows) -> None:
+        for row in batch["rows"]:
+            if "collection" in row:
+                # These words fit approvals, too, which other situations of the service may have.
+                self._translate = self._translate.reworded(row["collection"])
         translate = self._translate
         for number in batch["withheld"]:
             self._apart.add({"kind": translate("granted-kind.withheld"), "case": number}, [])
@@ -40,7 +45,7 @@ class GrantedWorkbook:
                 self._apart.add(cells | {"kind": translate.word("granted-kind", row["kind"])}, row["fields"])
 
     def to_sheets(self) -> tuple[Sheet, Sheet]:
-        return self._new.to_sheet(), self._apart.to_sheet()
+        return self._new.to_sheet(self._translate), self._apart.to_sheet(self._translate)
 
 
 class _Table:
@@ -48,7 +53,6 @@ class _Table:
 
     def __init__(self, name_key: str, translate: Catalogue) -> None:
         self._name_key = name_key
-        self._translate = translate
         self._fields = AnswerTable([], translate)
         self._rows: list[Mapping[str, Cell]] = []
         self._used = {"case", "document", "issued-on"}
@@ -59,18 +63,16 @@ class _Table:
         self._rows.append(filled)
         self._fields.add([], fields)
 
-    def to_sheet(self) -> Sheet:
-        stated = self._fields.to_sheet(self._translate(self._name_key, count=len(self._rows)))
+    def to_sheet(self, translate: Catalogue) -> Sheet:
+        stated = self._fields.to_sheet(translate(self._name_key, count=len(self._rows)))
         before = [column for column in _BEFORE_FIELDS if column in self._used]
         after = [column for column in _AFTER_FIELDS if column in self._used]
         rows = [
             [*map(cells.get, before), *values, *map(cells.get, after)]
             for cells, values in zip(self._rows, stated.rows, strict=True)
         ]
-        return Sheet([*map(self._title, before), *stated.headings, *map(self._title, after)], rows, stated.name)
-
-    def _title(self, column: str) -> str:
-        return self._translate.word("granted-column", column)
+        title = partial(translate.word, "granted-column")
+        return Sheet([*map(title, before), *stated.headings, *map(title, after)], rows, stated.name)
 
 
 def _make_cells(row: GrantedRow, translate: Catalogue) -> dict[str, Cell]:

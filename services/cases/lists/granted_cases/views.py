@@ -8,6 +8,7 @@ from datetime import date
 from typing import Final
 
 from chassis.domain.responses.granted_cases import GrantedPayment, GrantedRow, PaidAccount, RowKind
+from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.responses.offers import Field
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core.holdings.scope import may_pay
@@ -43,7 +44,7 @@ def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
     corrected = find_corrected(grant, case.grants)
     kind = _classify(tx, case, grant)
     account = _describe_account(tx, case, grant)
-    return {
+    row: GrantedRow = {
         "kind": kind,
         "case": result.number,
         "document": result.document_number,
@@ -63,6 +64,9 @@ def _describe(tx: Transaction, case: GrantedCase, grant: Grant) -> GrantedRow:
         "lacks_account": account is None and kind in _PAYABLE and _states_payment(tx, case, grant),
         "unconfirmed": grant.content.unconfirmed,
     }
+    if grant.content.collection and grant.content.collection in OUTCOMES:
+        row["collection"] = grant.content.collection
+    return row
 
 
 def _classify(tx: Transaction, case: GrantedCase, grant: Grant) -> RowKind:

@@ -4,7 +4,7 @@ import html
 import io
 import re
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from zipfile import ZipFile
 
 import pytest
@@ -227,6 +227,18 @@ def test_the_sheet_of_cases_calls_an_answer_answered(office):
     workbook = ZipFile(io.BytesIO(office.client.get("/cases/export.xlsx", headers=CHINESE).content))
     cells = "".join(workbook.read(name).decode() for name in workbook.namelist())
     assert "已答复" in cells
+
+
+def test_the_table_of_issued_results_calls_no_answer_approved(office):
+    answer(office)
+    day = office.now.date().isoformat()
+    office.now += timedelta(days=1)
+    query = {"item": "proof", "from": day, "until": day}
+    workbook = ZipFile(
+        io.BytesIO(office.client.get("/work/granted/export.xlsx", params=query, headers=CHINESE).content)
+    )
+    cells = "".join(workbook.read(name).decode() for name in workbook.namelist())
+    assert (SECRET in cells, "准予" in cells) == (True, False)
 
 
 def test_the_counters_receipt_names_no_approval_for_an_answer(office):
