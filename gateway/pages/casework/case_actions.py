@@ -12,6 +12,7 @@ from chassis.domain.responses.case_file import CaseFile
 from chassis.domain.responses.cases import CaseView
 from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.http.lazy_routes import Router
+from gateway.i18n import is_language
 from gateway.pages.cases import (
     approval_fields,
     approval_warnings,
@@ -38,6 +39,7 @@ from gateway.web.outcome_words import WORDING_FIELD
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.problems import describe_error
 from gateway.web.templates import whose
+from gateway.web.text_size import requested_size
 from onehall.contracts.clock_entries import BY_CLOCK
 from onehall.contracts.collection import OUTCOMES
 from onehall.contracts.errors import (
@@ -224,6 +226,8 @@ def _has_left_department(page: Page, case: CaseView) -> bool:
 
 async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
     """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
+    if error.faults[0]["pointer"] == "/dry_run":
+        return await show_page(page, number, posted=posted)
     if warnings := approval_warnings.list_warnings(error, posted):
         return await approval_warnings.ask_to_confirm(page, number, posted, warnings, error)
     if certificate_conflict.is_needed(error):
@@ -249,8 +253,19 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
     if action == ASK:
         await page.call(cases.ask_applicant, number, note)
         return None
-    details = find_form(action).read_details(posted) or None
-    return await page.call(cases.act_on_case, number, action, note or None, None, details, evidence.version_in(posted))
+    form = find_form(action)
+    details = form.read_details(posted)
+    if form.approves and _only_repeats_question(page):
+        details["dry_run"] = True
+    versions = evidence.version_in(posted)
+    return await page.call(cases.act_on_case, number, action, note or None, None, details or None, versions)
+
+
+def _only_repeats_question(page: Page) -> bool:
+    """An ignored click and the buttons for another language or text size post an approval again, to get its question.
+    They must not approve if the reason for the question has gone in the meantime."""
+    is_other_language = is_language(page.request.query_params.get("lang"))
+    return page.is_unseen or is_other_language or requested_size(page.request) is not None
 
 
 async def _show_changed(page: Page, file: CaseFile, action: str, posted: FormData, status: int) -> Response:

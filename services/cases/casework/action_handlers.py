@@ -10,7 +10,7 @@ from typing import Final
 from chassis.domain.responses.cases import CaseView
 from chassis.domain.withholding import OF_APPROVAL, OF_REFUSAL, is_reply
 from onehall.contracts.collection import ANSWER
-from onehall.contracts.errors import ActionNotAllowed, Fault
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from services.cases.casework import earlier_payments
 from services.cases.casework.approval_warnings import require_confirmed
 from services.cases.casework.renewal_warnings import require_refusal_confirmed
@@ -151,6 +151,9 @@ class Approve(Handler):
 
     def follow(self, change: Change) -> None:
         issuance.save(self.tx, change, self._draft, self._grounds)
+        if self.details.is_dry_run:
+            # The last question is raised while the result is saved. The error rolls everything back.
+            raise InvalidInput([Fault(pointer="/dry_run", rule="dryRun", value=True)])
         if self._draft.basis.found.result_entries:
             result_entries.delete(self.tx.session, self.case.number)
         verification.begin_check(self.tx, self.item, change.case)

@@ -28,7 +28,16 @@ from services.cases.rules.workflow.permissions import (
 )
 from services.cases.rules.workflow.procedure import Procedure
 
-_OF_DECISION: Final = ("with_photo", "newer", "granted", "result", "confirmed", "confirmed_reason", "withholding")
+_OF_DECISION: Final = (
+    "with_photo",
+    "newer",
+    "granted",
+    "result",
+    "confirmed",
+    "confirmed_reason",
+    "withholding",
+    "dry_run",
+)
 
 
 def act_or_decide(

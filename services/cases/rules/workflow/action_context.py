@@ -94,6 +94,8 @@ class Details:
     """The forms whose statements the applicant has ticked with a correction."""
     withholding: str | None = None
     """What the decision on a request for government information withholds. It is empty if a page has asked in vain."""
+    is_dry_run: bool = False
+    """An approval only raises its questions and errors. If it has none, it raises the error `dryRun`."""
     for_whom: object = None
     """The answer to "for whom?" that a correction brings, unchecked."""
 

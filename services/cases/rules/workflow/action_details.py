@@ -39,6 +39,7 @@ _OTHERS: Final = (
     "on_paper",
     "confirmations",
     "withholding",
+    "dry_run",
 )
 _NAMED: Final = ("document", "field", "text")
 _OF_APPOINTMENT: Final = ("on", "time", "place", "who")
@@ -79,6 +80,7 @@ def read(raw: object) -> Details:
         on_paper=raw.get("on_paper") is True,
         confirmations=_document_codes(raw.get("confirmations"), "/confirmations"),
         withholding=_withholding(raw.get("withholding")),
+        is_dry_run=raw.get("dry_run") is True,
         **codes,
     )
 

@@ -241,6 +241,16 @@ def test_the_table_of_issued_results_calls_no_answer_approved(office):
     assert (SECRET in cells, "准予" in cells) == (True, False)
 
 
+@pytest.mark.parametrize("query", ["lang=en", "text-size=large"])
+def test_another_language_or_text_size_never_approves(office, query):
+    """The page of a warning posts the approval again, and the warning may have gone since."""
+    number = office.apply("proof")
+    posted = PageForm(office.open(number).text, "acts").fields | TYPED | {"action": "accept_and_approve"}
+    page = office.client.post(f"/cases/{number}/actions?{query}", data=posted)
+    assert (page.status_code, SECRET in page.text) == (200, True)
+    assert office.read_case(number)["case"]["status"] == "submitted"
+
+
 def test_the_counters_receipt_names_no_approval_for_an_answer(office):
     number = office.apply("archive", situation="look")
     assert office.press(number, TYPED).status_code == 303

@@ -45,7 +45,7 @@ def test_another_language_asks_again(rule: str) -> None:
     (form,) = [form for form in re.findall(r"<form.*?</form>", page, re.DOTALL) if '?lang=zh-Hant"' in form]
     gateway.post(f"{SENT_TO}?lang=zh-Hant", data=dict(re.findall(r'name="([^"]+)" value="([^"]*)"', form)))
     first, second = rpc.of("cases.act_on_case")
-    assert second == first
+    assert second == (*first[:4], first[4] | {"dry_run": True}, *first[5:])
 
 
 @pytest.mark.parametrize("may_replace", [True, False])
