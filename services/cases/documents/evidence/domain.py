@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
+from chassis.domain.responses.records import Record
 from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 
 WANTED: Final = "wanted"
@@ -190,6 +191,10 @@ class Content:
     reason: str | None = field(default=None, repr=False)
     asked_by: str | None = field(default=None, repr=False)
     is_lost: bool | None = None
+    record_type: str | None = None
+    """The type of a register's record, from the consent on."""
+    record: Record | None = field(default=None, repr=False)
+    """Its values and rows. They are never in `fields`, so code that does not ask `reading.open_copy` gets none."""
 
 
 @dataclass(frozen=True, slots=True)

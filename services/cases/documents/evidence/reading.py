@@ -1,0 +1,57 @@
+"""The one rule for who reads a record or a list inside an application.
+
+Everybody with a role in a case reads its other evidence. A record says more than an application needs, and a list shows
+all that somebody owns. So only the person and the department that decides read these. Others learn "provided".
+"""
+
+from __future__ import annotations
+
+from onehall.contracts import regions
+from onehall.contracts.actors import ARCHIVE_SCOPE, Actor
+from onehall.contracts.errors import TooManyAttempts
+from onehall.contracts.record_access import can_read_record
+from services.cases.core.transaction import Transaction
+from services.cases.documents.evidence.domain import Content, Evidence
+from services.cases.documents.records import access
+from services.cases.documents.records.registers import load_sources
+from services.cases.rules.workflow import roles, states
+from services.cases.rules.workflow.case import Case
+
+
+def can_read_as_applicant(actor: Actor, applicant: str) -> bool:
+    """Only such an actor may consent, too."""
+    return actor.subject == applicant and can_read_record(actor)
+
+
+def can_read_as_department(actor: Actor, case: Case) -> bool:
+    """Return whether the actor is an officer of the department that decides, its system that has the case, or its
+    archive. A department that only handles one step, or gives an opinion, does not decide."""
+    if not roles.is_api_client(actor):
+        return roles.is_competent(actor, case)
+    if not regions.is_competent(actor, case.department, case.region, case.item):
+        return False
+    has_case = actor.is_case_system and case.system == actor.subject and states.PROGRAM in roles.roles_of(actor, case)
+    return has_case or actor.has_scope(ARCHIVE_SCOPE)
+
+
+def open_copy(tx: Transaction, evidence: Evidence, content: Content, case: Case | None = None) -> bool:
+    """Return whether the actor may read restricted content now, and note the applicant's reading.
+
+    `case` is None in a draft. The caller logs the reading of a department, as for all evidence.
+    """
+    if case is not None and can_read_as_department(tx.actor, case):
+        return True
+    if not can_read_as_applicant(tx.actor, evidence.applicant):
+        return False
+    if tx.actor.act is None:
+        access.log_access(tx)
+        return True
+    if content.record_type and not access.is_offered(tx.actor, load_sources(tx.session).get(content.record_type)):
+        return False
+    try:
+        with tx.session.begin_nested():
+            access.note_reading(tx, evidence.id)
+    except TooManyAttempts:
+        # the clerk's limit for today hides the copy, but must not stop the application
+        return False
+    return True
