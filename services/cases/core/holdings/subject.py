@@ -109,11 +109,12 @@ class Subject:
         return self.differs_from_account or self.has_other_in_form
 
     def list_named(self, applicant: str) -> list[ConcernedPerson]:
-        """Return everybody for whom it is said to be. An officer's correction hides nobody from a check."""
+        """Return everybody for whom it may be. An officer's correction hides nobody from a check."""
         people = self.list_others()
+        # neither an offer nor an API client is asked for whom
+        is_own = self.relation in (Relation.SELF, None) and not is_company(applicant)
         # without a number, all namesakes who apply for themselves would match each other
-        is_own = self.relation is Relation.SELF and self._find_answer(facts.ID_NUMBER) and not is_company(applicant)
-        if is_own and self.form_applicant:
+        if is_own and self.form_applicant and self.form_applicant.id_number:
             people.append(self.form_applicant)
         return people
 
