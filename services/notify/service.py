@@ -95,6 +95,10 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints, Cit
     def on_renewal_due(self, session: Session, envelope: Envelope) -> None:
         escalations.warn_of_deemed_renewal(session, envelope, self._mornings)
 
+    @on_event("work.payment-unconfirmed")
+    def on_payment_unconfirmed(self, session: Session, envelope: Envelope) -> None:
+        escalations.save_of_payment(session, envelope)
+
     @on_event("work.item-review-wanted")
     def on_item_review_wanted(self, session: Session, envelope: Envelope) -> None:
         commands.notify_reviewer(session, envelope)

@@ -94,6 +94,7 @@ from onehall.contracts.events.handling import (
     WorkEscalating,
     WorkGiven,
     WorkNotice,
+    WorkPaymentUnconfirmed,
     WorkRenewalDue,
     WorkShared,
 )
@@ -229,6 +230,7 @@ EVENTS: tuple[type[Event], ...] = (
     ContentErased,
     WorkBasisLost,
     WorkCallWanted,
+    WorkPaymentUnconfirmed,
     WorkRenewalDue,
     WorkEscalated,
     WorkEscalating,
@@ -484,6 +486,7 @@ __all__ = [
     "WorkEscalating",
     "WorkGiven",
     "WorkNotice",
+    "WorkPaymentUnconfirmed",
     "WorkRenewalDue",
     "WorkShared",
     "name_of",

@@ -252,6 +252,12 @@ class WorkRenewalDue(WorkNotice):
     type = "work.renewal-due"
 
 
+class WorkPaymentUnconfirmed(WorkNotice):
+    """An API client has approved a payment without confirming its warnings. Only supervisors get it."""
+
+    type = "work.payment-unconfirmed"
+
+
 class OpinionWanted(WorkNotice):
     """Somebody asks an officer or a department for an opinion on a case (a consultation), and keeps the case."""
 

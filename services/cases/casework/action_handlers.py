@@ -157,6 +157,7 @@ class Approve(Handler):
         if self._draft.basis.found.result_entries:
             result_entries.delete(self.tx.session, self.case.number)
         verification.begin_check(self.tx, self.item, change.case)
+        staff_notifications.warn_of_unconfirmed(self.tx, change.case, self._grounds.unconfirmed)
 
     def add_to_response(self, response: CaseView) -> None:
         # the response to an automatic approval goes to the applicant

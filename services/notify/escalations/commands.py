@@ -18,6 +18,7 @@ from onehall.contracts.events import (
     StaffAdded,
     WebhookFailed,
     WorkNotice,
+    WorkPaymentUnconfirmed,
 )
 from services.notify import metrics
 from services.notify import store as messages
@@ -105,6 +106,14 @@ def save_of_new_staff(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(envelope.id, "", "", event.department, SUPERVISOR, envelope.time, told=envelope.type))
 
 
+def save_of_payment(session: Session, envelope: Envelope) -> None:
+    event = envelope.data
+    if not isinstance(event, WorkPaymentUnconfirmed):
+        raise TypeError(f"{envelope.type} is about no payment")
+    about = (envelope.id, event.number, event.item, event.department, SUPERVISOR, envelope.time, event.region)
+    store.add(session, Escalation(*about, told=envelope.type))
+
+
 def notify_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
     """Notify staff of a change in their work. If it is for one officer, they get the message at once. If it is for a
     department, the message is saved until the API has said who its officers are."""
@@ -165,7 +174,7 @@ def _can_go_to_nobody(subject: str) -> bool:
     if kind_of(subject).audience is Audience.DEPARTMENT:
         # a department without officers still has the case in its worklist
         return True
-    return subject in (UNSTAFFED, WebhookFailed.type, StaffAdded.type)
+    return subject in (UNSTAFFED, WebhookFailed.type, StaffAdded.type, WorkPaymentUnconfirmed.type)
 
 
 def _readdress(escalation: Escalation) -> Escalation:
@@ -191,6 +200,8 @@ def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[st
         return escalation.told, people
     if escalation.told == WebhookFailed.type:
         return WebhookFailed.type, staff_of(OFFICER, escalation.department, None)
+    if escalation.told == WorkPaymentUnconfirmed.type:
+        return escalation.told, staff_of(OFFICER, escalation.department, escalation.region)
     log.warning(
         "the department %s has nobody with the role %s, so operators are told that its work is overdue",
         escalation.department,

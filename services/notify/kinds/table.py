@@ -315,6 +315,8 @@ TO_STAFF: Final = _by_name(
          true_while=_OPEN),
     Kind("work.renewal-due-department", ACTION, Audience.DEPARTMENT, pages.CASE, fields.CASE, Reference.CASE,
          true_while=_OPEN),
+    Kind("work.payment-unconfirmed", ACTION, Audience.SUPERVISORS, pages.CASE, fields.CASE, Reference.CASE,
+         at_night=AtNight.WAITS),
     Kind("work.opinion-wanted", WORK, Audience.OFFICER, pages.CASE, fields.CASE, Reference.CASE,
          is_about_opinion=True),
     Kind("work.opinion-wanted-department", WORK, Audience.DEPARTMENT, pages.CASE, fields.CASE, Reference.CASE,

@@ -181,6 +181,7 @@ short-subjects:
   work.appointment-off-department: Appointment is off
   work.renewal-due: Decide this renewal
   work.renewal-due-department: Decide this renewal
+  work.payment-unconfirmed: Check this payment
   work.basis-lost: Prior approval void
   work.basis-lost-department: Prior approval void
 
@@ -529,6 +530,13 @@ events:
       Case {{ number }} ("{{ item }}") was filed in time, and renews a licence that ends within ten working days. If the case is still waiting for your department then, the renewal counts as approved (Administrative Licensing Law, article 50).
 
       Open the case to see the last day, and who works on it.
+
+  work.payment-unconfirmed:
+    subject: "Check before you pay: {{ item }} ({{ number }})"
+    body: |
+      Case {{ number }} ("{{ item }}") was approved through the API with warnings that nobody has confirmed. It may pay for something twice.
+
+      Open the case to read the warnings, before the money is paid.
 
   work.basis-lost:
     subject: "An approval that a case needs is no longer valid: {{ item }} ({{ number }})"

@@ -415,6 +415,13 @@ events:
 
       请打开办件，查看到期日和承办人。
 
+  work.payment-unconfirmed:
+    subject: "请先核实再支付：{{ item }}（{{ number }}）"
+    body: |
+      “{{ item }}”的办件 {{ number }} 已通过接口批准，但有提示未经确认，可能重复给付。
+
+      请在支付前打开办件，查看这些提示。
+
   work.basis-lost:
     subject: "办件所依据的批准已失效：{{ item }}（{{ number }}）"
     body: |

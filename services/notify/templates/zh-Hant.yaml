@@ -415,6 +415,13 @@ events:
 
       請打開辦件，查看到期日和承辦人。
 
+  work.payment-unconfirmed:
+    subject: "請先核實再支付：{{ item }}（{{ number }}）"
+    body: |
+      「{{ item }}」的辦件 {{ number }} 已通過介面批准，但有提示未經確認，可能重複給付。
+
+      請在支付前打開辦件，查看這些提示。
+
   work.basis-lost:
     subject: "辦件所依據的批准已失效：{{ item }}（{{ number }}）"
     body: |

@@ -24,6 +24,7 @@ from onehall.contracts.events import (
     WorkEscalated,
     WorkEscalating,
     WorkGiven,
+    WorkPaymentUnconfirmed,
     WorkRenewalDue,
 )
 from onehall.contracts.successors import Successors
@@ -308,6 +309,21 @@ def test_officer_and_supervisor_are_warned_of_a_renewal_at_once(notify_database,
         (["work.renewal-due-department"], 1),
         ([], 0),
     ]
+
+
+@pytest.mark.parametrize("has_supervisor", [True, False])
+def test_officers_hear_of_an_unconfirmed_payment_only_if_they_have_no_supervisor(
+    notify_database, staff, received_by, has_supervisor
+):
+    officer = staff.add("officer", "parks")
+    recipient = staff.add("supervisor", "parks") if has_supervisor else officer
+    event = WorkPaymentUnconfirmed(str(uuid.uuid4()), "N-1", "elderly-card", "parks", ESCALATED.region, None)
+    with notify_database.transaction() as session:
+        commands.save_of_payment(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+    notify_due(notify_database, staff)
+    messages, mails = received_by(recipient)
+    assert ([event for event, _ in messages], mails) == (["work.payment-unconfirmed"], 1)
+    assert (received_by(officer) == ([], 0)) == has_supervisor
 
 
 def test_an_officer_reads_of_each_late_case_in_the_inbox_and_gets_one_mail(notify_database, staff, received_by):
