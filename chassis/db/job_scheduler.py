@@ -111,7 +111,6 @@ _ADVANCE = text(
 )
 _CANCEL_PREFIX = text("DELETE FROM schedule WHERE name = :name AND starts_with(key, :old)")
 _TIME = text("SELECT due_at FROM schedule WHERE name = :name AND key = :key")
-_IS_PENDING = text("SELECT EXISTS (SELECT FROM schedule WHERE name = ANY (:names))")
 _CANCEL = text("DELETE FROM schedule WHERE name = :name AND key = :key")
 _HOLD = text("SELECT key, due_at, data FROM schedule WHERE name = :name AND key = :key FOR UPDATE")
 # rows that another replica is working on are skipped
@@ -176,10 +175,6 @@ def time_of(session: Session, name: str, key: str) -> datetime | None:
     """Return when a scheduled event is due, or None if there is no such event."""
     found: datetime | None = session.execute(_TIME, {"name": name, "key": key}).scalar_one_or_none()
     return found
-
-
-def is_any_pending(session: Session, names: Collection[str]) -> bool:
-    return bool(session.execute(_IS_PENDING, {"names": list(names)}).scalar())
 
 
 def is_any_near() -> bool:

@@ -1,4 +1,4 @@
-"""Words the warnings about a payment that nobody has confirmed, for the sheets by which an office pays."""
+"""Words the warnings about a payment that nobody has confirmed, for its case and for the office's sheets."""
 
 from __future__ import annotations
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from sqlalchemy import text
 
+from chassis.db import feature_gates
 from chassis.db.database import Database
 from cli.local.platform import Platform
 from services.cases.catalogue import cache
@@ -14,7 +15,7 @@ from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.duplicate_claims.queries import find_repeated
 from services.cases.core.encryption import Ciphers, ciphers_of
 from services.cases.core.forms import conversion
-from services.cases.core.holdings.index import backfill_holders, is_reindexing
+from services.cases.core.holdings.index import backfill_holders
 from services.cases.core.holdings.queries import find_holder, load_holdings
 from services.cases.core.holdings.subject import load_subject
 from tests.support.cases.transactions import transaction
@@ -35,7 +36,8 @@ def require_forms_converted(platform: Platform) -> None:
 
     def have_jobs_ended() -> bool:
         with database.transaction() as session:
-            return not is_reindexing(session)
+            pending = text("SELECT count(*) FROM schedule WHERE name = :name")
+            return session.execute(pending, {"name": feature_gates.FINISHED}).scalar_one() == 0
 
     try:
         # these jobs lock cases, and a backfill leaves a locked case to its next run

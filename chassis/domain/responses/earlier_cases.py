@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
+from onehall.contracts.responses.offers import Names
+
 Finding = Literal["revoked", "granted", "open", "refused"]
+Excuse = Literal["ticked", "other-invoice", "months"]
+"""Why a grant needs no confirmation. With `months`, that depends on those which the officer enters."""
 
 
 class OtherCase(TypedDict):
@@ -28,6 +32,20 @@ class EarlierCaseDetails(TypedDict):
     """It is for a person of the same name. With neither, only the applicant's account or the company is the same."""
     is_by_concerned: bool
     """The ID number is that of somebody else whom the payment is for."""
+    is_by_bank_account: NotRequired[bool]
+    shared_rows: NotRequired[list[str]]
+    """The last digits of the ID numbers in this case's tables that the other case has, too."""
+    excuse: NotRequired[Excuse]
+
+
+class EarlierPayment(TypedDict):
+    """What one approval has granted. Whatever its result does not state is None or empty."""
+
+    person: str | None
+    terms: list[Names]
+    """The amounts and the months."""
+    account: str | None
+    """The last digits of the bank account."""
 
 
 class EarlierCase(OtherCase):
@@ -42,3 +60,8 @@ class EarlierCases(TypedDict):
     """Older cases were searched only for grants and revocations, so `more` is a lower bound."""
     is_complete: bool
     """False while older cases are being indexed, or if only an upload says whom a payment is for."""
+    other_payments: NotRequired[list[EarlierCase]]
+    """The department's recent payments for other benefits, or into the same bank account. They bring no warning."""
+    has_more_payments: NotRequired[bool]
+    payments: NotRequired[dict[str, list[EarlierPayment]]]
+    """By the numbers of the cases above and of the case's `repeats`, if the reader may open them."""

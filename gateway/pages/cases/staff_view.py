@@ -40,6 +40,7 @@ from gateway.pages.cases.result_draft import describe_draft
 from gateway.pages.documents import missing_certificate_photo
 from gateway.pages.documents.attachments import document_names
 from gateway.pages.forms.schema_form import FilledForm
+from gateway.questions.unconfirmed_warnings import describe_unconfirmed
 from gateway.web.appointment_text import appointment_of, may_arrange
 from gateway.web.outcome_words import find_wording
 from gateway.web.page import Page, text_in
@@ -123,6 +124,7 @@ def _describe_findings(page: Page, file: CaseFile, form: FilledForm) -> dict[str
         ),
         "repeats": file.get("repeats", ()),
         "earlier": _find_earlier(file),
+        "unconfirmed": _list_unconfirmed(page, file),
         "no_situation": _describe_no_situation(page, file),
         "answers_in_words": make_title_formatter(file["item"], form.content, page),
     }
@@ -145,7 +147,8 @@ def _describe_warnings(page: Page, file: CaseFile, records: Sequence[step_record
     other_cases = {repeat["number"] for repeat in file.get("repeats", ())}
     if earlier := file.get("earlier_cases"):
         for other in earlier["items"]:
-            if "details" in other and other["details"]["finding"] in ("granted", "revoked"):
+            details = other.get("details")
+            if details and details["finding"] in ("granted", "revoked") and "excuse" not in details:
                 other_cases.add(other["number"])
     count = len(failed_steps) + len(other_cases) + len(filed_by.list_company_warnings(file, page.translate))
     if "filed_by" in file and file["filed_by"]["identity"] == "unverified":
@@ -445,6 +448,11 @@ def _worklist(page: Page, file: CaseFile, posted: FormData) -> dict[str, Any]:
 def _find_earlier(file: CaseFile) -> EarlierCases | None:
     """Return the earlier cases if there is anything to say about them."""
     earlier = file.get("earlier_cases")
-    return (
-        earlier if earlier and (earlier["items"] or "is_truncated" in earlier or not earlier["is_complete"]) else None
-    )
+    if earlier and (earlier["items"] or not earlier["is_complete"] or earlier.keys() & {"is_truncated", "payments"}):
+        return earlier
+    return None
+
+
+def _list_unconfirmed(page: Page, file: CaseFile) -> list[str]:
+    result = file["result"] or {}
+    return describe_unconfirmed(result.get("unconfirmed", ()), page.translate).splitlines()

@@ -60,10 +60,11 @@ def require_confirmed(
     is_paid = earlier_payments.is_paid(tx, draft)
     # the warnings of an answer decide who may read it, so no client skips them
     if not (client.asks_for_warnings or draft.basis.is_answer) and not _stops_every_client(tx, item, case, obstacles):
-        grounds = _begin_grounds(tx, item, case)
-        if is_paid:
-            grounds = replace(grounds, unconfirmed=earlier_payments.check(tx, case, draft).list_unconfirmed(()))
-        return change, grounds
+        if not is_paid:
+            return change, _begin_grounds(tx, item, case)
+        payments = earlier_payments.check(tx, case, draft)
+        if not payments.breaks_rule:
+            return change, replace(_begin_grounds(tx, item, case), unconfirmed=payments.list_unconfirmed(()))
 
     _require_visit(item, change)
     review = load_review(tx, case, draft, client, obstacles)

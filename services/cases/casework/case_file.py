@@ -10,6 +10,7 @@ from chassis.domain.for_whom import ACCOUNT_REQUEST, list_account_doubts
 from chassis.domain.responses.case_file import CaseFile, QuestionThread, StaffFields, StepRecordList, StepsView
 from chassis.domain.responses.cases import CaseDetail, History, HistoryEntry
 from chassis.domain.responses.documents import AttachmentView
+from chassis.domain.responses.earlier_cases import EarlierCases
 from chassis.domain.responses.result_drafts import ResultDraft
 from onehall.contracts import access
 from onehall.contracts.actors import Actor
@@ -67,6 +68,7 @@ from services.cases.documents.requirements.ways import Visit
 from services.cases.documents.results import photos
 from services.cases.documents.results import queries as result_queries
 from services.cases.documents.results.licences import renewal_views
+from services.cases.documents.results.payments import list_unconfirmed
 from services.cases.rules.case_number import is_case_number
 from services.cases.rules.workflow import actions as workflow_actions
 from services.cases.rules.workflow import (
@@ -105,6 +107,8 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDe
     if _works_on(tx, case):
         shown["filed_by"] = get_filed_by(tx, found)
         shown["parties"] = list_parties(tx, found, shown["filed_by"])
+        if unconfirmed := list_unconfirmed(tx, case):
+            shown["unconfirmed"] = unconfirmed
     shown |= assignable_officers.assignment_for_system(case, tx.actor)
     if numbers:
         shown["references"] = numbers
@@ -445,6 +449,7 @@ def _for_staff(
     )
     colleagues, texts = load_options(tx, case, actions, language)
     colleagues = [each for each in colleagues if not step_rules.is_barred(each["subject"], case, item.procedure)]
+    repeats = duplicate_claims.list_repeats(tx, case, form)
     return {
         "choices": choices | {"assign": colleagues},
         "notes": notes.notes_for(tx, case) if found.has_notes else [],
@@ -452,10 +457,8 @@ def _for_staff(
         **assignable_officers.assigned_view(case, tx.actor, names),
         **assignable_officers.system_view(tx, case),
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
-        "repeats": duplicate_claims.list_repeats(tx, case, form),
-        "earlier_cases": earlier_cases.describe_for_officer(tx, case, find_subject(tx, found), earlier)
-        if earlier
-        else None,
+        "repeats": repeats,
+        "earlier_cases": _describe_earlier(tx, found, earlier, repeats),
         "differs_from_account": list(found.differing),
         "origins": {
             name: {"source": origin.source, "state": origin.state.value} for name, origin in found.prefilled.items()
@@ -475,6 +478,15 @@ def _for_staff(
             if one_step_decision_path.actions_to(name, tx.actor, case, procedure)
         ],
     }
+
+
+def _describe_earlier(
+    tx: Transaction, found: store.LoadedCase, earlier: Holdings | None, repeats: list[dict[str, Any]]
+) -> EarlierCases | None:
+    if earlier is None:
+        return None
+    approved = [repeat["number"] for repeat in repeats if repeat["was_approved"]]
+    return earlier_cases.describe_for_officer(tx, found.case, find_subject(tx, found), earlier, approved)
 
 
 def _is_viewing(colleague: dict[str, Any], reader: Actor) -> bool:

@@ -1,7 +1,10 @@
 """The check for earlier payments, which every approval passes under the lock of whoever its case is about.
 
-An officer confirms its findings, and an automatic approval refers the case. An API client is refused only over those
-that its release knew. The others are recorded with the result, for whoever pays.
+`core.holdings` finds the cases of the same people, and `core.duplicate_claims` those with the same invoice.
+`earlier_grants` reads what they have paid, `payment_rules` judges that, and this module turns it into warnings.
+
+An officer confirms the findings, and an automatic approval refers the case. An API client is refused only over a broken
+rule, and over the findings that its release knew. The others are recorded with the result, for whoever pays.
 
 Newborns have no ID number, so two cases are matched by name unless both have a number. A false match only costs the
 officer a confirmation, but a missed match costs a second payment.
@@ -14,7 +17,6 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Final
 
-from chassis.domain.name_comparison import is_same_name
 from chassis.domain.responses.earlier_cases import Finding as Outcome
 from chassis.domain.responses.granted_cases import PERSON_MISSING
 from onehall.contracts.actors import is_company
@@ -27,21 +29,22 @@ from onehall.contracts.approval_warnings import (
     REPEAT,
     REVOKED_BEFORE,
 )
+from services.cases.casework import payment_rules
+from services.cases.casework.earlier_grants import load_grants
+from services.cases.casework.earlier_matches import Match, list_matches
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.core import store
 from services.cases.core.duplicate_claims.commands import is_backfill_behind
 from services.cases.core.duplicate_claims.domain import counted_in
-from services.cases.core.duplicate_claims.queries import list_repeats
+from services.cases.core.duplicate_claims.queries import find_repeats, list_invoices
 from services.cases.core.for_whom import store as for_whom_store
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom, Relation
-from services.cases.core.holdings.domain import Holding, Holdings
+from services.cases.core.holdings.domain import Holdings
 from services.cases.core.holdings.index import index_holder
 from services.cases.core.holdings.queries import find_holder, load_for_case, lock_holder
-from services.cases.core.holdings.questions import list_other_questions
-from services.cases.core.holdings.scope import find_scope, is_payment, may_pay
+from services.cases.core.holdings.scope import find_once_per, find_scope, is_payment, may_pay
 from services.cases.core.holdings.subject import Subject, find_subject, load_subject
 from services.cases.core.offers.matching import is_listed
-from services.cases.core.offers.other_periods import find_other_periods
 from services.cases.core.transaction import Transaction
 from services.cases.documents.applicant_identity.beneficiary import asks_for_handler
 from services.cases.documents.results.account_holder import is_in_other_name
@@ -76,6 +79,8 @@ class Audience(Enum):
 class Finding:
     warning: str
     audience: Audience = Audience.EVERY_CLIENT
+    breaks_rule: bool = False
+    """It also stops a client that asks for no warnings."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +92,10 @@ class Findings:
     other_person: list[Finding]
     lacks_person: bool
     """The item says that it concerns somebody else, and nobody is named. Only a draft can ask for them."""
+
+    @property
+    def breaks_rule(self) -> bool:
+        return any(finding.breaks_rule for finding in (*self.earlier_cases, *self.repeats))
 
     def list_unconfirmed(self, confirmed: Collection[str]) -> list[str]:
         known = set(confirmed)
@@ -104,23 +113,18 @@ class Findings:
 
 
 @dataclass(frozen=True, slots=True)
-class Match:
-    holding: Holding
-    outcome: Outcome
+class _Earlier:
+    """A case that may have paid the same, or whose result was revoked."""
 
-    @property
-    def distance(self) -> int:
-        """The ID number of the person concerned says most, then any other ID number, then a name, then the account."""
-        if self.holding.is_by_concerned:
-            return 0
-        if self.holding.is_by_id_number:
-            return 1
-        return 2 if self.holding.is_by_name else 3
+    match: Match
+    case: Case
+    paid_for: frozenset[str]
+    breaks_rule: bool
+    is_other_period: bool
 
 
 def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | None = None) -> None:
-    """Of two approvals for one person, the second must see the first. An invoice needs no lock here, because an open
-    case counts as a duplicate, too.
+    """Of two approvals for one person or invoice, the second must see the first.
 
     `person` is whom the officer has named. Anybody whom a draft proposes is stored with the case already.
     """
@@ -129,7 +133,11 @@ def lock_for_approval(tx: Transaction, case: Case, *, person: ConcernedPerson | 
     subject = load_subject(tx, case.number)
     if person:
         subject = subject.with_approved(person)
-    lock_holder(tx, find_holder(tx, case, subject))
+    invoices = []
+    # under other rules it is enough that an open case counts as a duplicate, too
+    if find_once_per(tx.catalogue, case.item) == "invoice":
+        invoices = list_invoices(tx, case.item, subject.answers)
+    lock_holder(tx, find_holder(tx, case, subject), invoices)
 
 
 def index_approval(tx: Transaction, draft: Draft) -> None:
@@ -152,11 +160,14 @@ def is_paid(tx: Transaction, draft: Draft) -> bool:
 
 def check(tx: Transaction, case: Case, draft: Draft) -> Findings:
     subject = _find_approved(tx, draft)
-    repeats = _check_repeats(tx, case, subject)
     holdings = _load_holdings(tx, case, subject, draft)
+    earlier = _compare(tx, case, subject, draft, holdings) if holdings else []
+    repeats = _check_repeats(tx, case, subject, earlier)
     earlier_cases = []
-    if holdings is not None:
-        earlier_cases = _check_earlier_cases(tx, case, subject, holdings, repeats, _find_audience(tx, draft))
+    if holdings:
+        usual = _find_audience(tx, draft)
+        earlier_cases += _check_history(tx, case, holdings, usual)
+        earlier_cases += _check_earlier_cases(tx, case, subject, _without_repeats(earlier, repeats), usual)
     return Findings(
         holdings=holdings,
         earlier_cases=earlier_cases,
@@ -172,12 +183,8 @@ def _find_approved(tx: Transaction, draft: Draft) -> Subject:
 
 
 def _needs_check(tx: Transaction, case: Case) -> bool:
-    """An automatic approval has taken the locks, and has asked `list_paid` (`filing.automatic.history`)."""
+    """An automatic approval has taken the locks, and has looked for payments (`filing.automatic.history`)."""
     return tx.automatic_grounds is None and find_scope(tx.catalogue, case.item).is_indexed
-
-
-def _counts_invoices(tx: Transaction, case: Case) -> bool:
-    return tx.catalogue.counts_once(case.item) and find_scope(tx.catalogue, case.item).pays
 
 
 def _is_undeclared_payment(tx: Transaction, draft: Draft) -> bool:
@@ -205,15 +212,58 @@ def _load_holdings(tx: Transaction, case: Case, subject: Subject, draft: Draft) 
     return load_for_case(tx, case, holder, may_truncate=not may_have_paid(tx, item))
 
 
-def _check_repeats(tx: Transaction, case: Case, subject: Subject) -> list[Finding]:
+def _compare(tx: Transaction, case: Case, subject: Subject, draft: Draft, holdings: Holdings) -> list[_Earlier]:
+    """Only the cases that are not excused already are decrypted, because somebody may have a thousand invoices."""
+    found = list_matches(tx, case, subject, holdings)
+    matches = [match for match in found if match.outcome in _WARNINGS and not match.excuse]
+    cases = store.load_cases(tx.session, [match.holding.number for match in matches])
+    grants = load_grants(tx, list(cases.values())) if may_have_paid(tx, subject.item) else {}
+    rule = find_once_per(tx.catalogue, case.item)
+    payment = (draft.content.particulars or Particulars()).payment
+    compared = []
+    for match in matches:
+        other = cases[match.holding.number]
+        paid = grants.get(other.number, [])
+        compared.append(
+            _Earlier(
+                match=match,
+                case=other,
+                # a case that shares only rows is named for those, whoever has applied
+                paid_for=payment_rules.name_people(paid if match.holding.found_by else []),
+                breaks_rule=payment_rules.is_same_claim(rule, case, subject, paid),
+                is_other_period=match.outcome == "granted" and payment_rules.is_other_period(rule, payment, paid),
+            )
+        )
+    return compared
+
+
+def _check_repeats(tx: Transaction, case: Case, subject: Subject, earlier: list[_Earlier]) -> list[Finding]:
     """One person often applies twice for a good reason, such as a lost card. So the same ID number is a warning only
     where money is paid."""
+    rule = find_once_per(tx.catalogue, case.item)
+    broken = {other.case.number for other in earlier if other.breaks_rule}
+    other_periods = {other.case.number for other in earlier if other.is_other_period}
     findings = []
-    for repeat in list_repeats(tx, case, subject.answers):
-        is_same_person = any(_is_id_number(subject.item, key) for key in repeat["answers"])
-        if is_payment(tx.catalogue, subject.item) or not is_same_person:
-            findings.append(Finding(f"{REPEAT}:{repeat['number']}"))
+    for repeat in find_repeats(tx, case, subject.answers):
+        is_same_person = any(_is_id_number(subject.item, key) for key in repeat.answers)
+        if is_same_person and not is_payment(tx.catalogue, subject.item):
+            continue
+        if repeat.number in other_periods and not repeat.has_same_invoice:
+            continue
+        breaks_rule = repeat.number in broken or payment_rules.is_granted_invoice(rule, repeat)
+        findings.append(Finding(f"{REPEAT}:{repeat.number}", breaks_rule=breaks_rule))
     return findings
+
+
+def _is_id_number(item: ServiceItem, key: str) -> bool:
+    question = item.form.question(key)
+    return question is not None and question.kind == "id-number"
+
+
+def _without_repeats(earlier: list[_Earlier], repeats: list[Finding]) -> list[_Earlier]:
+    """A case gets only one warning."""
+    warnings = {repeat.warning for repeat in repeats}
+    return [other for other in earlier if f"{REPEAT}:{other.case.number}" not in warnings]
 
 
 def _find_audience(tx: Transaction, draft: Draft) -> Audience:
@@ -224,118 +274,47 @@ def _find_audience(tx: Transaction, draft: Draft) -> Audience:
     return Audience.WITH_ALL_WARNINGS
 
 
-def _check_earlier_cases(
-    tx: Transaction, case: Case, subject: Subject, holdings: Holdings, repeats: list[Finding], usual: Audience
-) -> list[Finding]:
-    """Name the latest case of each kind. So an officer confirms once however many there are, and again if one is
-    granted meanwhile."""
-    matches = []
-    for match in list_matches(tx, case, subject, holdings):
-        is_repeat = Finding(f"{REPEAT}:{match.holding.number}") in repeats
-        if match.outcome in _WARNINGS and not is_repeat:
-            matches.append(match)
-    cases = store.load_cases(tx.session, [match.holding.number for match in matches])
-    has_counted = bool(_list_counted(tx, case, subject))
-    latest: dict[tuple[object, ...], Finding] = {}
-    for match in matches:
-        other = cases[match.holding.number]
-        kind = _WARNINGS[match.outcome] if roles.roles_of(tx.actor, other) else EARLIER_CASE
-        # releases up to 0.8 left such a grant to duplicate detection
-        was_skipped = match.outcome == "granted" and has_counted and tx.catalogue.counts_once(other.item)
-        audience = usual
-        if was_skipped or match.holding.is_indirect:
-            audience = Audience.WITH_ALL_WARNINGS
-        # the applicant's newer case for somebody else must not hide the one for this person
-        group = (match.outcome, kind, match.distance, match.holding.found_by, audience)
-        latest.setdefault(group, Finding(f"{kind}:{other.number}", audience))
-    findings = list(latest.values())
+def _check_history(tx: Transaction, case: Case, holdings: Holdings, usual: Audience) -> list[Finding]:
     if not holdings.is_complete:
-        findings.insert(0, Finding(HISTORY_UNKNOWN, usual))
-    elif holdings.has_unread_rows or (_counts_invoices(tx, case) and is_backfill_behind(tx, case.item)):
-        findings.insert(0, Finding(HISTORY_UNKNOWN, Audience.WITH_ALL_WARNINGS))
+        return [Finding(HISTORY_UNKNOWN, usual)]
+    counts_invoices = tx.catalogue.counts_once(case.item) and find_scope(tx.catalogue, case.item).pays
+    if counts_invoices and is_backfill_behind(tx, case.item):
+        return [Finding(HISTORY_UNKNOWN, Audience.WITH_ALL_WARNINGS)]
+    return []
+
+
+def _check_earlier_cases(
+    tx: Transaction, case: Case, subject: Subject, earlier: list[_Earlier], usual: Audience
+) -> list[Finding]:
+    """Name the latest case for each person. So an officer confirms once however often they were paid, and again if one
+    more case is granted meanwhile."""
+    has_counted = bool(earlier) and _has_counted(tx, case, subject)
+    findings = []
+    named_rows: dict[tuple[object, ...], frozenset[str]] = {}
+    for other in earlier:
+        if other.is_other_period:
+            continue
+        match = other.match
+        holding = match.holding
+        kind = _WARNINGS[match.outcome] if roles.roles_of(tx.actor, other.case) else EARLIER_CASE
+        # releases up to 0.8 left such a grant to duplicate detection
+        was_skipped = match.outcome == "granted" and has_counted and tx.catalogue.counts_once(holding.item)
+        audience = Audience.WITH_ALL_WARNINGS if was_skipped or holding.is_indirect else usual
+        if other.breaks_rule:
+            audience = Audience.EVERY_CLIENT
+        # the applicant's newer case for somebody else must not hide the one for this person
+        group = (match.outcome, kind, match.distance, holding.found_by, other.paid_for, other.breaks_rule, audience)
+        if group not in named_rows or not holding.shared_rows <= named_rows[group]:
+            findings.append(Finding(f"{kind}:{holding.number}", audience, other.breaks_rule))
+            named_rows[group] = named_rows.get(group, frozenset()) | holding.shared_rows
     return findings
 
 
-def list_matches(tx: Transaction, case: Case, subject: Subject, earlier: Holdings) -> list[Match]:
-    """Return each case once: those with the same ID number first, then the gravest and the latest."""
-    # valid licences have their own part of the page, and their own warnings
-    groups: dict[Outcome, list[Holding]] = {
-        "revoked": earlier.revocations,
-        "granted": list_paid(tx, case, subject, earlier),
-        "open": earlier.open_cases,
-        # a case that was reopened and approved again has not failed
-        "refused": [refusal for refusal in earlier.refusals if not refusal.was_granted],
-    }
-    matches: dict[str, Match] = {}
-    for outcome, holdings in groups.items():
-        for holding in sorted(holdings, key=lambda other: other.granted_at or tx.now, reverse=True):
-            matches.setdefault(holding.number, Match(holding, outcome))
-    return sorted(matches.values(), key=lambda match: match.distance)
-
-
-def list_paid(tx: Transaction, case: Case, subject: Subject, earlier: Holdings) -> list[Holding]:
-    """Return the grants that may have paid what a case asks for. Only two things excuse one: a period that is ticked in
-    a list, and the same applicant's other invoice. Duplicate detection finds it if the invoice is the same."""
-    if not earlier.grants or not may_have_paid(tx, subject.item):
-        return []
-    excused = set()
-    if is_listed(tx.catalogue, subject.item):
-        excused = find_other_periods(tx, case.number, [grant.number for grant in earlier.grants])
-    elif _is_paid_by_invoice(tx, case, subject):
-        for grant in earlier.grants:
-            if grant.applicant == case.applicant and tx.catalogue.counts_once(grant.item):
-                excused.add(grant.number)
-    return [grant for grant in earlier.grants if grant.number not in excused]
-
-
-def is_selective(tx: Transaction, case: Case) -> bool:
-    """Return whether `list_paid` may skip the newest grants and still return an older one."""
-    item = tx.item(case.item, case.item_version)
-    if is_listed(tx.catalogue, item):
-        return True
-    codes = find_scope(tx.catalogue, case.item).codes
-    return may_have_paid(tx, item) and len({tx.catalogue.counts_once(code) for code in codes}) > 1
-
-
-def _is_paid_by_invoice(tx: Transaction, case: Case, subject: Subject) -> bool:
-    """A refund is paid once for each invoice. A death is paid once, however many receipts there are."""
-    published = tx.catalogue.get(case.item)
-    has_invoice = any(not _is_id_number(published, key) for key in _list_counted(tx, case, subject))
-    return has_invoice and _is_for_living(published, subject)
-
-
-def _list_counted(tx: Transaction, case: Case, subject: Subject) -> list[str]:
-    """Return the keys of the answers that count only once. In an automatic service they excuse nothing, because anybody
-    could type one more number."""
-    if not tx.catalogue.counts_once(case.item):
-        return []
+def _has_counted(tx: Transaction, case: Case, subject: Subject) -> bool:
     published = tx.catalogue.get(case.item)
     if published.automatic or is_listed(tx.catalogue, subject.item):
-        return []
-    keys: list[str] = []
-    for counted in counted_in(published.description, subject.answers):
-        keys += counted.answers
-    return keys
-
-
-def _is_id_number(item: ServiceItem, key: str) -> bool:
-    question = item.form.question(key)
-    return question is not None and question.kind == "id-number"
-
-
-def _is_for_living(published: ServiceItem, subject: Subject) -> bool:
-    """Nobody has said whether a person lives whom only the officer or a further question of the form names."""
-    stated = subject.for_whom.person
-    added = subject.for_whom.officers_person
-    if subject.relation is Relation.DECEASED:
         return False
-    if added and not (stated and is_same_name(added.name, stated.name)):
-        return False
-    if subject.relation in _LIVING:
-        return True
-    if published.result and published.result.concerns:
-        return published.result.concerns == "applicant"
-    return subject.answers.keys().isdisjoint(list_other_questions(subject.item))
+    return any(counted_in(published.description, subject.answers))
 
 
 def _check_other_person(tx: Transaction, case: Case, subject: Subject, draft: Draft) -> list[Finding]:

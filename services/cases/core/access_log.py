@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from chassis.domain.audit_log import DataAccess, Viewer, client_of, delegate_of, record
+from collections.abc import Iterable
+
+from chassis.domain.audit_log import DataAccess, Viewer, client_of, delegate_of, record, record_all
 from chassis.domain.audit_log import viewer_of as viewer_of_account
 from onehall.contracts import access
 from onehall.contracts.actors import OWN_CLIENTS, Actor
@@ -22,6 +24,13 @@ def log_access(tx: Transaction, case: Case, what: str, purpose: str | None = Non
         return
     why = purpose if purpose and viewer.role in states.STAFF else viewer.purpose
     _emit(tx, DataAccess(viewer, case.applicant, what, case.number, why))
+
+
+def log_officer_access(tx: Transaction, cases: Iterable[Case]) -> None:
+    """Report that an officer reads data of all these cases, without a statement for each."""
+    viewer = Viewer(tx.actor.subject, states.OFFICER, access.HANDLING)
+    entries = [DataAccess(viewer, case.applicant, access.CASE, case.number, viewer.purpose) for case in cases]
+    record_all(tx.session, DataViewed, tx.actor, entries, tx.now)
 
 
 def log_official_access(tx: Transaction, account: str, number: str, what: str = access.CASE) -> None:

@@ -15,7 +15,6 @@ from services.cases.core.base import rpc_in_transaction
 from services.cases.core.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.core.external_references.commands import add_reference
 from services.cases.core.handling import assignable_officers, staff_departure
-from services.cases.core.holdings.index import REINDEX
 from services.cases.core.holdings.service import HoldingEntrypoints
 from services.cases.core.key_entrypoints import KeyEntrypoints
 from services.cases.core.parties import company_copies, stated_company
@@ -50,14 +49,9 @@ class CoreEntrypoints(DuplicateClaimEntrypoints, HoldingEntrypoints, KeyEntrypoi
     def on_upgrade_finished(self, session: Session, due: Due) -> None:
         if not due.data and feature_gates.is_first_since(session, "1.0", due.key):
             job_scheduler.at(session, clock.now(), note_index.REINDEX_LONG, due.key, {})
-        # only the cases of releases up to 0.8 need these jobs, and payments get `history-unknown` while they run
-        if not feature_gates.is_first_since(session, "0.9", due.key):
-            return
-        tx = self.within(session)
-        # the backfill of companies repeats this event with its position
-        if not due.data:
-            job_scheduler.at(session, tx.now, REINDEX, due.key, {})
-        stated_company.backfill(tx, due)
+        # only the cases of releases up to 0.8 need this job
+        if feature_gates.is_first_since(session, "0.9", due.key):
+            stated_company.backfill(self.within(session), due)
 
     @on_due(note_index.REINDEX_LONG)
     def on_reindex_long_notes(self, session: Session, due: Due) -> None:

@@ -10,6 +10,19 @@ class Human:
     is_dead: bool = False
 
 
+def without_number(human):
+    """Return somebody as a relative names them who does not know their number."""
+    return Human(human.name, is_dead=human.is_dead)
+
+
+@dataclass(frozen=True)
+class Payment:
+    person: Human
+    """Whom the approval names."""
+    receipt: str
+    months: range | None
+
+
 @dataclass(eq=False)
 class Claim:
     number: str
@@ -25,8 +38,12 @@ class Claim:
     issued_line: str | None = None
     state: str = "submitted"
     may_be_corrected: bool = True
-    paid_for: set[Human] = field(default_factory=set)
-    ever_named: set[Human | None] = field(default_factory=set)
+    months: range | None = None
+    """Those that the officer enters, if both ends are known."""
+    payments: list[Payment] = field(default_factory=list)
+    paid_for: set[str] = field(default_factory=set)
+    """Their names, which no two humans share."""
+    ever_named: set[str] = field(default_factory=set)
 
     @property
     def concerned(self):
@@ -38,9 +55,15 @@ class Claim:
 
     @property
     def people(self):
-        return {self.applicant, self.stated, self.named_by_officer, self.in_row, *self.ever_named} - {None}
+        humans = (self.applicant, self.stated, self.named_by_officer, self.in_row)
+        return {human.name for human in humans if human} | self.ever_named
 
-    def correct(self, person, account):
+    @property
+    def receipts(self):
+        return {self.receipt, *(payment.receipt for payment in self.payments)}
+
+    def correct(self, person, account, receipt):
+        self.receipt = receipt
         self.ever_named = self.people
         self.account = account
         self.may_be_corrected = False
@@ -51,28 +74,60 @@ class Claim:
     def grant(self):
         self.state = "granted"
         self.ever_named = self.people
-        self.paid_for.add(self.concerned or self.in_row or self.applicant)
+        self.paid_for.add((self.concerned or self.in_row or self.applicant).name)
+        self.payments.append(Payment(self.person, self.receipt, self.months))
 
 
 @dataclass
 class Ledger:
-    pays_by_receipt: bool
+    once_per: str | None
+    counts_receipts: bool
     claims: list[Claim] = field(default_factory=list)
 
     def in_state(self, *states):
         return [claim for claim in self.claims if claim.state in states]
 
-    def is_paid_before(self, claim):
-        for earlier in self.claims:
-            if earlier is claim or not earlier.paid_for:
-                continue
-            if self.pays_by_receipt and earlier.receipt == claim.receipt:
-                return True
-            is_excused = self.pays_by_receipt and earlier.applicant == claim.applicant and not claim.person.is_dead
-            if claim.person in earlier.paid_for and not is_excused:
-                return True
+    def list_others(self, claim):
+        return [other for other in self.claims if other is not claim]
+
+    def list_paid_before(self, claim, *, is_automatic=False):
+        """Return the claims that have paid the same."""
+        found = []
+        for other in self.list_others(claim):
+            is_excused = self.excuses(claim, other) and not is_automatic
+            if self.has_paid_receipt(claim, other) or (claim.person.name in other.paid_for and not is_excused):
+                found.append(other)
+        return found
+
+    def has_paid_receipt(self, claim, other):
+        return self.counts_receipts and any(payment.receipt == claim.receipt for payment in other.payments)
+
+    def excuses(self, claim, other):
+        if self.once_per == "invoice":
+            return other.applicant == claim.applicant and not claim.person.is_dead
+        if self.once_per == "period" and claim.months:
+            return all(payment.months and set(payment.months).isdisjoint(claim.months) for payment in other.payments)
         return False
 
-    def is_unrelated(self, claim):
-        others = [other for other in self.claims if other is not claim]
-        return not any(other.people & claim.people or other.receipt == claim.receipt for other in others)
+    def breaks_rule(self, claim):
+        others = self.list_others(claim)
+        if self.once_per == "invoice":
+            return any(self.has_paid_receipt(claim, other) for other in others)
+        if self.once_per == "person" or (self.once_per == "death" and claim.concerned):
+            paid = [payment.person.number for other in others for payment in other.payments]
+            return claim.person.number is not None and claim.person.number in paid
+        return False
+
+    def may_break_rule(self, claim):
+        """A reopened case may have been corrected to the same receipt."""
+        reopened = [other for other in self.list_others(claim) if other.payments and other.receipt == claim.receipt]
+        return self.breaks_rule(claim) or (self.once_per == "invoice" and bool(reopened))
+
+    def list_harmless(self, claim):
+        """Return the claims that no warning may name."""
+        harmless = []
+        for other in self.list_others(claim):
+            is_excused = self.excuses(claim, other) and other.state != "revoked"
+            if claim.receipt not in other.receipts and (is_excused or other.people.isdisjoint(claim.people)):
+                harmless.append(other)
+        return harmless

@@ -35,6 +35,7 @@ class Office(Hall):
         self.catalogue = Catalogue(items)
         self.become("陈大山")
         self.rpc.answers["identity.get_web_session"] = web_session(**claims_of(self.officer))
+        self.rpc.answers["rating.list_encounters"] = {"items": []}
         self.client.cookies.set("onehall_web", str(uuid.uuid4()))
 
     def become(self, name):

@@ -5,11 +5,11 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from onehall.contracts.questions import MAX_ROWS, cell_key
+from onehall.contracts.questions import MAX_ROWS, cell_key, kind_of
 from services.cases.rules.counted_answers import normalize_counted
 
 _TEXT_VERSION: Final = 3
@@ -24,17 +24,49 @@ class Counted:
 
     answers: tuple[str, ...]
     text: str
+    is_invoice: bool = False
+    """They identify something other than a person."""
 
 
 def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers in a form that count only once. `item` is the description of the service item."""
     for each in item.get("counts_once", ()):
-        # equal answers to different questions are not the same, unless the items say so
-        what = each.get("shared_as") or "/".join((item["code"], *each["answers"]))
+        what = _name_series(item, each)
         for answers in _by_row(each["answers"], form):
             values = [normalize_counted(answer, _field_of(item, key)) for key, answer in answers.items()]
             if any(values):
-                yield Counted(tuple(answers), "\0".join((what, *values)))
+                yield Counted(tuple(answers), "\0".join((what, *values)), _is_invoice(item, each))
+
+
+def list_invoice_series(item: Mapping[str, Any]) -> dict[str, int]:
+    """Return how many answers make up an invoice, by the name under which the item counts it."""
+    rules = item.get("counts_once", ())
+    return {_name_series(item, rule): len(rule["answers"]) for rule in rules if _is_invoice(item, rule)}
+
+
+def restate_invoices(counted: Iterable[Counted], series: Mapping[str, int]) -> Iterator[Counted]:
+    """Yield invoices as other questions would have counted them (`list_invoice_series`)."""
+    for invoice in counted:
+        values = invoice.text.split("\0")[1:]
+        for name, length in series.items():
+            if invoice.is_invoice and length == len(values):
+                yield replace(invoice, text="\0".join((name, *values)))
+
+
+def _name_series(item: Mapping[str, Any], rule: Mapping[str, Any]) -> str:
+    """Equal answers to different questions are not the same, unless the items say so."""
+    return rule.get("shared_as") or "/".join((item["code"], *rule["answers"]))
+
+
+def _is_invoice(item: Mapping[str, Any], rule: Mapping[str, Any]) -> bool:
+    for name in rule["answers"]:
+        group, _, column = name.partition(".")
+        field = item.get("form", {}).get("properties", {}).get(group)
+        if field and column:
+            field = field["items"]["properties"][column]
+        if not field or kind_of(field) != "id-number":
+            return True
+    return False
 
 
 def _by_row(names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str, Any]]:

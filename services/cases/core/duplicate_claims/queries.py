@@ -12,19 +12,20 @@ to be recomputed for all older cases whenever a district is added.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.domain.responses.earlier_cases import OtherCase
 from chassis.util.timestamps import time_view
 from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue import district_selection
-from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.catalogue.joint_parts import asked_of
 from services.cases.core import form_index
 from services.cases.core.duplicate_claims import domain, store
 from services.cases.core.duplicate_claims.domain import Counted
 from services.cases.core.duplicate_claims.store import Duplicate
-from services.cases.core.holdings.scope import is_payment
+from services.cases.core.holdings.scope import find_once_per, find_scope, is_payment
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.store import load_cases, load_readable_forms
 from services.cases.core.transaction import Transaction
@@ -34,6 +35,60 @@ from services.cases.rules.workflow import roles, states
 from services.cases.rules.workflow.case import Case
 
 MAX_SHOWN: Final = 10
+
+
+@dataclass(frozen=True, slots=True)
+class Repeat:
+    """Another case with some of the same answers."""
+
+    number: str
+    answers: frozenset[str]
+    """The keys of the answers that are the same."""
+    was_approved: bool
+    has_same_invoice: bool
+    """Otherwise only an ID number is the same."""
+
+
+def find_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[Repeat]:
+    """Return the cases of `list_repeats` for the check of an approval. It learns more than its officer may read."""
+    if not tx.catalogue.counts_once(case.item):
+        return []
+    counted = list(_counted_in(tx, case.item, form))
+    hashes = _by_hash(tx, counted)
+    if not hashes:
+        return []
+    invoices = _by_hash(tx, [answers for answers in counted if answers.is_invoice])
+    joint = [case.joint] if case.joint else []
+    found = store.find(tx.session, hashes, today=filing_day(tx.now), but=[case.number], joint=joint)
+    repeats = []
+    for other in _select_shown(tx, found, hashes):
+        answers = frozenset(key for hashed in other.hashes for key in hashes.get(hashed, ()))
+        repeats.append(Repeat(other.number, answers, other.was_approved, not other.hashes.isdisjoint(invoices)))
+    return repeats
+
+
+def list_invoices(tx: Transaction, code: str, form: Mapping[str, Any]) -> list[str]:
+    """Return the texts under which any service may have counted the invoices in this form."""
+    return [counted.text for counted in _counted_in(tx, code, form) if counted.is_invoice]
+
+
+def select_compared(tx: Transaction, code: str, form: Mapping[str, Any], items: Mapping[str, str]) -> set[str]:
+    """Return the cases whose invoices are known, and are compared with those of this form. `items` has the item of
+    each case by its number."""
+    series = {text.partition("\0")[0] for text in list_invoices(tx, code, form)}
+    compared = set()
+    for other in set(items.values()):
+        if series & domain.list_invoice_series(tx.catalogue.get(other).description).keys():
+            compared.add(other)
+    numbers = [number for number, other in items.items() if other in compared]
+    return store.select_counted(tx.session, numbers) if numbers else set()
+
+
+def list_same_invoices(catalogue: Catalogue, code: str) -> list[ServiceItem]:
+    """Return the services of a benefit that is paid once for each invoice, whatever their questions are called."""
+    if find_once_per(catalogue, code) != "invoice":
+        return []
+    return [item for item in find_scope(catalogue, code).items if item.counts_once]
 
 
 def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -61,6 +116,11 @@ def _counted_in(tx: Transaction, code: str, form: Mapping[str, Any]) -> Iterator
     gains or loses a district."""
     for item in district_selection.with_withdrawn(tx.catalogue, code):
         yield from domain.counted_in(item.description, form)
+    series: dict[str, int] = {}
+    for item in list_same_invoices(tx.catalogue, code):
+        series |= domain.list_invoice_series(item.description)
+    if series:
+        yield from domain.restate_invoices(domain.counted_in(tx.catalogue.get(code).description, form), series)
 
 
 def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[dict[str, Any]]:

@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, Final
 
+from sqlalchemy import text
+
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.catalogue.cooperative_yield import sliced
@@ -58,6 +60,7 @@ _FIND: Final = Prepared(
     ORDER BY c.number DESC
     """,  # noqa: S608 - the names are our own
 )
+_COUNTED: Final = text("SELECT number FROM counted_answers WHERE number = ANY (:numbers) AND hashes <> '{}'")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +91,11 @@ def find(
     """
     values = {"hashes": list(hashes), "but": list(but), "joint": list(joint), "today": today}
     return [_read_duplicate(row) for row in sliced(_FIND.execute(session, values))]
+
+
+def select_counted(session: Session, numbers: Collection[str]) -> set[str]:
+    """Return those of these cases that have any answers which count only once."""
+    return set(session.execute(_COUNTED, {"numbers": list(numbers)}).scalars())
 
 
 def _read_duplicate(row: Any) -> Duplicate:

@@ -33,6 +33,10 @@ class Holder:
     """The numbers of those among them who are not the applicant. They are also looked for in the rows of tables."""
     approved_for: tuple[ConcernedPerson, ...] = ()
     """Those for whom the case was approved before it was reopened."""
+    row_numbers: tuple[str, ...] = ()
+    """The ID numbers in the tables of a claim for a payment, such as a list of employees."""
+    bank_account: str | None = None
+    """Where the money is to go. It finds only `Holdings.other_grants`, because a family may share an account."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +66,10 @@ class Holding:
     is_by_concerned: bool = False
     """The ID number is that of somebody else whom the payment is for, such as the deceased."""
     is_indirect: bool = False
-    """The person is only in a row of its form, or only in an earlier approval of one of the two cases."""
+    """The person is only in a row of a form, or only in an earlier approval of one of the two cases."""
+    shared_rows: frozenset[str] = frozenset()
+    """Those of the holder's `row_numbers` that it lists or names, too."""
+    is_by_bank_account: bool = False
 
     @property
     def was_granted(self) -> bool:
@@ -78,8 +85,8 @@ class Holdings:
     """False while older cases are being indexed, or if only an upload has a number. More may exist then."""
     is_truncated: bool = False
     """Older cases are left out. Every revocation is here, and so are the newest grants, however old they are."""
-    has_unread_rows: bool = False
-    """The tables of older forms are still being indexed, and one may have the person concerned."""
+    other_grants: tuple[Holding, ...] = ()
+    """Recent grants that are no ground for a warning: those of other services, and those into the same bank account."""
 
     def without_indirect(self) -> Holdings:
         return replace(self, cases=tuple(case for case in self.cases if not case.is_indirect))
@@ -141,7 +148,8 @@ def _list_documents(cells: Iterable[object]) -> list[str]:
 
 
 def make_mentioned_text(number: str) -> str:
-    """A table may list a whole household, so its numbers match only a person whom another case says it is for."""
+    """A table may list a whole household, so its numbers match only a person whom another case lists, too, or says it
+    is for."""
     return f"holder\0mentioned\0{number}"
 
 
@@ -172,6 +180,11 @@ def make_member_text(number: str) -> str:
 def make_unread_text(item: str) -> str:
     """This stands for any number that only an uploaded blank of this item has."""
     return f"holder\0unread\0{item}"
+
+
+def make_bank_account_text(number: str) -> str:
+    digits = re.sub(r"[\W_]", "", number)
+    return f"holder\0bank-account\0{digits}"
 
 
 def make_company_text(credit_code: str) -> str:

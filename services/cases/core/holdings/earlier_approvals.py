@@ -32,12 +32,13 @@ _APPROVALS: Final = text(
         SELECT id, content FROM case_form_versions
         WHERE number = :number AND sequence > approvals.sequence ORDER BY sequence LIMIT 1
     ) AS correction ON true
+    ORDER BY age
     """
 )
 
 
 def load_approved_subjects(session: Session, ciphers: Ciphers, number: str, current: Subject) -> list[Subject]:
-    """Return the subject of a case as it was at each of its approvals."""
+    """Return the subject of a case as it was at each of its approvals, the latest first."""
     subjects = []
     for approval in session.execute(_APPROVALS, {"number": number}):
         result = _decrypt(ciphers.results, approval.result_id, approval.result)

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections import defaultdict
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final
 
-from chassis.db import feature_gates, job_scheduler
 from chassis.db.database import Database, Session
 from onehall.contracts.actors import is_company
 from services.cases.catalogue.cache import VERSIONS
@@ -35,12 +33,9 @@ from services.cases.rules import online_forms
 from services.cases.rules.workflow.case import Case
 
 _INDEX: Final = FormIndex("case_holders")
-_TEXT_VERSION: Final = 4
+_TEXT_VERSION: Final = 5
 """Raise it whenever the same form gives other texts: older cases are then read again, and automatic approvals
-pause meanwhile. If only a few cases gain texts, `reindex_batch` adds them without a pause."""
-
-REINDEX: Final = "reindex-holders"
-"""The scheduled event that runs `reindex_batch`."""
+pause meanwhile."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +90,7 @@ def _list_hidden(catalogue: Catalogue, item: ServiceItem, answers: Mapping[str, 
 def list_paid_for(catalogue: Catalogue, subject: Subject, applicant: str) -> list[ConcernedPerson]:
     """Like `FormNumbers.others`, they count only where money may be paid."""
     scope = find_scope(catalogue, subject.item.code)
-    return subject.list_named(applicant) if scope.pays or scope.is_unknown else []
+    return subject.list_named(applicant) if scope.compares_payments else []
 
 
 def index_holder(
@@ -125,49 +120,30 @@ def backfill_holders(
     read: dict[str, str] | None = None,
 ) -> int:
     """Releases up to 0.6 stored no hashes, and a service may have begun to count (`FormIndex.backfill`)."""
+    read = {} if read is None else read
     with database.transaction() as session:
         codes = store.list_items_with_cases(session, [item.code for item in catalogue.all()])
     count = _INDEX.backfill(database, ciphers, make_rules(catalogue, ciphers, codes), keys, read)
-    if keys:
-        unknown = [_make_rule(catalogue, ciphers, code) for code in codes if not find_scope(catalogue, code).is_indexed]
-        count += sum(_rotate(database, ciphers, rule, keys) for rule in unknown)
+    for code in codes:
+        scope = find_scope(catalogue, code)
+        is_due = bool(keys) or (scope.is_unknown and code not in read)
+        if is_due and not scope.is_indexed:
+            count += _renew(database, ciphers, _make_rule(catalogue, ciphers, code), keys or ciphers.answers.ids)
+            read[code] = ""
     return count
 
 
-def _rotate(database: Database, ciphers: Ciphers, rule: Rule, keys: Collection[str]) -> int:
-    """The other services are not backfilled, but the hashes that they have must follow the key."""
+def _renew(database: Database, ciphers: Ciphers, rule: Rule, keys: Collection[str]) -> int:
+    """The other services are not backfilled, but the hashes that they have must follow the key and the texts."""
+    accepted = [f"{key}.{rule.version}" for key in keys]
     count, after = 0, ""
     while True:
         with database.transaction() as session:
-            numbers = store.lock_outdated(session, rule.item.code, keys, after)
+            numbers = store.lock_outdated(session, rule.item.code, accepted, after)
             if not numbers:
                 return count
             count += _INDEX.rehash(session, ciphers, rule, numbers)
         after = numbers[-1]
-
-
-def reindex_batch(tx: Transaction, due: job_scheduler.Due) -> None:
-    """Releases up to 0.8 hashed neither tables nor earlier approvals. Add these to a batch, and schedule the next."""
-    rows = store.list_indexed(tx.session, due.data.get("after", ""))
-    if not rows:
-        return
-    by_item = defaultdict(list)
-    for row in rows:
-        scope = find_scope(tx.catalogue, row.item)
-        if not scope.compares_payments:
-            continue
-        if row.reopened_at or scope.is_unknown or tx.item(row.item, row.item_version).form.groups:
-            by_item[row.item].append(row.number)
-    for code, numbers in by_item.items():
-        rule = _make_rule(tx.catalogue, tx.ciphers, code)
-        # the backfill reads those of other rules, in an order that tells whether it has finished
-        _INDEX.rehash(tx.session, tx.ciphers, rule, store.lock_indexed_by(tx.session, numbers, rule.version))
-    job_scheduler.at(tx.session, tx.now, REINDEX, due.key, {"after": rows[-1].number})
-
-
-def is_reindexing(session: Session) -> bool:
-    """The event for the end of an upgrade schedules the first batch."""
-    return job_scheduler.is_any_pending(session, [feature_gates.FINISHED, REINDEX])
 
 
 def make_rules(catalogue: Catalogue, ciphers: Ciphers, codes: Collection[str]) -> list[Rule]:
@@ -181,8 +157,10 @@ def _make_rule(catalogue: Catalogue, ciphers: Ciphers, code: str) -> Rule:
     required = sorted(list_required_others(item)) if on_blanks else []
     own, of_company = sorted(list_own_questions(item)), sorted(list_company_questions(item))
     read = json.dumps([_TEXT_VERSION, own, others, of_company, on_blanks, required])
-    # once the effect is known, the few cases with hashes must not look like a finished backfill
-    version = hashlib.sha256(read.encode()).hexdigest()[:8] if find_scope(catalogue, code).is_indexed else "unknown"
+    version = hashlib.sha256(read.encode()).hexdigest()[:8]
+    if not find_scope(catalogue, code).is_indexed:
+        # once the effect is known, the few cases with hashes must not look like a finished backfill
+        version = f"unknown-{_TEXT_VERSION}"
     return Rule(item, version, partial(_list_texts, catalogue, ciphers, code), ciphers.for_whom)
 
 
@@ -218,11 +196,13 @@ def _list_subject_texts(catalogue: Catalogue, subject: Subject, applicant: str) 
         # closed cases of releases up to 0.5 have no `stated_code`
         texts.append(domain.make_company_text(numbers.credit_code))
     texts += map(domain.make_mentioned_text, _list_mentioned(catalogue, subject))
+    if subject.account and find_scope(catalogue, subject.item.code).compares_payments:
+        texts.append(domain.make_bank_account_text(subject.account.number))
     return texts
 
 
 def _list_mentioned(catalogue: Catalogue, subject: Subject) -> list[str]:
-    """Return the ID numbers in a claim that count only against a case which names that person."""
+    """Return the ID numbers in a claim that count only against a case which names or lists that person."""
     scope = find_scope(catalogue, subject.item.code)
     if not scope.compares_payments:
         return []

@@ -7,8 +7,9 @@ shows a case to somebody must.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from typing import Any, Final
 
 from sqlalchemy import Row
@@ -16,7 +17,7 @@ from sqlalchemy import Row
 from onehall.contracts.actors import is_company
 from services.cases.core import form_index
 from services.cases.core.for_whom.domain import ConcernedPerson, ForWhom
-from services.cases.core.holdings import domain, index, store
+from services.cases.core.holdings import domain, index, named_people, store
 from services.cases.core.holdings.domain import Holder, Holding, Holdings
 from services.cases.core.holdings.earlier_approvals import load_approved_subjects
 from services.cases.core.holdings.questions import names_employee
@@ -64,33 +65,53 @@ def find_holder(tx: Transaction, case: Case, subject: Subject, *, pays: bool = F
         paid_for=tuple(paid_for),
         concerned_numbers=tuple(domain.list_id_numbers(subject.list_others())),
         approved_for=tuple(approved_for),
+        row_numbers=tuple(domain.list_row_numbers(answers)) if scope.compares_payments else (),
+        bank_account=subject.account.number if subject.account else None,
     )
 
 
-def lock_holder(tx: Transaction, holder: Holder) -> None:
-    """Wait for whoever is deciding for this holder. This lock comes before those of offers and of certificates."""
-    texts = [*map(domain.make_person_text, holder.id_numbers), *map(domain.make_company_text, holder.credit_codes)]
+def lock_holder(tx: Transaction, holder: Holder, invoices: Iterable[str] = ()) -> None:
+    """Wait for whoever is deciding for this holder, or about these invoices. This lock comes before those of offers
+    and of certificates."""
+    texts = [domain.make_person_text(number) for number in (*holder.id_numbers, *holder.row_numbers)]
+    texts += map(domain.make_company_text, holder.credit_codes)
+    texts += [f"invoice\0{invoice}" for invoice in invoices]
     texts += [domain.make_name_text(person.name, has_number=False) for person in holder.paid_for]
     hashes = {hashed for text in texts for hashed in tx.ciphers.answers.hashes(text)}
     form_index.lock_names(tx.session, hashes | {f"automatic {account}" for account in holder.accounts})
 
 
 def load_for_case(
-    tx: Transaction, case: Case, holder: Holder, *, probes_open: bool = True, may_truncate: bool = False
+    tx: Transaction,
+    case: Case,
+    holder: Holder,
+    *,
+    probes_open: bool = True,
+    may_truncate: bool = False,
+    others_since: datetime | None = None,
 ) -> Holdings:
     """Return the holder's other cases of this benefit or family."""
-    searches_rows = bool(holder.concerned_numbers) and find_scope(tx.catalogue, case.item).compares_payments
-    # asked first, because the last batch may be committed between the two statements
-    has_unread_rows = searches_rows and index.is_reindexing(tx.session)
-    (found,) = load_holdings(tx, case.item, [holder], probes_open=probes_open, may_truncate=may_truncate)
-    others = tuple(other for other in found.cases if other.number != case.number)
-    return replace(found, cases=others, has_unread_rows=has_unread_rows)
+    (found,) = load_holdings(
+        tx, case.item, [holder], probes_open=probes_open, may_truncate=may_truncate, others_since=others_since
+    )
+    return replace(
+        found,
+        cases=tuple(other for other in found.cases if other.number != case.number),
+        other_grants=tuple(other for other in found.other_grants if other.number != case.number),
+    )
 
 
 def load_holdings(
-    tx: Transaction, item: str, holders: Sequence[Holder], *, probes_open: bool = True, may_truncate: bool = False
+    tx: Transaction,
+    item: str,
+    holders: Sequence[Holder],
+    *,
+    probes_open: bool = True,
+    may_truncate: bool = False,
+    others_since: datetime | None = None,
 ) -> list[Holdings]:
-    """Return each holder's cases of the item's benefit or family, with one statement however many they are."""
+    """Return each holder's cases of the item's benefit or family, with one statement however many they are.
+    `others_since` asks for their `other_grants` since then."""
     scope = find_scope(tx.catalogue, item)
     rules = index.make_rules(tx.catalogue, tx.ciphers, scope.codes)
     keys = [_Keys(tx, holder) for holder in holders]
@@ -102,26 +123,42 @@ def load_holdings(
         unread = [hashed for code in scope.codes for hashed in tx.ciphers.answers.hashes(domain.make_unread_text(code))]
     # whether a member's case counts is known only once it is loaded
     of_members = [hashed for own in keys for hashed in own.of_member]
+    hashes = [*of_members, *(hashed for own in keys for hashed in own.of_holder)]
+    if others_since:
+        hashes += [hashed for own in keys for hashed in own.of_bank_account]
     found = store.find(
         tx.session,
         scope.codes,
-        _bind_keys(holders, [*of_members, *(hashed for own in keys for hashed in own.of_holder)]),
+        _bind_keys(holders, hashes),
         limit=MAX_RECENT if may_truncate else None,
         unlimited=of_members,
         unread=unread,
         probe=form_index.bind_probe(tx.ciphers.answers, rules, probes_open=probes_open),
+        others_since=others_since,
     )
     is_unread = found.has_unread_grant or any(holder.hides_person for holder in holders)
     is_complete = bool(scope.items) and not found.is_behind and not is_unread
+    codes = set(scope.codes)
+    by_key = _group_by_key(row for row in found.rows if row.item in codes)
+    recent = {}
+    if others_since:
+        recent = _group_by_key(row for row in found.rows if row.granted_at and row.granted_at >= others_since)
+    truncated = {key for key, rows in by_key.items() if may_truncate and len(rows) > MAX_RECENT}
+    results = []
+    for own in keys:
+        cases = _collect(tx, own, by_key)
+        is_truncated = not truncated.isdisjoint((*own.plain, *own.of_holder))
+        others = _collect_others(tx, own, recent, cases) if recent else ()
+        results.append(Holdings(cases, is_complete, is_truncated, others))
+    return results
+
+
+def _group_by_key(rows: Iterable[Row[Any]]) -> dict[str, list[Row[Any]]]:
     by_key = defaultdict(list)
-    for row in found.rows:
+    for row in rows:
         for key in row.found_by:
             by_key[key].append(row)
-    truncated = {key for key, rows in by_key.items() if may_truncate and len(rows) > MAX_RECENT}
-    return [
-        Holdings(_collect(tx, own, by_key), is_complete, not truncated.isdisjoint((*own.plain, *own.of_holder)))
-        for own in keys
-    ]
+    return by_key
 
 
 def list_case_numbers(tx: Transaction, holder: Holder, *, without_accounts: bool = False) -> set[str]:
@@ -158,6 +195,9 @@ class _Keys:
         self.plain = (*holder.accounts, *holder.credit_codes)
         self.indirect_numbers: list[str] = []
         self.indirect_names: list[str] = []
+        self.of_rows: dict[str, str] = {}
+        """The holder's `row_numbers`, by their hashes."""
+        self.of_bank_account: list[str] = []
         self._number_texts = [
             *map(domain.make_person_text, numbers),
             *map(domain.make_company_text, holder.credit_codes),
@@ -165,7 +205,7 @@ class _Keys:
         self._name_texts = names
 
     def add_indirect(self, tx: Transaction, holder: Holder) -> None:
-        """Add the keys of `Holding.is_indirect`, which count only for payments."""
+        """Add the keys that count only for payments."""
         numbers = list(map(domain.make_mentioned_text, holder.concerned_numbers))
         numbers += map(domain.make_person_text, domain.list_id_numbers(holder.approved_for))
         for text in [*numbers, *map(domain.make_previous_text, [*self._number_texts, *numbers])]:
@@ -175,7 +215,15 @@ class _Keys:
             names += domain.list_namesake_texts(person)
         for text in [*names, *map(domain.make_previous_text, [*self._name_texts, *names])]:
             self.indirect_names += tx.ciphers.answers.hashes(text)
-        self.of_holder += [*self.indirect_numbers, *self.indirect_names]
+        for number in holder.row_numbers:
+            listed = domain.make_mentioned_text(number)
+            for text in (listed, domain.make_previous_text(listed), named_people.make_text(number)):
+                self.of_rows |= dict.fromkeys(tx.ciphers.answers.hashes(text), number)
+        if holder.bank_account:
+            account = domain.make_bank_account_text(holder.bank_account)
+            for text in (account, domain.make_previous_text(account)):
+                self.of_bank_account += tx.ciphers.answers.hashes(text)
+        self.of_holder += [*self.indirect_numbers, *self.indirect_names, *self.of_rows]
 
 
 def _collect(tx: Transaction, keys: _Keys, by_key: Mapping[str, list[Row[Any]]]) -> tuple[Holding, ...]:
@@ -192,14 +240,40 @@ def _collect(tx: Transaction, keys: _Keys, by_key: Mapping[str, list[Row[Any]]])
     holdings = {number: _make_holding(row, number in named, number in namesakes) for number, row in found.items()}
     for number in find(keys.of_concerned).keys() & holdings.keys():
         holdings[number] = replace(holdings[number], is_by_concerned=True)
-    by_number = find(keys.indirect_numbers)
+    by_number = find([*keys.indirect_numbers, *keys.of_rows])
     by_name = find(keys.indirect_names)
     for number, row in (by_name | by_number).items():
         if row.granted_at and number not in holdings:
             holding = _make_holding(row, number in by_number, number in by_name)
             # its payment counts, but what has become of the case since is about somebody else
             holdings[number] = replace(holding, is_indirect=True, is_open=False, was_refused=False, was_revoked=False)
-    return tuple(holdings[number] for number in sorted(holdings, reverse=True))
+    return tuple(_set_keys(holdings[number], keys) for number in sorted(holdings, reverse=True))
+
+
+def _set_keys(holding: Holding, keys: _Keys) -> Holding:
+    """Tell rows and the bank account from the keys that say whom a case is about."""
+    rows = holding.found_by & keys.of_rows.keys()
+    accounts = holding.found_by.intersection(keys.of_bank_account)
+    if not (rows or accounts):
+        return holding
+    return replace(
+        holding,
+        found_by=holding.found_by - rows - accounts,
+        shared_rows=frozenset(keys.of_rows[key] for key in rows),
+        is_by_bank_account=bool(accounts),
+    )
+
+
+def _collect_others(
+    tx: Transaction, keys: _Keys, recent: Mapping[str, list[Row[Any]]], known: Sequence[Holding]
+) -> tuple[Holding, ...]:
+    grants = {}
+    for key in keys.of_bank_account:
+        for row in recent.get(key, ()):
+            grants[row.number] = _set_keys(_make_holding(row, is_by_id_number=False, is_by_name=False), keys)
+    grants |= {grant.number: grant for grant in _collect(tx, keys, recent)}
+    numbers = grants.keys() - {holding.number for holding in known}
+    return tuple(grants[number] for number in sorted(numbers, reverse=True))
 
 
 def _make_holding(row: Row[Any], is_by_id_number: bool, is_by_name: bool) -> Holding:

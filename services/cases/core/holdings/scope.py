@@ -11,6 +11,7 @@ from weakref import WeakKeyDictionary
 from services.cases.catalogue.district_selection import list_names, with_withdrawn
 from services.cases.catalogue.family_proposals import is_named_as_payment
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
+from services.cases.catalogue.item_result import OncePer
 from services.cases.catalogue.stakes import Stake, find_stake
 
 
@@ -49,6 +50,7 @@ def find_scope(catalogue: Catalogue, code: str) -> Scope:
         service = _list_same_service(catalogue, [catalogue.get(code)])
         types = dict.fromkeys(item.result.code for item in service if item.result)
         family = [member for document_type in types for member in catalogue.family_of(document_type)]
+        family += _list_same_benefit(catalogue, service)
         family += _list_same_death_benefit(catalogue, service)
         items = tuple(dict.fromkeys([*service, *_list_same_service(catalogue, family)]))
         stakes = {find_stake(item) for item in items}
@@ -62,6 +64,12 @@ def find_scope(catalogue: Catalogue, code: str) -> Scope:
 def is_payment(catalogue: Catalogue, version: ServiceItem) -> bool:
     """Return whether an approval under this version of an item pays. An editor may have said so only later."""
     return find_stake(version) is Stake.PAYS or find_scope(catalogue, version.code).pays
+
+
+def find_once_per(catalogue: Catalogue, code: str) -> OncePer | None:
+    """The published version says what is paid only once, also for the cases of earlier versions."""
+    result = catalogue.get(code).result if code in catalogue else None
+    return result.once_per if result else None
 
 
 def may_pay(catalogue: Catalogue, item: ServiceItem) -> bool:
@@ -89,13 +97,20 @@ def _list_same_service(catalogue: Catalogue, items: Iterable[ServiceItem]) -> li
     return list(found | dict.fromkeys(predecessors))
 
 
+def _list_same_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:
+    """Lists have one benefit under several names, such as 遗属待遇申领 and 丧葬补助金和抚恤金申领."""
+    benefits = {item.result.benefit for item in items if item.result} - {None}
+    if not benefits:
+        return []
+    return [other for other in catalogue.all() if other.result and other.result.benefit in benefits]
+
+
 def _list_same_death_benefit(catalogue: Catalogue, items: Iterable[ServiceItem]) -> list[ServiceItem]:
-    """Lists have one benefit under several names, such as 遗属待遇申领 and 丧葬补助金和抚恤金申领. Departments show
-    that it is the same by giving these services the same result, as a ready-made form does."""
+    """Items of earlier releases name no `benefit`. Theirs is the same if they give the same result for a death."""
     results = {_name_death_benefit(item) for item in items} - {None}
     if not results:
         return []
-    return [other for other in [*catalogue.all(), *catalogue.withdrawn] if _name_death_benefit(other) in results]
+    return [other for other in catalogue.all() if _name_death_benefit(other) in results]
 
 
 def _name_death_benefit(item: ServiceItem) -> str | None:

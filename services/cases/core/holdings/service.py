@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from chassis.db.database import Session
-from chassis.db.job_scheduler import Due
-from chassis.runtime.timer import on_due, timer
+from chassis.runtime.timer import timer
 from services.cases.core.base import CasesBase
 from services.cases.core.encryption import ciphers_of
-from services.cases.core.holdings.index import REINDEX, backfill_holders, reindex_batch
+from services.cases.core.holdings.index import backfill_holders
 
 _READ: dict[str, str] = {}
 """The cases that this process has read (`FormIndex.backfill`)."""
@@ -17,7 +15,3 @@ class HoldingEntrypoints(CasesBase):
     @timer(interval=300, wakes_on="catalogue_revision")
     def index_older_holders(self) -> None:
         backfill_holders(self.database, self._newest_catalogue(), ciphers_of(*self._cases_keys), read=_READ)
-
-    @on_due(REINDEX)
-    def on_reindex_holders(self, session: Session, due: Due) -> None:
-        reindex_batch(self.within(session), due)

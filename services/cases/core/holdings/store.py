@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
 from typing import Any, Final, NamedTuple
 
 from sqlalchemy import Row, text
@@ -55,14 +56,16 @@ _LISTED: Final = "SELECT listed FROM (SELECT unnest(numbers) AS listed WHERE is_
 _NEWEST: Final = _LISTED + " WHERE {condition} LIMIT CAST(:most AS integer) + 1"
 _IS_IN_SCOPE: Final = "(SELECT item = ANY (CAST(:items AS text[])) FROM cases WHERE number = listed)"
 # one scan of the account's undecided cases is cheaper than a lookup of each
-_IS_GRANT: Final = f"""
+_IF_DECIDED: Final = f"""
     CASE WHEN listed NOT IN (
         SELECT number FROM cases
         WHERE applicant = ANY (CAST(:accounts AS text[])) AND status IN {OPEN} AND reopened_at IS NULL
-    ) THEN (
-        SELECT item = ANY (CAST(:items AS text[])) AND {_GRANTED_AT} IS NOT NULL FROM cases WHERE number = listed
-    ) END
+    ) THEN (SELECT {{condition}} FROM cases WHERE number = listed) END
 """
+_IS_GRANT: Final = _IF_DECIDED.format(condition=f"item = ANY (CAST(:items AS text[])) AND {_GRANTED_AT} IS NOT NULL")
+_WANTS_OTHERS: Final = "CAST(:since AS timestamptz) IS NOT NULL"
+_OTHER_GRANT: Final = f"item <> ALL (CAST(:items AS text[])) AND {_GRANTED_AT} >= CAST(:since AS timestamptz)"
+_IS_OTHER_GRANT: Final = f"{_WANTS_OTHERS} AND {_IF_DECIDED.format(condition=_OTHER_GRANT)}"
 _REVOKED: Final = f"SELECT number FROM results r WHERE item = ANY (CAST(:items AS text[])) AND {_IS_REVOKED}"
 _FIND: Final = Prepared(
     "holdings",
@@ -74,6 +77,7 @@ _FIND: Final = Prepared(
             SELECT unnest(numbers) WHERE NOT is_long
             UNION ALL ({_NEWEST.format(condition=_IS_IN_SCOPE)})
             UNION ALL ({_NEWEST.format(condition=_IS_GRANT)})
+            UNION ALL ({_NEWEST.format(condition=_IS_OTHER_GRANT)})
             UNION ALL {_LISTED} WHERE EXISTS ({_REVOKED}) AND (listed IN ({_REVOKED})) IS TRUE
         ) AS chosen (number)
         GROUP BY number
@@ -95,7 +99,7 @@ _FIND: Final = Prepared(
     ) AS probe
     LEFT JOIN (
         found JOIN LATERAL (SELECT * FROM cases WHERE number = found.number OFFSET 0) AS cases USING (number)
-    ) ON item = ANY (CAST(:items AS text[]))
+    ) ON item = ANY (CAST(:items AS text[])) OR {_WANTS_OTHERS} AND {_OTHER_GRANT}
     """,
 )
 _NUMBERS: Final = text(f"SELECT numbers FROM ({_NUMBERS_BY_KEY}) AS keyed")
@@ -118,21 +122,8 @@ _WITH_CASES: Final = text(
 _OUTDATED: Final = text(
     """
     SELECT number FROM cases JOIN case_holders USING (number)
-    WHERE item = :item AND number > :after AND split_part(made_by, '.', 1) <> ALL (CAST(:keys AS text[]))
+    WHERE item = :item AND number > :after AND made_by <> ALL (CAST(:accepted AS text[]))
     ORDER BY number LIMIT 100 FOR SHARE OF cases
-    """
-)
-_INDEXED: Final = text(
-    """
-    SELECT number, item, item_version, reopened_at FROM (
-        SELECT number FROM case_holders WHERE number > :after ORDER BY number LIMIT 500
-    ) AS batch JOIN cases USING (number) ORDER BY number
-    """
-)
-_INDEXED_BY: Final = text(
-    """
-    SELECT number FROM cases JOIN case_holders USING (number)
-    WHERE number = ANY (:numbers) AND split_part(made_by, '.', 2) = :rule ORDER BY number FOR SHARE OF cases
     """
 )
 # the first grant is from before the question, if any is; API clients may still omit the answer
@@ -175,14 +166,15 @@ def find(
     unlimited: Collection[str],
     unread: Collection[str],
     probe: Mapping[str, list[str]],
+    others_since: datetime | None,
 ) -> Found:
     """One statement reads the index and probes it (`form_index.bind_probe`), so both see the same state.
 
     A key with more cases than the `limit` finds one more than that of its newest cases and of its newest grants, and
-    all its revocations.
+    all its revocations. With `others_since`, the grants of all other items since then are found, too.
     """
     values = keys._asdict() | {"items": list(items), "most": limit, "unlimited": list(unlimited)}
-    rows = _FIND.execute(session, {**values, **probe, "unread": list(unread)}).all()
+    rows = _FIND.execute(session, {**values, **probe, "unread": list(unread), "since": others_since}).all()
     return Found([row for row in rows if row.number], rows[0].is_behind, rows[0].has_unread_grant)
 
 
@@ -203,17 +195,9 @@ def has_unnamed_grants(session: Session, items: Collection[str]) -> bool:
     return bool(_HAS_UNNAMED.execute(session, {"items": list(items)}).scalar())
 
 
-def lock_outdated(session: Session, item: str, keys: Collection[str], after: str) -> list[str]:
-    """Return the next few cases whose hashes were made with none of these keys."""
-    return list(session.execute(_OUTDATED, {"item": item, "keys": list(keys), "after": after}).scalars())
-
-
-def list_indexed(session: Session, after: str) -> Sequence[Row[Any]]:
-    return session.execute(_INDEXED, {"after": after}).all()
-
-
-def lock_indexed_by(session: Session, numbers: Collection[str], rule: str) -> list[str]:
-    return list(session.execute(_INDEXED_BY, {"numbers": list(numbers), "rule": rule}).scalars())
+def lock_outdated(session: Session, item: str, accepted: Collection[str], after: str) -> list[str]:
+    """Return the next few cases whose hashes have none of these values of `made_by`."""
+    return list(session.execute(_OUTDATED, {"item": item, "accepted": list(accepted), "after": after}).scalars())
 
 
 def list_items_with_cases(session: Session, codes: Collection[str]) -> list[str]:

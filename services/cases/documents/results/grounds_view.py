@@ -50,7 +50,8 @@ def describe_for_staff(tx: Transaction, result: Result, content: Content, item: 
             account=approver, name=names_of(tx, [approver]).get(approver), system=None
         )
     grounds = describe_grounds(result, content, item, people)
-    return {"grounds": grounds, "internal_warnings": list_internal_warnings(content)}
+    view = {"grounds": grounds, "internal_warnings": list_internal_warnings(content)}
+    return view | {"unconfirmed": content.unconfirmed} if content.unconfirmed else view
 
 
 def list_internal_warnings(content: Content) -> list[str]:

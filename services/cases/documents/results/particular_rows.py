@@ -110,6 +110,11 @@ def _describe_received(received: Received) -> list[dict[str, Any]]:
     return rows
 
 
+def list_terms(payment: Payment) -> list[dict[str, str]]:
+    """Return the amount and the months as the result words them, each by language."""
+    return [row["labels"][row["value"]] for row in _describe_payment(payment)]
+
+
 def _describe_payment(payment: Payment) -> list[dict[str, Any]]:
     words = _translate(tuple(text.format(payment.amount) for text in _AMOUNTS[payment.period]))
     rows = [_make_row("amount", payment.amount, words)]

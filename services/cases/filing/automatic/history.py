@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from onehall.contracts.actors import is_company
-from services.cases.casework.earlier_payments import list_paid
+from services.cases.casework.payment_rules import find_ticked, list_paid
 from services.cases.catalogue.automatic_approval import Automatic
 from services.cases.core.holdings.domain import Holding
 from services.cases.core.holdings.index import read_numbers
@@ -26,10 +26,12 @@ def list_reasons(tx: Transaction, case: Case, subject: Subject, rule: Automatic)
         yield "no-number"
     if not earlier.is_complete:
         yield "history-unknown"
+    paid = list_paid(tx, subject, earlier)
+    ticked = find_ticked(tx, case, subject, paid)
     found = {
         "refused-before": earlier.refusals,
         "open-case": [other for other in earlier.open_cases if not (rule.is_listed and _lacks_row(case, other))],
-        "paid-before": list_paid(tx, case, subject, earlier),
+        "paid-before": [other for other in paid if other.number not in ticked],
     }
     # another department's officer must not read what became of a case
     reasons = [

@@ -4,21 +4,21 @@ import json
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from functools import partial
 from threading import Barrier
 
 import pytest
 from sqlalchemy import text
 
-from chassis.db import feature_gates, job_scheduler
 from chassis.util import clock
 from onehall.contracts.actors import Actor
 from onehall.contracts.errors import InvalidInput
-from onehall.contracts.release import VERSION
 from services.cases.casework import earlier_payments
 from services.cases.casework.one_step_decision import act_or_decide
 from services.cases.catalogue.in_memory import Catalogue, ServiceItem
 from services.cases.core import form_index
 from services.cases.core import store as cases
+from services.cases.core.duplicate_claims.commands import backfill_hashes
 from services.cases.core.encryption import ciphers_of
 from services.cases.core.holdings import index, queries
 from services.cases.core.holdings.domain import Holder
@@ -39,6 +39,7 @@ ON = {"automatic": {}}
 STALL = {"code": "stall", "name": "摊位证", "form": "certificate", "electronic": True}
 COMPANY = {"audience": "any", "applicant": ["company_name", "credit_code"]}
 CHILD = {"asks": {"孩子": {"child": {"title": "孩子的号码", "kind": "id-number", "known": "somebody-else"}}}}
+MEMBERS = {"asks": {"家庭": {"members": {"title": "成员", "rows": {"number": "号码"}}}}}
 INVOICE = {"asks": {"发票": {"invoice": "发票号码"}}, "counts_once": [{"answers": ["invoice"]}]}
 
 
@@ -56,11 +57,12 @@ GUIDES = [
     guide("child", **PAYS, **CHILD),
     guide("injury", **PAYS, audience="any"),
     guide("subsidy", **PAYS, **COMPANY),
-    guide("refund", **PAYS, **INVOICE),
+    guide("refund", result=PAYS["result"] | {"once_per": "invoice"}, **INVOICE),
     guide("instant-refund", **PAYS, **INVOICE, **ON),
     guide("issue", result=STALL | {"effect": "issues"}, **ON),
     guide("change", result=STALL | {"effect": "replaces"}),
-    guide("household", **PAYS, asks={"家庭": {"members": {"title": "成员", "rows": {"number": "号码"}}}}),
+    guide("household", **PAYS, **MEMBERS),
+    guide("unsaid-household", **MEMBERS),
     guide("instant-funeral", result=PAYS["result"] | {"concerns": "other"}, **ON),
     guide("later"),
     guide("unsaid"),
@@ -278,6 +280,29 @@ def test_a_refund_warns_of_the_same_invoice_once_and_of_no_other(city):
     page = staff_client(city.replica, "civil-affairs").get(f"/cases/{again}").text
     assert page.count(f'href="/cases/{first}"') == 1
     assert "曾被撤销" in page
+
+
+@pytest.mark.parametrize(("code", "warning"), [("counted", "repeat"), ("uncounted", "granted-before")])
+def test_a_replaced_question_forgets_no_invoice_and_excuses_no_unknown_one(city, code, warning):
+    ann = Person(city)
+    city.publish(guide(code, **PAYS, **(INVOICE if code == "counted" else {"asks": INVOICE["asks"]})))
+    first = city.grant(ann.file(code, invoice="R1"))
+    bill = {"asks": {"发票": {"bill": "票据号码"}}, "counts_once": [{"answers": ["bill"]}]}
+    city.publish(guide(code, result=PAYS["result"] | {"once_per": "invoice"}, **bill))
+    backfill_hashes(city.database, city.catalogue, CIPHERS)
+    assert city.approve(ann.file(code, bill="R1")) == [f"{warning}:{first}"]
+
+
+def test_of_two_simultaneous_approvals_of_one_invoice_one_stops_its_client(city, monkeypatch):
+    def approve(number):
+        try:
+            city.act(number, "accept_and_approve", replace(SUPERVISOR, client="registry-office"))
+        except InvalidInput:
+            return False
+        return True
+
+    calls = [partial(approve, Person(city).file("refund", invoice="S1")) for _ in range(2)]
+    assert sorted(at_once(city, monkeypatch, earlier_payments, calls)) == [False, True]
 
 
 def test_the_page_shows_an_earlier_grant_and_asks_before_the_approval(city):
@@ -554,12 +579,15 @@ def test_a_member_who_is_also_the_employee_is_not_paid_again_in_person(city):
     assert city.approve(ann.file("injury")) == [f"granted-before:{first}"]
 
 
-def test_the_end_of_an_upgrade_adds_what_release_0_8_has_not_hashed(city, monkeypatch):
+def test_the_backfill_adds_what_earlier_releases_have_not_hashed(city, monkeypatch):
     ann, child = Person(city), new_id_number()
     with monkeypatch.context() as patch:
+        patch.setattr(index, "_TEXT_VERSION", 4)
         patch.setattr(index, "_list_mentioned", lambda *_: [])
         patch.setattr(index, "load_approved_subjects", lambda *_: [])
         in_row = city.grant(Person(city).file("household", members=[{"number": child}]))
+        undeclared = say_for_whom(city, Person(city).file("unsaid-household", members=[{"number": child}]), "self")
+        city.grant(undeclared)
         corrected = city.grant(ann.file("aid"))
         city.act(corrected, "reopen")
         city.act(corrected, "request_correction", missing=[{"field": "id_number"}])
@@ -568,42 +596,17 @@ def test_the_end_of_an_upgrade_adds_what_release_0_8_has_not_hashed(city, monkey
 
     def find():
         found = city.load("household", Holder(concerned_numbers=(child,))) + city.load("aid", Holder((ann.number,)))
+        found += city.load("unsaid-household", Holder(concerned_numbers=(child,)))
         return [grant.number for holdings in found for grant in holdings.grants]
 
     assert find() == []
-    with city.database.transaction() as session:
-        job_scheduler.at(session, clock.now(), feature_gates.FINISHED, "0.9.0", {})
-    timers = ((feature_gates.FINISHED, "on_upgrade_finished"), (index.REINDEX, "on_reindex_holders"))
-    jobs = Driver(city.database).given(catalogue=city.catalogue, now=None, timers=timers)
     claim = say_for_whom(city, Person(city).file("household", members=[{"number": "1"}]), "deceased", "陈宝", child)
     assert city.approve(claim) == ["history-unknown"]
     assert not city.read_case(claim)["earlier_cases"]["is_complete"]
-    assert city.approve(Person(city).file("aid")) == []
-    by_program = say_for_whom(city, Person(city).file("aid"), "deceased", "陈老", new_id_number())
-    response = city.act(by_program, "accept_and_approve", replace(SUPERVISOR, client="registry-office"), confirmed=[])
-    assert response["unconfirmed"] == ["history-unknown"]
-    while jobs.pass_time():
-        pass
-    assert find() == [in_row, corrected]
+    city.backfill()
+    assert find() == [in_row, corrected, undeclared]
     assert city.approve(claim) == [f"granted-before:{in_row}"]
     assert city.load("household", Holder((child,)))[0].grants == []
-
-
-@pytest.mark.parametrize(("earlier", "is_reindexed"), [("0.8.0", True), ("0.9.0", False)])
-def test_only_the_first_upgrade_after_release_0_8_reindexes(city, earlier, is_reindexed):
-    jobs = Driver(city.database).given(now=None, timers=((feature_gates.FINISHED, "on_upgrade_finished"),))
-    with city.database.transaction() as session:
-        feature_gates.add(session, earlier)
-        job_scheduler.at(session, clock.now(), feature_gates.FINISHED, VERSION, {})
-    try:
-        while jobs.pass_time():
-            pass
-        with city.database.transaction() as session:
-            assert index.is_reindexing(session) == is_reindexed
-    finally:
-        with city.database.transaction() as session:
-            session.execute(text("DELETE FROM finished_releases WHERE version = :version"), {"version": earlier})
-            session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": index.REINDEX})
 
 
 def test_no_payment_is_automatic_without_its_person_or_into_a_strangers_account(city):

@@ -1,5 +1,6 @@
 """Whatever a family and an office do, in any order: nobody is paid for twice unless an officer was warned or the row is
-marked, and every reader shows the person, the account and the entries that the ledger has."""
+marked, a broken rule stops every client, and every reader shows the person, the account and the entries that the ledger
+has."""
 
 import json
 import re
@@ -18,7 +19,7 @@ from onehall.contracts.errors import InvalidInput
 from services.cases.catalogue.source import publishing
 from services.cases.catalogue.source.file_validation import check_files
 from tests.support.cases.bundles import bundle_source
-from tests.support.cases.claim_ledger import Claim, Human, Ledger
+from tests.support.cases.claim_ledger import Claim, Human, Ledger, without_number
 from tests.support.cases.driver import Driver
 from tests.support.cases.offers import AMOUNT, SUPERVISOR, OfferDriver, Person, open_pages
 from tests.support.factories.companies import new_credit_code
@@ -27,19 +28,24 @@ from tests.support.gateway.item_editing import PageForm
 
 PAYS = {"name": "核定书", "effect": "pays", "asks": {"amount": AMOUNT}}
 BY_RECEIPT = {"counts_once": [{"answers": ["receipt"]}]}
+WITHOUT_AMOUNT = {"name": "核定书", "effect": "pays"}
 SERVICES = {
     "plain": {},
-    "refund": BY_RECEIPT,
-    "personal": {"counts_once": [{"answers": ["id_number"]}]},
-    "funeral": BY_RECEIPT | {"result": PAYS | {"concerns": "other"}},
-    "instant": {"automatic": {}, "result": {"name": "核定书", "effect": "pays"}},
+    "undeclared-refund": BY_RECEIPT,
+    "refund": BY_RECEIPT | {"result": PAYS | {"once_per": "invoice"}},
+    "personal": {"counts_once": [{"answers": ["id_number"]}], "result": PAYS | {"once_per": "person"}},
+    "undeclared-funeral": BY_RECEIPT | {"result": PAYS | {"concerns": "other"}},
+    "funeral": BY_RECEIPT | {"result": PAYS | {"once_per": "death"}},
+    "monthly": {"result": WITHOUT_AMOUNT | {"once_per": "period"}},
+    "instant": {"automatic": {}, "result": WITHOUT_AMOUNT | {"once_per": "period"}},
     "listed": {"automatic": {"listed": True}},
 }
 ROWS = {"title": "家属", "optional": True, "rows": {"who": "姓名", "number": {"title": "号码", "kind": "id-number"}}}
 PROGRAM = replace(SUPERVISOR, client="registry-office")
 OPEN = ("submitted", "accepted")
 SERIALS = count(20481731)
-WHOM = st.sampled_from(["father", "father", None, "twin", "other twin"])
+WHOM = st.sampled_from(["father", "father", None, "twin", "other twin", "son by name"])
+MONTHS = st.sampled_from([(1, 6), (7, 12), (6, 7), (7,), ()])
 WHICH = st.integers(0, 3)
 
 
@@ -93,19 +99,32 @@ class Family(RuleBasedStateMachine):
                 user.account["company"]["representative"] = user.account["name"]
             self.humans[who] = Human(user.row["name"], user.row["number"])
             self.users[self.humans[who]] = user
+        self.humans["son by name"] = without_number(self.humans["son"])
         self.lists = []
 
     @initialize(item=st.sampled_from(list(SERVICES)))
     def choose(self, item):
         self.item = item
-        self.ledger = Ledger(pays_by_receipt=item in ("refund", "funeral"))
+        keys = SERVICES[item]
+        self.has_own_amount = "asks" in keys.get("result", PAYS)
+        self.needs_person = item.endswith("funeral")
+        once_per = keys.get("result", PAYS).get("once_per")
+        self.ledger = Ledger(once_per, counts_receipts=keys.get("counts_once") == BY_RECEIPT["counts_once"])
 
     def pick(self, which, *states):
         claims = self.ledger.in_state(*states)
         return claims[-1 - which % len(claims)]
 
     def find_person(self, applicant, whom):
+        if applicant == self.humans["son"] and whom == "son by name":
+            return None
         return self.humans["son" if applicant == self.humans["company"] else whom]
+
+    def make_form(self, claim):
+        form = self.users[claim.applicant].form | {"receipt": claim.receipt}
+        if claim.in_row:
+            form["family"] = [{"who": claim.in_row.name, "number": claim.in_row.number}]
+        return form
 
     def make_answer(self, claim):
         answer = {"relation": "self"}
@@ -120,21 +139,26 @@ class Family(RuleBasedStateMachine):
     @rule(
         who=st.sampled_from(["son", "daughter", "company"]),
         whom=WHOM,
-        way=st.sampled_from(["api", "row", "same receipt", "bundle", "draft"]),
+        way=st.sampled_from(["api", "row", "same receipt", "bundle", "draft", "unasked", "offer"]),
     )
     def file(self, who, whom, way="api"):
         applicant = self.humans[who]
         user = self.users[applicant]
         claim = Claim("", applicant, self.find_person(applicant, whom), new_account(), str(next(SERIALS)))
         if way == "same receipt" and self.ledger.claims:
-            claim.receipt = self.ledger.claims[0].receipt
-        form = user.form | {"receipt": claim.receipt}
+            claim.receipt = min(self.ledger.claims[0].receipts)
         if way == "row":
             claim.in_row = self.humans["father"]
-            form["family"] = [{"who": claim.in_row.name, "number": claim.in_row.number}]
+        form = self.make_form(claim)
         options = {"account": user.account, "for_whom": self.make_answer(claim)}
         if way == "draft" and claim.stated is None and not self.lists:
             case = self.file_after_switching(user, form)
+            claim.account = None
+        elif way == "offer" and claim.stated is None and self.lists:
+            case = user.file(self.city.begin(self.item, user.actor, **form))
+            claim.account = None
+        elif way == "unasked" and claim.stated is None:
+            case = user.call("submit_case", self.item, form, account=user.account)
             claim.account = None
         elif way == "bundle" and self.item == "plain" and who != "company":
             case = user.call("submit_joint_case", "restaurant", form, **options)["parts"][0]
@@ -144,7 +168,7 @@ class Family(RuleBasedStateMachine):
         self.ledger.claims.append(claim)
         if case["decision"] == "approved":
             assert claim.stated is None
-            assert not self.ledger.is_paid_before(claim), "paid twice automatically"
+            assert not self.ledger.list_paid_before(claim, is_automatic=True), "paid twice automatically"
             self.record_grant(claim, [], [])
         self.check_title(claim)
 
@@ -191,20 +215,28 @@ class Family(RuleBasedStateMachine):
         self.read_page(claim)
 
     @precondition(lambda self: self.ledger.in_state(*OPEN))
-    @rule(which=WHICH, whom=st.sampled_from([None, None, "father"]), line=st.sampled_from([None, "分两次发放"]))
-    def approve_on_page(self, which=0, whom=None, line=None):
+    @rule(
+        which=WHICH,
+        whom=st.sampled_from([None, None, "father"]),
+        line=st.sampled_from([None, "分两次发放"]),
+        months=MONTHS,
+    )
+    def approve_on_page(self, which=0, whom=None, line=None, months=()):
         claim = self.pick(which, *OPEN)
         fields = self.read_page(claim) | {"action": self.name_approval(claim)}
-        if whom or (self.item == "funeral" and not claim.concerned):
+        if whom or (self.needs_person and not claim.concerned):
             father = claim.named_by_officer = self.humans["father"]
             fields |= {"result.concerned.name": father.name, "result.concerned.id_number": father.number}
         fields["result.concerns_nobody"] = [] if claim.concerned else "true"
         if line:
             fields["result.granted_line"] = claim.typed_line = line
-        if self.item == "instant":
-            fields |= {"result.payment.amount": "600", "result.payment.period": "once"}
-        else:
+        if self.has_own_amount:
             fields["granted.amount"] = "600"
+        else:
+            first, last = [*(f"2027-{month:02}" for month in months), "", ""][:2]
+            fields |= {"result.payment.amount": "600", "result.payment.period": "monthly" if months else "once"}
+            fields |= {"result.payment.first_month": first, "result.payment.last_month": last}
+            claim.months = range(months[0], months[1] + 1) if last else None
         response = self.press(claim, fields)
         warnings = re.findall('name="_confirmed" value="([^"]+)"', response.text)
         if warnings:
@@ -218,15 +250,18 @@ class Family(RuleBasedStateMachine):
     def approve_by_api(self, which=0, confirmed=None):
         claim = self.pick(which, *OPEN)
         request = (claim.number, self.name_approval(claim), PROGRAM)
-        granted = None if self.item == "instant" else {"amount": "600"}
+        granted = {"amount": "600"} if self.has_own_amount else None
+        claim.months = None
         warnings = []
         try:
             case = self.city.act(*request, granted=granted, confirmed=confirmed)
         except InvalidInput as refusal:
             warnings = [fault["value"] for fault in refusal.faults]
-            assert confirmed is not None or "not-listed" in warnings
+            assert confirmed is not None or "not-listed" in warnings or self.ledger.may_break_rule(claim)
             case = self.city.act(*request, granted=granted, confirmed=[*(confirmed or ()), *warnings])
+        assert warnings or not self.ledger.breaks_rule(claim), "a broken rule has not stopped the client"
         unconfirmed = case.get("unconfirmed", [])
+        assert self.city.call("get_case", claim.number, actor=PROGRAM).get("unconfirmed", []) == unconfirmed
         if confirmed:
             assert set(unconfirmed) <= {"person-missing"}
         claim.typed_line = claim.issued_line
@@ -237,11 +272,14 @@ class Family(RuleBasedStateMachine):
 
     def record_grant(self, claim, warnings, unconfirmed):
         found = {warning.partition(":")[2] for warning in (*warnings, *unconfirmed)} - {""}
-        if self.ledger.is_paid_before(claim):
+        if paid := self.ledger.list_paid_before(claim):
             assert any(other.paid_for and other.number in found for other in self.ledger.claims), "paid twice"
-        if self.ledger.is_unrelated(claim):
-            assert not found
-        assert ("person-missing" in unconfirmed) == (self.item == "funeral" and not claim.concerned), "nobody is named"
+        if paid and not any(other.in_row for other in self.ledger.claims) and self.ledger.once_per != "period":
+            names = {name for other in self.ledger.claims if other.number in found for name in other.paid_for}
+            is_named = claim.person.name in names or found & {other.number for other in paid}
+            assert is_named, "the warnings name only somebody else's payment"
+        assert not found & {other.number for other in self.ledger.list_harmless(claim)}, "a needless warning"
+        assert ("person-missing" in unconfirmed) == (self.needs_person and not claim.concerned), "nobody is named"
         claim.grant()
         self.check_tables(claim, unconfirmed)
         self.check_title(claim)
@@ -272,13 +310,18 @@ class Family(RuleBasedStateMachine):
         assert self.users[claim.applicant].call("get_case", claim.number)["named"] == claim.person.name
 
     @precondition(lambda self: any(claim.may_be_corrected for claim in self.ledger.in_state(*OPEN)))
-    @rule(whom=WHOM)
-    def correct(self, whom):
+    @rule(whom=WHOM, has_new_receipt=st.booleans())
+    def correct(self, whom, has_new_receipt=False):
         claim = [claim for claim in self.ledger.in_state(*OPEN) if claim.may_be_corrected][-1]
         user = self.users[claim.applicant]
-        claim.correct(self.find_person(claim.applicant, whom), new_account())
+        # a corrected form would need the ids of its rows
+        has_new_receipt = has_new_receipt and not claim.in_row
+        receipt = str(next(SERIALS)) if has_new_receipt else claim.receipt
+        claim.correct(self.find_person(claim.applicant, whom), new_account(), receipt)
         self.city.act(claim.number, "request_correction")
-        self.city.act(claim.number, "correct", user.actor, account=user.account, for_whom=self.make_answer(claim))
+        answers = {"form": self.make_form(claim)} if has_new_receipt else {}
+        for_whom = self.make_answer(claim)
+        self.city.act(claim.number, "correct", user.actor, account=user.account, for_whom=for_whom, **answers)
         self.check_title(claim)
 
     @precondition(lambda self: self.ledger.in_state("granted"))
@@ -375,6 +418,43 @@ def test_a_corrected_case_remembers_whom_it_has_paid(city, whom):
     family.correct("other twin")
     family.file("daughter", whom)
     family.approve_on_page()
+
+
+@pytest.mark.parametrize(("item", "way"), [("listed", "offer"), ("instant", "unasked")])
+def test_somebody_who_was_paid_for_by_name_is_not_paid_again_automatically(city, item, way):
+    family = begin(city, item)
+    family.file("daughter", "son by name")
+    family.approve_on_page(months=(1, 6))
+    if way == "offer":
+        family.approve_list()
+    family.file("son", None, way)
+
+
+@pytest.mark.parametrize(
+    ("item", "way"), [("personal", "api"), ("funeral", "api"), ("refund", "same receipt"), ("refund", "api")]
+)
+def test_only_a_broken_rule_stops_a_client_that_confirms_nothing(city, item, way):
+    family = begin(city, item)
+    for who in ("son", "daughter"):
+        family.file(who, "father", way)
+        family.approve_by_api()
+
+
+def test_a_corrected_case_remembers_the_receipt_that_it_has_paid(city):
+    family = begin(city, "undeclared-refund")
+    family.file("son", None)
+    family.approve_by_api()
+    family.reopen()
+    family.correct(None, has_new_receipt=True)
+    family.file("daughter", None, "same receipt")
+    family.approve_on_page()
+
+
+def test_only_overlapping_months_are_a_warning(city):
+    family = begin(city, "monthly")
+    for months in ((1, 6), (7, 12), (6, 7)):
+        family.file("son", None)
+        family.approve_on_page(months=months)
 
 
 def test_the_officers_person_is_found_in_a_row(city):
