@@ -131,10 +131,14 @@ def _build_choice(
     elif page.visitor and page.channel is not KIOSK_CHANNEL:
         # others can read a kiosk's screen
         hints[fields.SELF] = page.visitor.name
+    question = "for-whom.question"
+    if choices == ["deceased"]:
+        question = "for-whom.who-has-died"
+        labels["deceased"] = _translate("for-whom.choice.employee" if is_company else "for-whom.choice.relative")
     choice = {
         "type": "string",
         "enum": choices,
-        "x-title": _translate("for-whom.question"),
+        "x-title": _translate(question),
         "x-labels": labels,
         "x-choice-hints": hints,
         "x-required": is_required,

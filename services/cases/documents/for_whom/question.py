@@ -34,7 +34,7 @@ def find_question(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]
     if licence_choices.find_number(item, answers):
         return None
     choices = list_choices(tx, item)
-    if answers.get(CHOICE, SELF) == SELF and _is_self_implied(tx.actor, item, choices):
+    if answers.get(CHOICE, SELF) == SELF and _is_self_implied(tx, item, choices):
         choices = []
     has_account = asks_for_account(tx.catalogue, item)
     if not (choices or has_account):
@@ -47,17 +47,24 @@ def add_implied(tx: Transaction, item: ServiceItem, for_whom: ForWhom) -> ForWho
     the officer is still warned if a personal licence would name the member who files."""
     if for_whom.relation or tx.actor.is_company or not licence_choices.is_page(tx.actor):
         return for_whom
-    if _is_self_implied(tx.actor, item, list_choices(tx, item)):
+    if _is_self_implied(tx, item, list_choices(tx, item)):
         return replace(for_whom, relation=Relation.SELF)
     return for_whom
 
 
-def _is_self_implied(actor: Actor, item: ServiceItem, choices: list[str]) -> bool:
+def _is_self_implied(tx: Transaction, item: ServiceItem, choices: list[str]) -> bool:
     if choices == [SELF]:
         return True
-    # an orphan's claim may have to name the dead parent
-    needs_other = item.result is not None and item.result.concerns == "other"
-    return SELF in choices and _is_guardian(actor) and not needs_other
+    if SELF not in choices or not _is_guardian(tx.actor):
+        return False
+    return not any(_may_concern_other(tx.catalogue, service) for service in _list_services(tx.catalogue, item))
+
+
+def _may_concern_other(catalogue: Catalogue, item: ServiceItem) -> bool:
+    """An orphan's claim may have to name the dead parent."""
+    if item.result and item.result.concerns:
+        return item.result.concerns == "other"
+    return may_pay(catalogue, item)
 
 
 def _is_guardian(actor: Actor) -> bool:
