@@ -5,6 +5,7 @@ A feature that replicas of the previous release would handle wrongly stays off u
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Final
 
 from sqlalchemy import text
@@ -21,7 +22,11 @@ _ADD: Final = text("INSERT INTO finished_releases (version) VALUES (:version) ON
 
 def is_finished(session: Session, version: str) -> bool:
     """Return whether the upgrade to this release, or to a later one, is finished."""
-    finished = session.execute(_LIST).scalars()
+    return reaches(session.execute(_LIST).scalars(), version)
+
+
+def reaches(finished: Iterable[str], version: str) -> bool:
+    """The same as `is_finished`, for a caller whose own statement has read `finished_releases`."""
     return any(release_of(release) >= release_of(version) for release in finished)
 
 

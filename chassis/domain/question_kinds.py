@@ -12,6 +12,9 @@ from onehall.contracts.questions import decimals, kind_of
 
 OPERATIONS: Final = ("sum", "difference", "product", "quotient", "share")
 
+REPLACED_BY: Final = "x-replaced-by"
+"""The keyword of a text that lists values which a table has since asked for. Only older API clients still send it."""
+
 
 @dataclass(frozen=True, slots=True)
 class QuestionKind:

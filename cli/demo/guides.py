@@ -60,7 +60,11 @@ _RELATIONS: Final = {
     _AUTOMATIC: ["self", "child"],
     _ONLINE_FORM: ["self", "adult"],
 }
-_PAYMENTS: Final = ("临时救助金给付", "孤儿基本生活费给付", "职业培训补贴申领")
+_PAYMENTS: Final = {
+    "临时救助金给付": {"once_per": "period", "benefit": "temporary-relief"},
+    "孤儿基本生活费给付": {"once_per": "period", "benefit": "orphan-allowance"},
+    "职业培训补贴申领": {"once_per": "period", "benefit": "training-subsidy"},
+}
 """These concern only the people whom the application names."""
 
 
@@ -96,7 +100,10 @@ def _settle_for_whom(source: dict[str, Any]) -> None:
     if source["name"] in _RELATIONS:
         source["relations"] = _RELATIONS[source["name"]]
     if source["name"] in _PAYMENTS:
-        source["result"] = in_long_form(source.get("result", {})) | {"concerns": "applicant"}
+        source["result"] = in_long_form(source.get("result", {})) | {
+            "concerns": "applicant",
+            **_PAYMENTS[source["name"]],
+        }
 
 
 def add_english(value: Any) -> Any:

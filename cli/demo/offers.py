@@ -46,6 +46,8 @@ SOURCE: Final[dict[str, Any]] = {
         "name": {"zh-Hans": "取暖补贴核定书", "en": "Decision on the heating subsidy"},
         "form": "payment",
         "effect": "pays",
+        "once_per": "period",
+        "benefit": ITEM,
         "asks": {"amount": {"title": {"zh-Hans": "补贴金额", "en": "Subsidy"}, "kind": "amount"}},
     },
     "translations": {"收款账户": {"en": "Your bank account"}},

@@ -46,6 +46,8 @@ class EffectView(TypedDict):
     is_confirmed: bool
     differs: bool
     """The service has another effect than the form expects."""
+    once_per: str
+    """What it would pay only once. It is empty if that is not declared."""
 
 
 class ServiceAdditions(TypedDict):

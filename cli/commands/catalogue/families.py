@@ -8,7 +8,7 @@ import click
 
 from cli.commands.catalogue.document_links import publish_links
 from cli.commands.catalogue.family_sheet import FamilySheetReader, write_sheet
-from cli.common.catalogue_messages import refuse
+from cli.common.catalogue_messages import print_errors, refuse
 from cli.common.i18n import translate
 from cli.common.identity_context import operator_actor
 from cli.common.settings_and_databases import cases_database
@@ -82,6 +82,7 @@ def link_families(
         decisions = reader.read(file, skips_marked=skips_marked)
         if reader.errors:
             refuse((f"{file}:{line}: {reason}" for line, reason in reader.errors), "changed")
+        print_errors(f"warning: {file}:{line}: {reason}" for line, reason in reader.warnings)
         _save(decisions)
     elif type_name is None and (as_json or wants_table(as_json)):
         families = (_to_record(row, links) for row in rows)
@@ -101,6 +102,8 @@ def _to_record(row: FamilyRow, links: Links) -> Record:
         "effects": [{"situation": code or None, "effect": effect} for code, effect in dict(row.link.effects).items()],
         "is_printed": is_printed(row, links) if name_type(row, links) else None,
         "record_type": row.link.record_type or None,
+        "once_per": row.once_per or None,
+        "benefit": row.link.benefit or None,
         "state": row.state,
         "department": row.first.department,
         "items": [service.code for service in row.services],

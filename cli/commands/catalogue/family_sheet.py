@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -14,13 +15,18 @@ from onehall.contracts.responses.families import WITHOUT_DOCUMENT
 from services.cases.catalogue.item_result import Effect
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Effects, Links, ResultLink
 from services.cases.item_editing.linking.commands import find_or_make_type, is_type_name
-from services.cases.item_editing.linking.family_commands import FamilyDecision
+from services.cases.item_editing.linking.family_commands import FamilyDecision, is_benefit
 from services.cases.item_editing.linking.family_rows import FamilyRow, Service, is_printed, name_type
 
 _READ: Final = ("证照类型", "作用", "长期有效", "交回原证", "确认", "情形", "事项编码")
 _PRINTED: Final = "生成电子证照"
 """This column and the next are optional, because sheets of releases up to 0.8 may lack them."""
 _RECORD_TYPE: Final = "记录类型"
+_ONCE_PER: Final = "不得重复给付"
+"""Sheets of releases up to 0.9 lack this column and the next. An empty cell keeps what is confirmed."""
+_BENEFIT: Final = "合并核查代码"
+_RULES: Final = {"每人": "person", "每位逝者": "death", "每张票据": "invoice", "同一期间": "period"}
+_RULE_LABELS: Final = {rule: label for label, rule in _RULES.items()}
 _ANSWERS: Final = {"是": True, "否": False, "": None}
 _STATES: Final = {"proposed": "待确认", "confirmed": "已确认", "unknown": "未识别"}
 _EFFECTS: Final[dict[str, Effect]] = {
@@ -37,7 +43,7 @@ _LABELS: Final = {effect: label for label, effect in _EFFECTS.items()}
 
 
 def write_sheet(rows: Iterable[FamilyRow], links: Links) -> bytes:
-    table = [["事项名称", *_READ, "状态", "部门", _PRINTED, _RECORD_TYPE]]
+    table = [["事项名称", *_READ, "状态", "部门", _PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT]]
     for row in sorted(rows, key=lambda row: (list(_STATES).index(row.state), name_type(row, links), row.first.name)):
         service = row.first
         effects = dict(row.link.effects)
@@ -47,7 +53,8 @@ def write_sheet(rows: Iterable[FamilyRow], links: Links) -> bytes:
         # the bar at the end keeps Excel from rounding a code that has only digits
         items = "".join(f"{sibling.code}|" for sibling in row.services)
         notes = [_name_situations(service), items, _STATES[row.state], service.department, _say_printed(row, links)]
-        table.append([service.name, name_type(row, links), labels, *terms, "", *notes, row.link.record_type])
+        payment = [_RULE_LABELS.get(row.once_per, ""), row.link.benefit]
+        table.append([service.name, name_type(row, links), labels, *terms, "", *notes, row.link.record_type, *payment])
     return csv_writer.write_file(table)
 
 
@@ -68,11 +75,13 @@ class FamilySheetReader:
         self._services = {service.code: service for row in rows for service in row.services}
         self._lines: dict[str, int] = {}
         self.errors: list[tuple[int, str]] = []
+        self.warnings: list[tuple[int, str]] = []
 
     def read(self, file: Path, *, skips_marked: bool) -> list[FamilyDecision]:
         decisions = []
+        optional = [_PRINTED, _RECORD_TYPE, _ONCE_PER, _BENEFIT]
         try:
-            for line, row in read_answered_rows(file, _READ, [_PRINTED, _RECORD_TYPE], skips_marked=skips_marked):
+            for line, row in read_answered_rows(file, _READ, optional, skips_marked=skips_marked):
                 try:
                     decisions += [self._decide(line, row, code) for code in split_cell(row["事项编码"]) or [""]]
                 except WrongRow as wrong:
@@ -102,7 +111,24 @@ class FamilySheetReader:
             is_handed_back=row["交回原证"] == "是",
             record_type=self._read_record_type(row, effects),
         )
+        if link.pays:
+            link = self._add_payment_rule(line, row, service, link)
         return FamilyDecision([service], link, name, _ANSWERS[row[_PRINTED]])
+
+    def _add_payment_rule(self, line: int, row: Mapping[str, str], service: Service, link: ResultLink) -> ResultLink:
+        confirmed = self._links.results.get(service.code, link)
+        label = cells.word(row[_ONCE_PER])
+        if label and label not in _RULES:
+            raise WrongRow(translate("不得重复给付 must be empty or one of {rules}").format(rules=", ".join(_RULES)))
+        once_per = _RULES.get(label, confirmed.once_per)
+        if once_per == "invoice" and not service.counts_invoices:
+            raise WrongRow(translate("每张票据 needs a question for the invoice number that counts only once"))
+        if row[_BENEFIT] and not is_benefit(row[_BENEFIT]):
+            raise WrongRow(translate("合并核查代码 must have 3 to 64 small letters, digits and hyphens"))
+        warning = (line, translate("this service pays; say in 不得重复给付 what it pays only once"))
+        if not (once_per or service.published.get("once_per")) and warning not in self.warnings:
+            self.warnings.append(warning)
+        return replace(link, once_per=once_per, benefit=row[_BENEFIT] or confirmed.benefit)
 
     def _read_record_type(self, row: Mapping[str, str], effects: Effects) -> str:
         code = row[_RECORD_TYPE]

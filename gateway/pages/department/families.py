@@ -8,6 +8,7 @@ from fastapi import Depends
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
+from chassis.domain.responses.families import ONCE_PER
 from gateway.http.lazy_routes import Router
 from gateway.pages.department import document_links
 from gateway.pages.department.document_links import Position, publish
@@ -15,12 +16,20 @@ from gateway.pages.department.item_opening import Count, PageNumber
 from gateway.rpc.methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.search_params import SearchText
-from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
+from onehall.contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME
 from onehall.contracts.responses.families import EFFECTS, FAMILY_STATES, FamilyChanges, FamilyMember, FamilyState
 
 HERE: Final = f"{document_links.HERE}/families"
 router = Router(prefix=HERE)
+
+_RULE: Final = "once_per-"
+_FAULT_TEXTS: Final = {
+    "/type": "links.choose-type",
+    "/new_type": "links.bad-name",
+    "/once_per": "families.choose-once-per",
+    "/benefit": "families.bad-benefit",
+}
 
 
 async def _read_position(tab: FamilyState = "proposed", q: SearchText = "", number: PageNumber = 1) -> Position:
@@ -47,8 +56,9 @@ async def confirm_family(page: ThisPage, at: At) -> Response:
             await page.call(cases.confirm_family, rows, _read_changes(posted))
         elif "publish" not in posted:
             return await _show_list(page, at, 422, page.translate("families.choose-row"))
-    except InvalidInput:
-        return await _show_list(page, at, 422, page.translate("links.bad-name", limit=MAX_TYPE_NAME))
+    except InvalidInput as invalid:
+        fault = _describe_fault(page, invalid.faults[0], "links.bad-name")
+        return await _show_list(page, at, 422, fault, posted=posted)
     except (NotFound, ActionNotAllowed) as error:
         return await _show_conflict(page, at, error)
     return await publish(page, at, _show_list)
@@ -66,6 +76,8 @@ async def save_family_member(page: ThisPage, at: At, row: SearchText = "") -> Re
     changes = _read_changes(posted)
     changes["type"] = text_in(posted, "type")
     changes["record_type"] = text_in(posted, "record_type")
+    changes["once_per"] = {row: text_in(posted, "once_per")}
+    changes["benefit"] = text_in(posted, "benefit").strip().lower()
     changes["effects"] = {
         key.removeprefix("effect-"): text_in(posted, key) for key in posted if key.startswith("effect-")
     }
@@ -75,8 +87,8 @@ async def save_family_member(page: ThisPage, at: At, row: SearchText = "") -> Re
         await page.call(cases.confirm_family, [row], changes)
     except InvalidInput as invalid:
         name = invalid.faults[0]["pointer"].removeprefix("/")
-        key = {"type": "links.choose-type", "new_type": "links.bad-name"}.get(name, "links.changed")
-        return await _show_member(page, at, row, changes, {name: page.translate(key, limit=MAX_TYPE_NAME)})
+        fault = _describe_fault(page, invalid.faults[0], "links.changed")
+        return await _show_member(page, at, row, changes, {name: fault})
     except (NotFound, ActionNotAllowed) as error:
         return await _show_conflict(page, at, error)
     return await publish(page, at, _show_list)
@@ -87,10 +99,26 @@ def _read_changes(posted: FormData) -> FamilyChanges:
         "new_type": text_in(posted, "new_type"),
         "is_unlimited": "unlimited" in posted,
         "is_handed_back": "hand_back" in posted,
+        "once_per": _read_rules(posted),
     }
     if (printed := text_in(posted, "printed")) in ("yes", "no"):
         changes["is_printed"] = printed == "yes"
     return changes
+
+
+def _read_rules(posted: FormData) -> dict[str, str]:
+    return {key.removeprefix(_RULE): text_in(posted, key) for key in posted if key.startswith(_RULE)}
+
+
+def _describe_fault(page: Page, fault: Fault, usual_key: str) -> str:
+    key = _FAULT_TEXTS.get(fault["pointer"], usual_key)
+    if fault["rule"] == "dependentRequired":
+        key = "families.invoice-uncounted"
+    return page.translate(key, limit=MAX_TYPE_NAME)
+
+
+def _list_rules(page: Page) -> list[tuple[str, str]]:
+    return [(rule, page.translate.word("once-per", rule)) for rule in ONCE_PER]
 
 
 def _translate_member(page: Page, member: FamilyMember) -> FamilyMember:
@@ -107,12 +135,22 @@ async def _show_conflict(page: Page, at: Position, error: NotFound | ActionNotAl
     return await _show_list(page, at, 409, page.translate("families.foreign"))
 
 
-async def _show_list(page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "") -> Response:
+async def _show_list(
+    page: Page, at: Position, status: int = 200, fault: str = "", notice: str = "", posted: FormData | None = None
+) -> Response:
     found = await page.call(cases.list_families, at.tab, at.q, at.number)
     for family in found["families"]:
         family["members"] = [_translate_member(page, member) for member in family["members"]]
     return page.render(
-        "department/families.html", status, found=found, at=at, tabs=FAMILY_STATES, fault=fault, saved=notice
+        "department/families.html",
+        status,
+        found=found,
+        at=at,
+        tabs=FAMILY_STATES,
+        fault=fault,
+        saved=notice,
+        rules=_list_rules(page),
+        typed=posted or FormData(),
     )
 
 
@@ -122,6 +160,8 @@ async def _show_member(page: Page, at: Position, row: str, typed: FamilyChanges,
     except NotFound as error:
         return await _show_conflict(page, at, error)
     member: dict[str, Any] = {**found["family"], **_translate_member(page, found["family"]["members"][0]), **typed}
+    if "once_per" in typed:
+        member["once_per"] = typed["once_per"][row]
     return page.render(
         "department/family_member.html",
         422 if faults else 200,
@@ -129,6 +169,7 @@ async def _show_member(page: Page, at: Position, row: str, typed: FamilyChanges,
         printed={True: "yes", False: "no", None: ""}[typed.get("is_printed")],
         at=at,
         faults=faults,
+        rules=_list_rules(page),
         types=[(code, page.translate.pick(name)) for code, name in found["types"].items()],
         record_types=[(code, page.translate.pick(name)) for code, name in found["record_types"].items()],
         effects=[(effect, page.translate.word("result-effect", effect)) for effect in EFFECTS],

@@ -13,6 +13,7 @@ from itertools import groupby, takewhile
 from typing import Any
 
 from chassis.domain import for_whom as for_whom_fields
+from chassis.domain.question_kinds import REPLACED_BY
 from chassis.domain.responses.drafts import DraftConflict
 from gateway.i18n import Catalogue
 from gateway.pages.forms.field_names import posted_answers
@@ -110,9 +111,8 @@ class FilledForm:
         for part in item["layout"]:
             heading = translate.pick(part.get("title"))
             headings = _list_texts(part.get(TITLES), heading, translate)
-            sections.append(
-                Section(headings.get(chosen, heading), tuple(fields[name] for name in part["fields"]), headings)
-            )
+            shown = [fields[name] for name in part["fields"] if name in flat or REPLACED_BY not in fields[name].schema]
+            sections.append(Section(headings.get(chosen, heading), tuple(shown), headings))
         filled = cls(tuple(sections), content, translate, definition=stored)
         return filled._with_warnings(warnings_in(item, flat | computed, translate))
 

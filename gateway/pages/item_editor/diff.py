@@ -46,6 +46,7 @@ _FAMILIES: Final = {
     "retention": "retention",
     "collection": "item-collection",
     "concerns": "item-concerns",
+    "once_per": "once-per",
     "relations": "item-relation",
     "effect": "result-effect",
     "holder": "document-holder",

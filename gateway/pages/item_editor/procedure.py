@@ -7,6 +7,7 @@ from copy import deepcopy
 from functools import partial
 from typing import Any, Final
 
+from chassis.domain.responses.families import ONCE_PER
 from gateway import city
 from gateway.pages.item_editor import (
     conditions,
@@ -202,18 +203,25 @@ def _result(e: Editing) -> Iterator[Field]:
     if columns(e) or e.get(("result", "annex")):
         yield field(e, "result.annex", "checks", options=columns(e))
     yield from public_values.fields(e)
-    yield _concerns(e)
+    yield from _payment(e)
     yield from _delivery(e)
     yield field(e, "result.photo", "select", options={"": "–"} | documents, is_rare=True)
     yield field(e, "result.renewable_days_before_end", "number", is_rare=True)
 
 
-def _concerns(e: Editing) -> Field:
-    """Any service may turn out to pay, so the field is only folded for the others."""
+def _payment(e: Editing) -> Iterator[Field]:
+    """Any service may turn out to pay, so these fields are only folded for the others."""
     effects = [e.get(result_effect.EFFECT), *e.get(("result", "situation_effects"), {}).values()]
     pays = "pays" in effects or e.get(("result", "form")) == "payment" or e.get(("kind",)) in ("benefit", "award")
+    unset = e.t("families.as-confirmed") if "family_type" in e.draft else "–"
+    rules = {"": unset} | {rule: e.t.word("once-per", rule) for rule in ONCE_PER}
+    path = ("result", "once_per")
+    is_rare = not (pays or e.get(path))
+    yield Field(path, e.t("families.once-per"), "select", e.t("families.once-per-hint"), rules, is_rare=is_rare)
+    path = ("result", "benefit")
+    yield Field(path, e.t("families.benefit"), "plain", e.t("families.benefit-hint"), is_rare=not e.get(path))
     choices = {"": e.t("item-concerns.unsettled")} | options(e, "item-concerns.", "applicant other")
-    return field(e, "result.concerns", "select", options=choices, is_rare=not (pays or e.get(("result", "concerns"))))
+    yield field(e, "result.concerns", "select", options=choices, is_rare=not (pays or e.get(("result", "concerns"))))
 
 
 def _delivery(e: Editing) -> Iterator[Field]:

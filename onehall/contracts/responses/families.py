@@ -1,6 +1,6 @@
 """The services with what their results do, as proposed or confirmed."""
 
-from typing import Final, Literal, TypedDict, get_args
+from typing import Final, Literal, NotRequired, TypedDict, get_args
 
 FamilyState = Literal["proposed", "unknown", "confirmed"]
 FAMILY_STATES: Final[tuple[FamilyState, ...]] = get_args(FamilyState)
@@ -19,6 +19,9 @@ class FamilyMember(TypedDict):
     """By the situation's code, or under the empty code for the whole service."""
     translations: dict[str, dict[str, str]]
     """The name and the situations' names in all languages, by their Chinese text."""
+    once_per: NotRequired[str]
+    """What a payment is made only once for, as confirmed or proposed. It is empty if nobody has said it."""
+    benefit: NotRequired[str]
 
 
 class Family(TypedDict):
@@ -63,3 +66,6 @@ class FamilyChanges(TypedDict, total=False):
     is_unlimited: bool
     is_handed_back: bool
     is_printed: bool
+    once_per: dict[str, str]
+    """By the member's id. If this key is sent, each member that pays needs an entry."""
+    benefit: str

@@ -17,7 +17,7 @@ from onehall.contracts.questions.decimals import units_of
 from services.cases.casework import payment_rules
 from services.cases.casework.earlier_grants import Grant, load_grants
 from services.cases.casework.earlier_matches import Match, list_matches
-from services.cases.catalogue.result_fields import granted_in
+from services.cases.catalogue.result_fields import granted_in, select_amounts
 from services.cases.core import access_log, store
 from services.cases.core.duplicate_claims.queries import describe_office
 from services.cases.core.holdings.domain import Holdings
@@ -25,7 +25,6 @@ from services.cases.core.holdings.queries import find_holder, load_for_case
 from services.cases.core.holdings.scope import find_once_per, find_scope, may_pay
 from services.cases.core.holdings.subject import Subject, find_subject
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results.money_format import select_amounts
 from services.cases.documents.results.particular_rows import list_terms
 from services.cases.documents.results.payments import may_have_paid
 from services.cases.rules.workflow import roles, states

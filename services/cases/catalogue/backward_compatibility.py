@@ -38,7 +38,9 @@ class NewKeys:
     effects: tuple[str, ...] = ()
 
 
-NEW_KEYS: Final[dict[str, NewKeys]] = {"1.0.0": NewKeys(of_item=("result.once_per", "result.benefit"))}
+NEW_KEYS: Final[dict[str, NewKeys]] = {
+    "1.0.0": NewKeys(of_item=("result.once_per", "result.benefit"), of_question=("x-replaced-by",))
+}
 """The keys that the previous release cannot handle, by the release that has brought them."""
 
 

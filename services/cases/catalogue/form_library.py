@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import Final
@@ -33,6 +33,8 @@ class LibraryEntry:
     is_card: bool = False
     """A card needs a photo."""
     relations: Sequence[str] = ()
+    other_benefits: Mapping[str, str] = field(default_factory=dict)
+    """The benefits that people get in addition to the form's own, by the names of their services."""
 
     def list_implied(self, service_name: str) -> list[str]:
         if _make_key(service_name) in map(_make_key, self.specific_names):
@@ -49,6 +51,32 @@ def load_library() -> Mapping[str, LibraryEntry]:
 def propose_form(service_name: str) -> LibraryEntry | None:
     """Only a whole name counts: 工伤异地就医申请 resembles 异地就医备案, but belongs to another insurance."""
     return _index_names().get(_make_key(service_name))
+
+
+def find_benefit(form_code: str, service_name: str) -> str:
+    """Return the benefit that a service with this form pays, if any. The copies that releases up to 0.9 have stored
+    with their services name none."""
+    entry = load_library().get(form_code)
+    if entry is None:
+        return ""
+    for name, benefit in entry.other_benefits.items():
+        if _make_key(name) == _make_key(service_name):
+            return benefit
+    return str(entry.form.result.get("benefit", ""))
+
+
+def list_paying_forms() -> list[str]:
+    return [code for code, entry in load_library().items() if entry.effect == "pays"]
+
+
+@cache
+def list_benefits() -> frozenset[str]:
+    benefits: set[str] = set()
+    for entry in load_library().values():
+        benefits.update(entry.other_benefits.values())
+        if "benefit" in entry.form.result:
+            benefits.add(entry.form.result["benefit"])
+    return frozenset(benefits)
 
 
 def _read_entry(path: Path) -> LibraryEntry:

@@ -705,6 +705,8 @@ $defs:
       x-added: {type: boolean}
       # the payment that the officer enters may not exceed this answer
       x-limits-payment: {type: boolean}
+      # the table that has replaced this text: pages no longer ask it, and API clients may send either
+      x-replaced-by: {type: string}
       # which fact about the applicant is asked here: what is known of it is filled in (docs/editors/answers.md)
       x-known:
         enum:

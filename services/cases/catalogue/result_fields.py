@@ -26,6 +26,7 @@ VALID_UNTIL: Final = "valid_until"
 LICENCE_NUMBER: Final = "licence_number"
 """The granted field that a confirmed family adds, beside `VALID_UNTIL`."""
 _TITLE_OF_NUMBER: Final = re.compile("(?:许可证?|证书|证照|执照|登记证|备案|(?<!身份)证)(?:编号|号码?)$")
+_IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")
 _TITLE_OF_REFERENCE: Final = re.compile("^编号$|文号$")
 
 Fields = dict[str, dict[str, Any]]
@@ -72,6 +73,21 @@ def list_office_numbers(description: Mapping[str, Any], stated: Mapping[str, dic
 def is_free_entry(field: Mapping[str, Any]) -> bool:
     """Return whether the field takes a text or a number, as opposed to a choice or a date."""
     return get_field_kind(field).is_free_entry
+
+
+def is_amount(field: Mapping[str, Any]) -> bool:
+    """Return whether the field is for an amount in yuan. Its Chinese title says so, also in items that are published
+    already."""
+    is_number_of_result = NUMBER in field or field.get(UNIQUE)
+    return (
+        is_free_entry(field)
+        and not is_number_of_result
+        and _IN_YUAN.search(field["x-title"].get("zh-Hans", "")) is not None
+    )
+
+
+def select_amounts(fields: Fields) -> list[str]:
+    return [name for name, field in fields.items() if field.get("x-kind") == "amount" or is_amount(field)]
 
 
 def known_in(description: Mapping[str, Any]) -> Fields:

@@ -15,7 +15,7 @@ from services.cases.casework import case_file
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.links import store as link_store
 from services.cases.catalogue.links.model import Links
-from services.cases.catalogue.result_fields import NUMBER, find_granted_days, granted_in
+from services.cases.catalogue.result_fields import NUMBER, find_granted_days, granted_in, select_amounts
 from services.cases.catalogue.source.additions_compiler import merge_additions
 from services.cases.catalogue.source.compiler import missing_to_open, split_by_region
 from services.cases.catalogue.source.paper_form_compiler import MergedForms
@@ -31,7 +31,6 @@ from services.cases.documents.results.collection import find_collection
 from services.cases.documents.results.composition import Entries, compose, load_basis
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences.approval import Approval
-from services.cases.documents.results.money_format import select_amounts
 from services.cases.documents.results.particulars import Payment
 from services.cases.documents.results.plan import ResultPlan
 from services.cases.item_editing import access, queries, validation_errors

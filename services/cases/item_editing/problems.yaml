@@ -68,6 +68,10 @@ strange: ["奇葩证明：{why}。请更改材料的来源，或者删除它", "
 source: ["来源不对：{why}。请改为由申请人提供", "Wrong source: {why}. Let the applicant provide it"]
 paper-nobody-holds: [没有事项签发这种电子证照，请重新选择或者删除这个条件, "No service issues this certificate. Choose another, or remove the condition"]
 official-twice: ["{other}也使用这个事项编码，请核对", "{other} has the same official code. Check it"]
+once-per-missing: [本事项给付款项，请选择不得重复给付的依据, This service pays money. Choose what it pays only once]
+decides-with-amount:
+  - 办理结果载有金额。这笔钱要付给申请人吗？如果是，请把作用改为给付，否则不会核查重复给付
+  - The result states an amount. Is it paid to the applicant? Then choose that the service pays, so that earlier payments are checked
 automatic-effect:
   - 请回答“批准后是否给付款项或涉及证照”，或取消自动审批
   - Answer “Does an approval pay money or give a licence?”, or switch automatic approval off

@@ -20,12 +20,13 @@ from services.cases.catalogue.source.question_compiler import defaults
 from services.cases.catalogue.source.translations import in_all_languages
 from services.cases.catalogue.validation.automatic_rules import NEVER_APPROVES
 from services.cases.catalogue.validation.error_messages import Message, localize, pick
+from services.cases.catalogue.validation.payment_warnings import RULE_MISSING
 from services.cases.catalogue.validation.schema_errors import Keys, json_path
 from services.cases.catalogue.validation.step_warnings import ALWAYS_LATE
 from services.cases.catalogue.validation.unprovided_documents import UNPROVIDED
 
-_REFUSED: Final = (UNPROVIDED, ALWAYS_LATE, *NEVER_APPROVES)
-"""The review refuses these. For files they stay warnings, because releases up to 0.6 published such files."""
+_REFUSED: Final = (UNPROVIDED, ALWAYS_LATE, RULE_MISSING, *NEVER_APPROVES)
+"""The review refuses these. For files they stay warnings, because earlier releases published such files."""
 _NAMING: Final = ("field", "name", "document", "part", "need", "other", "path", "pointer")
 """The arguments of messages that have codes in them."""
 

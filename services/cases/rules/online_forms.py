@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any, Final
 
+from chassis.domain.question_kinds import REPLACED_BY
 from onehall.contracts.actors import PAGE_CLIENTS, Actor
 from onehall.contracts.questions import Document, Form
 from services.cases.rules.workflow import roles
@@ -69,14 +70,14 @@ def is_printed_from(document: Document, form: Form, answers: Mapping[str, Any], 
 
 
 def list_omissible(form: Form, answers: object, confirmed: Collection[str] = ()) -> set[str]:
-    """Return the questions that are not required, because their form is handed in on the blank, or because none of the
-    added ones is answered."""
+    """Return the questions that are not required, because their form is handed in on the blank, because none of the
+    added ones is answered, or because the text that they have replaced is."""
     if not isinstance(answers, dict):
         return set()
     names = list_questions(form)
     added = list_added(form)
     if _has_typed_answer(added, form, answers):
-        names -= added
+        names -= added - _list_replacements(form, answers)
     for document in form.documents if names else ():
         if document.is_filled_online and (document.code in confirmed or is_answered(document, form, answers)):
             names -= set(document.questions)
@@ -104,6 +105,14 @@ def keep_unknown_answers(form: Form, filed: Mapping[str, Any], sent: dict[str, A
     kept = {name: filed[name] for name in list_omissible(form, sent) if name in filed and name not in sent}
     asked = form.asked(sent | kept) if kept else {}
     return sent | {name: asked[name] for name in kept if name in asked}
+
+
+def _list_replacements(form: Form, answers: Mapping[str, Any]) -> set[str]:
+    replacements = set()
+    for name, question in form.questions.items():
+        if REPLACED_BY in question.schema and answers.get(name):
+            replacements.add(question.schema[REPLACED_BY])
+    return replacements
 
 
 def _has_typed_answer(names: Collection[str], form: Form, answers: Mapping[str, Any]) -> bool:

@@ -83,7 +83,7 @@ KEY_PREFIXES = (
     *("erasure.kind-", "erasure.reason-", "erasure.state-"),
     *("case-notice.title.", "case-notice.opening.", "case-notice.row."),
     *("for-whom.account.", "for-whom.choice.", "for-whom.relation.", "for-whom.title.", "item-relation."),
-    "blank-unreadable.",
+    "blank-unreadable.", "once-per.",
     *("automatic.reason.", "automatic.state.", "automatic.effect."),
     *(f"grounds.{family}." for family in ("check", "outcome", "proof", "source", "warning")),
     *(f"archive.{family}-" for family in ("check", "gap", "identity", "kind", "origin", "role", "route")), "retention.",

@@ -6,6 +6,8 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from chassis.domain.question_kinds import REPLACED_BY
+
 ADDED_PHOTO: Final = "added-photo"
 """The code of the photo in a service whose guide lists none."""
 
@@ -19,15 +21,21 @@ class ReadyForm:
     section: dict[str, str]
     asks: dict[str, dict[str, Any]]
     result: dict[str, Any]
-    """As in a source: `name`, `name_is_title`, `fields`, `labels`, `asks` and `concerns`."""
+    """As in a source: `name`, `name_is_title`, `fields`, `labels`, `asks`, `concerns`, `once_per` and `benefit`."""
 
     def select_questions(self, omitted: Collection[str]) -> dict[str, dict[str, Any]]:
         """A question is left out together with the one on which it depends."""
         selected: dict[str, dict[str, Any]] = {}
         for name, question in self.asks.items():
-            if name not in omitted and question.get("if", {}).keys() <= selected.keys():
+            deciding = question.get("schema", {}).get(REPLACED_BY, name)
+            if deciding not in omitted and question.get("if", {}).keys() <= selected.keys():
                 selected[name] = question
         return selected
+
+    @property
+    def questions(self) -> dict[str, dict[str, Any]]:
+        """What pages ask, and a department can untick."""
+        return {name: asked for name, asked in self.asks.items() if REPLACED_BY not in asked.get("schema", ())}
 
     @property
     def rows(self) -> dict[str, dict[str, Any]]:

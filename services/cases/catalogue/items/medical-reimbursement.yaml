@@ -1,5 +1,5 @@
 code: medical-reimbursement
-version: 17
+version: 18
 online: true
 name: {zh-Hans: 医疗费用手工（零星）报销, zh-Hant: 醫療費用手工（零星）報銷, en: Refund of medical costs}
 summary:
@@ -114,6 +114,8 @@ result:
   name: {zh-Hans: 医疗费用报销结算单, zh-Hant: 醫療費用報銷結算單, en: Statement of the refund}
   form: payment
   concerns: applicant
+  once_per: invoice
+  benefit: medical-costs
   electronic: true
   fields: [insured_name, id_document, id_number, hospital, treated_on, discharged_on, total_amount, invoice_number]
   labels:

@@ -49,6 +49,13 @@ class ResultLink:
     """Otherwise an approval issues a decision, which states the licence's number and last day."""
     record_type: str = ""
     """Only an enquiry has one."""
+    once_per: str = ""
+    benefit: str = ""
+    """Only a payment has these two."""
+
+    @property
+    def pays(self) -> bool:
+        return "pays" in dict(self.effects).values()
 
 
 class Target(NamedTuple):
@@ -149,6 +156,8 @@ class Links:
     """What departments have added to these items."""
     may_add: bool = False
     """Only what a city publishes gets additions, and the situation "none of these"."""
+    is_upgrading: bool = False
+    """Version skew with 0.9: it cannot handle `once_per` and `benefit`, so `onehall upgrade finish` publishes them."""
 
     @cached_property
     def types(self) -> Mapping[str, DocumentType]:

@@ -10,6 +10,7 @@ from typing import Final
 
 from sqlalchemy import text
 
+from chassis.db import feature_gates
 from chassis.db.database import Session
 from services.cases.catalogue.additions.model import Additions
 from services.cases.catalogue.document_kinds import DocumentType
@@ -22,15 +23,17 @@ _LOAD: Final = text(
         (SELECT json_agg(linked) FROM (
             SELECT item, json_object_agg(situation, effect) AS effects, type, is_unlimited, is_handed_back,
                 -- release 0.6 did not ask, and printed
-                is_printed IS NOT false AS is_printed, record_type
-            FROM result_links GROUP BY item, type, is_unlimited, is_handed_back, result_links.is_printed, record_type
+                is_printed IS NOT false AS is_printed, record_type, once_per, benefit
+            FROM result_links
+            GROUP BY item, type, is_unlimited, is_handed_back, result_links.is_printed, record_type, once_per, benefit
         ) AS linked) AS results,
         (SELECT jsonb_object_agg(code, name) FROM document_types) AS types,
         (SELECT json_agg(json_build_array(item, document, form)) FROM form_links WHERE item = ANY(:items)) AS places,
         (SELECT json_object_agg(id, form) FROM checked_forms WHERE id IN (
             SELECT form FROM form_links WHERE item = ANY(:items)
         )) AS forms,
-        (SELECT json_object_agg(item, additions) FROM service_additions WHERE item = ANY(:items)) AS additions
+        (SELECT json_object_agg(item, additions) FROM service_additions WHERE item = ANY(:items)) AS additions,
+        ARRAY(SELECT version FROM finished_releases) AS finished
     """
 )
 _ADD_TYPES: Final = text(
@@ -53,11 +56,12 @@ _DELETE_RESULTS: Final = text("DELETE FROM result_links WHERE item = ANY(:items)
 _ADD_RESULTS: Final = text(
     """
     INSERT INTO result_links (
-        item, situation, effect, type, is_unlimited, is_handed_back, is_printed, record_type, confirmed_by, confirmed_at
+        item, situation, effect, type, is_unlimited, is_handed_back, is_printed, record_type, once_per, benefit,
+        confirmed_by, confirmed_at
     )
     SELECT *, :author, :at FROM json_to_recordset(CAST(:rows AS json)) AS link(
         item text, situation text, effect text, type text, is_unlimited boolean, is_handed_back boolean,
-        is_printed boolean, record_type text
+        is_printed boolean, record_type text, once_per text, benefit text
     )
     """
 )
@@ -78,6 +82,7 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
         forms=forms,
         additions={item: Additions.parse(stored) for item, stored in (row.additions or {}).items()},
         may_add=bool(codes),
+        is_upgrading=not feature_gates.reaches(row.finished, "1.0.0"),
         results={
             link["item"]: ResultLink(
                 tuple(sorted(link["effects"].items())),
@@ -86,6 +91,8 @@ def load(session: Session, items: Iterable[str] = ()) -> Links:
                 link["is_handed_back"],
                 link["is_printed"],
                 link["record_type"],
+                link["once_per"],
+                link["benefit"],
             )
             for link in row.results or ()
         },

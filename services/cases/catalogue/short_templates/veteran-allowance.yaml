@@ -41,6 +41,8 @@ documents:
 result:
   name: {zh-Hans: 生活补助核定书, en: Decision on the living allowance}
   concerns: applicant
+  once_per: person
+  benefit: veteran-allowance
   asks:
     years: {title: {zh-Hans: 核定的服役年数, en: Recognised years of service}, kind: number, min: 1, max: 20}
     rate: {title: {zh-Hans: 每服役一年的月补助标准, en: Monthly rate for each year of service}, kind: amount}

@@ -98,7 +98,12 @@ class _Merger:
         for key in form.result.keys() & {"name", "concerns"}:
             result.setdefault(key, form.result[key])
         self._add_rows(form)
-        return self._add_section(form.section, asks)
+        added = self._add_section(form.section, asks)
+        for name in asks.keys() & added:
+            if counted := asks[name].get("counts_once"):
+                rule = {"answers": [f"{name}.{counted['column']}"], "shared_as": counted["shared_as"]}
+                self._source["counts_once"] = [*self._source.get("counts_once", ()), rule]
+        return added
 
     def _add_rows(self, form: ReadyForm) -> None:
         result = self._result

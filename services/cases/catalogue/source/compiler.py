@@ -15,13 +15,14 @@ from services.cases.catalogue.additions.model import NO_ADDITIONS
 from services.cases.catalogue.in_memory import LANGUAGES
 from services.cases.catalogue.item_result import ItemResult
 from services.cases.catalogue.links.model import NO_LINKS, Links
-from services.cases.catalogue.source.additions_compiler import merge_additions
+from services.cases.catalogue.source.additions_compiler import merge_additions, takes_additions
 from services.cases.catalogue.source.document_compiler import compile_documents, short_hash
 from services.cases.catalogue.source.handling_compiler import compile_handling
 from services.cases.catalogue.source.joint_form_compiler import with_proposal
 from services.cases.catalogue.source.licence_question import add_licence_question
 from services.cases.catalogue.source.merge_patch import merge_patch, restore_spelling
 from services.cases.catalogue.source.paper_form_compiler import MergedForms, merge_forms
+from services.cases.catalogue.source.payment_rule_compiler import add_payment_rule
 from services.cases.catalogue.source.question_compiler import (
     STATED_FACTS,
     compile_form,
@@ -29,7 +30,7 @@ from services.cases.catalogue.source.question_compiler import (
     defaults,
     list_holder,
 )
-from services.cases.catalogue.source.result_links import waive_own_result, with_family
+from services.cases.catalogue.source.result_links import takes_family, waive_own_result, with_family
 from services.cases.catalogue.source.step_compiler import compile_steps, is_plain
 from services.cases.catalogue.source.translations import in_all_languages, translated, with_all_languages
 from services.cases.catalogue.validation.item_rules import item_schema
@@ -110,7 +111,6 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
     has_procedure = "parts" not in own and (online or not missing_to_open(own))
     if has_procedure or "result" in own:
         item["result"] = _result(own, source["code"])
-        _restrict_to_deceased(item)
     if has_procedure:
         item = defaults()["item"] | {"steps": compile_steps([])} | item
     if "usual_steps" in own and "steps" in item:
@@ -130,8 +130,19 @@ def compile_item(source: Source, code: str, *, online: bool, links: Links = NO_L
     description: Description = with_all_languages(
         {key: value for key, value in item.items() if online or key not in _ONLY_ONLINE}, item_schema()
     )
+    if "result" in description:
+        _complete_payment_rule(description, split_by_region(source)[code], links)
     description = restore_spelling(description, own.get("lifted", {}))
     return _with_collection(description, own) if links.may_announce_collection else description
+
+
+def _complete_payment_rule(item: Description, source: Source, links: Links) -> None:
+    link = links.results.get(source["code"]) if takes_family(source) else None
+    has_additions = links.may_add and "form" in item and takes_additions(source)
+    form = links.additions.get(source["code"], NO_ADDITIONS).form if has_additions else None
+    if (link or form) and not links.is_upgrading:
+        add_payment_rule(item, link, form)
+    _restrict_to_deceased(item)
 
 
 def _restrict_to_deceased(item: Description) -> None:

@@ -37,6 +37,7 @@ from services.cases.catalogue.validation import (
     automatic_rules,
     formula_checks,
     item_rules,
+    payment_warnings,
     rules,
     step_warnings,
     unprovided_documents,
@@ -260,6 +261,8 @@ def _add_description(report: Report, description: Description) -> None:
         report.warnings += formula_checks.list_warnings(description)
         report.errors += automatic_rules.list_errors(description)
         report.warnings += automatic_rules.list_warnings(description)
+        if not report.links.is_upgrading:
+            report.warnings += payment_warnings.list_warnings(description)
 
 
 def _errors_of_parts(code: str, parts: list[dict[str, Any]]) -> Iterator[ItemError]:

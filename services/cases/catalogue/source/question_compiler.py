@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from chassis.domain import shared_option_lists
 from chassis.domain.builtin_option_lists import ETHNIC_GROUPS
-from chassis.domain.question_kinds import KINDS, OPERATIONS, QuestionKind, get_kind
+from chassis.domain.question_kinds import KINDS, OPERATIONS, REPLACED_BY, QuestionKind, get_kind
 from chassis.util import yaml_files
 from onehall.contracts.questions import DEFAULT_ROWS, Form, conditional_documents, decimals
 from onehall.contracts.questions.company import company_answers
@@ -155,6 +155,8 @@ def _object_and_example(questions: Questions, *outer: Questions) -> tuple[dict[s
         fields[name], example[name] = _field_and_example(typed[name])
         if question.get("optional") and "pattern" in question.get("schema", ()) and "example" not in question:
             # no example can be made up for an unknown pattern
+            del example[name]
+        elif REPLACED_BY in fields[name]:
             del example[name]
         if question.get("optional") or fields[name].keys() & {"x-computed", NUMBER}:
             continue

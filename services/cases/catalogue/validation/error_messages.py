@@ -407,6 +407,16 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
         "取決於答案的材料請寫 required: false 和 required_then；其他材料只寫 required",
         "a document that depends on answers has required: false and required_then; any other has only required",
     ),
+    "once-per-missing": (
+        "此事项给付款项，请用 once_per 写明不得重复给付的依据：person、death、invoice 或 period",
+        "此事項給付款項，請用 once_per 寫明不得重複給付的依據：person、death、invoice 或 period",
+        "this service pays, so say with once_per what it pays only once: person, death, invoice or period",
+    ),
+    "decides-with-amount": (
+        "办理结果载有金额，是否向申请人给付？如果是，请把作用改为给付（pays），否则不核查重复给付",
+        "辦理結果載有金額，是否向申請人給付？如果是，請把作用改為給付（pays），否則不核查重複給付",
+        "the result states an amount. If it is paid, use the effect `pays`, so that earlier payments are checked",
+    ),
     "invoice-uncounted": (
         "按票据给付的事项，须将票据号码一题设为“只能用一次”（counts_once）",
         "按票據給付的事項，須將票據號碼一題設為「只能用一次」（counts_once）",

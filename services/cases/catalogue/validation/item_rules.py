@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any, cast
@@ -260,7 +260,7 @@ def _errors_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, Lo
 
 
 def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
-    if description.get("result", {}).get("once_per") == "invoice" and not _counts_invoices(description):
+    if description.get("result", {}).get("once_per") == "invoice" and not counts_invoices(description):
         yield "$.result.once_per", localize("invoice-uncounted")
     for index, each in enumerate(description.get("counts_once", ())):
         if len({name.partition(".")[0] for name in each["answers"] if "." in name}) > 1:
@@ -272,7 +272,7 @@ def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, Loca
                 yield f"$.counts_once[{index}].answers", localize("no-rows", field=name)
 
 
-def _counts_invoices(description: dict[str, Any]) -> bool:
+def counts_invoices(description: Mapping[str, Any]) -> bool:
     """An ID number that counts only once identifies a person, and no invoice."""
     form = Form.of(description)
     questions = [form.question(name) for each in description.get("counts_once", ()) for name in each["answers"]]

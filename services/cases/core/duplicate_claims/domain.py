@@ -5,16 +5,20 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from chassis.domain.question_kinds import REPLACED_BY
 from onehall.contracts.questions import MAX_ROWS, cell_key, kind_of
 from services.cases.rules.counted_answers import normalize_counted
 
 _TEXT_VERSION: Final = 3
 """The version of `Counted.text`. Raise it whenever this module or `rules.counted_answers` makes another text of the
 same answers: older cases are then read again."""
+_SEPARATOR: Final = re.compile("[,，、;；/和及\n]")
+_MIN_NUMBER_LENGTH: Final = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +36,7 @@ def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Cou
     """Yield the answers in a form that count only once. `item` is the description of the service item."""
     for each in item.get("counts_once", ()):
         what = _name_series(item, each)
-        for answers in _by_row(each["answers"], form):
+        for answers in (*_by_row(each["answers"], form), *_by_listed_number(item, each["answers"], form)):
             values = [normalize_counted(answer, _field_of(item, key)) for key, answer in answers.items()]
             if any(values):
                 yield Counted(tuple(answers), "\0".join((what, *values)), _is_invoice(item, each))
@@ -81,6 +85,31 @@ def _by_row(names: Sequence[str], form: Mapping[str, Any]) -> Iterator[dict[str,
         if isinstance(row, dict) and any(row.get(column) not in (None, "") for column in columns.values()):
             cells = {name: (cell_key(group, row.get("id", ""), each), row.get(each)) for name, each in columns.items()}
             yield dict(cells.get(name, (name, form.get(name))) for name in names)
+
+
+def _by_listed_number(
+    item: Mapping[str, Any], names: Sequence[str], form: Mapping[str, Any]
+) -> Iterator[dict[str, Any]]:
+    """Older cases and API clients list in one text the numbers that a table's column now has."""
+    group, _, column = names[0].partition(".")
+    if len(names) > 1 or not column:
+        return
+    for name, field in item.get("form", {}).get("properties", {}).items():
+        if field.get(REPLACED_BY) == group and isinstance(form.get(name), str):
+            for number in _split_numbers(form[name]):
+                yield {name: number}
+
+
+def _split_numbers(text: str) -> list[str]:
+    """A blank separates long numbers, but groups the digits of one."""
+    numbers: list[str] = []
+    for part in _SEPARATOR.split(text):
+        words = part.split()
+        if all(len(word) >= _MIN_NUMBER_LENGTH for word in words):
+            numbers += words
+        else:
+            numbers.append(part)
+    return [number for number in numbers if any(map(str.isdigit, number))]
 
 
 def _field_of(item: Mapping[str, Any], key: str) -> Mapping[str, Any]:

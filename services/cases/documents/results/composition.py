@@ -15,7 +15,7 @@ from onehall.contracts.collection import COLLECTION_BY_EFFECT
 from services.cases.catalogue.in_memory import ServiceItem
 from services.cases.catalogue.item_result import GIVES_DOCUMENT, REPORT_TEXT
 from services.cases.catalogue.licence_change import WHAT_CHANGES
-from services.cases.catalogue.result_fields import VALID_UNTIL
+from services.cases.catalogue.result_fields import VALID_UNTIL, select_amounts
 from services.cases.city.cross_region.issuing_authority import name_on_results
 from services.cases.core import store as cases
 from services.cases.core.for_whom import store as for_whom_store
@@ -39,7 +39,6 @@ from services.cases.documents.results.domain import Content, HoldingCompany, Res
 from services.cases.documents.results.edits import Edits
 from services.cases.documents.results.licences import approval as licences
 from services.cases.documents.results.licences.approval import Approval
-from services.cases.documents.results.money_format import select_amounts
 from services.cases.documents.results.particulars import Particulars, Received
 from services.cases.documents.results.payee import Payee, find_payee
 from services.cases.documents.results.payments import may_have_paid, states_amount

@@ -8,30 +8,14 @@ from decimal import Decimal
 from typing import Any, Final
 
 from onehall.contracts import typed, typed_forms
-from services.cases.catalogue.result_fields import NUMBER, UNIQUE, Fields, granted_in, is_free_entry
+from services.cases.catalogue.result_fields import granted_in, is_amount, select_amounts
 
-_IN_YUAN: Final = re.compile("[（(](?:人民币)?元[)）/]|金额(?!.*[万亿美欧港]元)")
 _TO_THE_FEN: Final = re.compile(r"-?[0-9]+(?:\.[0-9]{1,2}0*)?")
-
-
-def is_amount(field: Mapping[str, Any]) -> bool:
-    """Return whether the field is for an amount in yuan. Its Chinese title says so, also in items that are published
-    already."""
-    is_number_of_result = NUMBER in field or field.get(UNIQUE)
-    return (
-        is_free_entry(field)
-        and not is_number_of_result
-        and _IN_YUAN.search(field["x-title"].get("zh-Hans", "")) is not None
-    )
 
 
 def list_amounts(description: Mapping[str, Any]) -> list[str]:
     """Return the granted amounts. One in the application is a claim, and not what is paid."""
     return select_amounts(granted_in(description))
-
-
-def select_amounts(fields: Fields) -> list[str]:
-    return [name for name, field in fields.items() if field.get("x-kind") == "amount" or is_amount(field)]
 
 
 def normalized(field: Mapping[str, Any], value: Any) -> Any:

@@ -20,12 +20,12 @@ from chassis.domain.question_kinds import get_field_kind
 from onehall.contracts import typed
 from onehall.contracts.id_numbers import id_number
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry, known_in
+from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_amount, is_free_entry, known_in
 from services.cases.core.encryption import AnswerHashes
 from services.cases.core.external_references.domain import search_key
 from services.cases.core.external_references.store import CERTIFICATE
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import money_format, store
+from services.cases.documents.results import store
 from services.cases.documents.results.domain import Content, Result
 
 MAX_FOUND: Final = 200
@@ -94,12 +94,7 @@ def _keys_in(item: ServiceItem, stated: Mapping[str, Any]) -> Iterator[str]:
     known, granted = known_in(item.description), granted_in(item.description)
     for name, value in stated.items():
         field = known.get(name)
-        if (
-            field is None
-            or not is_free_entry(field)
-            or get_field_kind(field).is_decimal
-            or money_format.is_amount(field)
-        ):
+        if field is None or not is_free_entry(field) or get_field_kind(field).is_decimal or is_amount(field):
             continue
         is_searchable = (name in granted or _is_number(value)) and not _is_personal(field, value)
         if is_searchable or field.get(UNIQUE) or NUMBER in field:

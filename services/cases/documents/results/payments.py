@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from services.cases.catalogue.in_memory import ServiceItem
+from services.cases.catalogue.result_fields import select_amounts
 from services.cases.core.holdings.scope import find_scope
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
 from services.cases.documents.results import store
 from services.cases.documents.results.domain import Content
-from services.cases.documents.results.money_format import number_in, select_amounts
+from services.cases.documents.results.money_format import number_in
 from services.cases.documents.results.plan import ResultPlan
 from services.cases.rules.workflow.case import Case
 

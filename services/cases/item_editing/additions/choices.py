@@ -57,7 +57,7 @@ def begin_choices(guide: Guide, form_code: str | None) -> Choices:
             entry = load_library()[form.code]
             omitted = entry.list_implied(guide.name)
             _prefill(choices, guide, entry)
-        choices["asked"] = [name for name in (*form.asks, *form.rows) if name not in omitted]
+        choices["asked"] = [name for name in (*form.questions, *form.rows) if name not in omitted]
     return choices
 
 
@@ -82,7 +82,7 @@ def require_form(guide: Guide, code: str) -> ReadyForm | None:
 def read_choices(guide: Guide, choices: Choices) -> Additions:
     """Raise `InvalidInput`."""
     form = require_form(guide, choices["form"])
-    names = [*form.asks, *form.rows] if form else []
+    names = [*form.questions, *form.rows] if form else []
     _require_known("/asked", choices["asked"], names)
     _require_known("/replaced", choices["replaced"], guide.list_replaceable())
     _require_known("/photo", [choices["photo"]], ["", ADDED_PHOTO, *list_photos(guide)])

@@ -48,7 +48,7 @@ def get_additions(tx: Transaction, code: str, form_code: str | None = None) -> S
         library={name: in_all_languages(entry.form.name) for name, entry in load_library().items()},
         kept_form=kept.code if kept else "",
         changes=list_changes(kept),
-        questions=_describe_entries(form, form.asks) if form else [],
+        questions=_describe_entries(form, form.questions) if form else [],
         rows=_describe_entries(form, form.rows) if form else [],
         effect=_describe_effect(guide, form),
         replaceable={document.code: document.name for document in guide.item.documents if document.code in replaceable},
@@ -79,8 +79,8 @@ def list_changes(kept: ReadyForm | None) -> list[FormChange]:
     if kept is None or kept.code not in load_library():
         return []
     newest = load_library()[kept.code].form
-    before = kept.asks | kept.rows
-    after = newest.asks | newest.rows
+    before = kept.questions | kept.rows
+    after = newest.questions | newest.rows
     changes = []
     for name, question in (before | after).items():
         title = in_all_languages(question["title"])
@@ -120,6 +120,14 @@ def _describe_effect(guide: Guide, form: ReadyForm | None) -> EffectView | None:
     effects = list_differing_effects(source) or [result["effect"]]
     known = links.types.get(result.get("code", ""))
     fits = known is not None if entry.document_type else entry.effect in effects
+    once_per = ""
+    if form and "pays" in effects:
+        link = links.results.get(guide.code)
+        once_per = result.get("once_per") or (link and link.once_per) or form.result.get("once_per", "")
     return EffectView(
-        effects=effects, document=known.name if known else None, is_confirmed=proposed is None, differs=not fits
+        effects=effects,
+        document=known.name if known else None,
+        is_confirmed=proposed is None,
+        differs=not fits,
+        once_per=once_per,
     )

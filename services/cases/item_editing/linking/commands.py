@@ -17,8 +17,10 @@ from onehall.contracts.errors import InvalidInput
 from onehall.contracts.questions.form import HOLDERS
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME, LinksPublished
 from services.cases.catalogue import store as catalogue_store
+from services.cases.catalogue.additions import store as additions_store
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.errors import BrokenCatalogue
+from services.cases.catalogue.form_library import list_paying_forms
 from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import Link, Links, Target, normalize
 from services.cases.catalogue.source import publishing
@@ -94,7 +96,10 @@ def publish_all(database: Database) -> LinksPublished:
     with database.transaction() as session:
         links = store.load(session)
         outdated = list_outdated_items(load_materials(session), links)
-        codes = order_for_batches(session, outdated + list_outdated_services(load_services(session), links))
+        outdated += list_outdated_services(load_services(session), links)
+        if not links.is_upgrading:
+            outdated += additions_store.list_without_benefit(session, list_paying_forms())
+        codes = order_for_batches(session, outdated)
     total = LinksPublished(published=0, refused={}, left=0)
     for start in range(0, len(codes), BATCH_SIZE):
         batch = publish_batch(database, codes[start:])

@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Final, cast
 
-from onehall.contracts.errors import ActionNotAllowed, NotFound
+from onehall.contracts.errors import ActionNotAllowed, InvalidInput, NotFound
 from onehall.contracts.regions import is_competent
 from onehall.contracts.responses.families import EFFECTS, Family, FamilyChanges, FamilyList, FamilyMember, MemberDetail
 from services.cases.catalogue import store as catalogue_store
@@ -28,6 +28,7 @@ from services.cases.item_editing.linking.family_rows import (
     name_type,
 )
 from services.cases.item_editing.linking.queries import decides_for_city, require_may_link
+from services.cases.rules.validation import field_error
 
 _FAMILIES_PER_PAGE: Final = 8
 _MAX_MEMBERS: Final = 40
@@ -82,7 +83,12 @@ def confirm_family(tx: Transaction, ids: Sequence[str], changes: FamilyChanges) 
             is_unlimited=changes.get("is_unlimited", row.link.is_unlimited),
             is_handed_back=changes.get("is_handed_back", row.link.is_handed_back),
             record_type=changes.get("record_type", row.link.record_type),
+            once_per=changes.get("once_per", {}).get(row.id, row.link.once_per),
+            benefit=changes.get("benefit", row.link.benefit),
         )
+        # Version skew with 0.9: its gateway sends no `once_per`.
+        if link.pays and not link.once_per and "once_per" in changes:
+            raise InvalidInput([field_error("/once_per", "required", True)])
         decisions.append(
             FamilyDecision(row.services, link, changes.get("new_type", row.new_type), changes.get("is_printed"))
         )
@@ -100,7 +106,8 @@ def group_rows(rows: Sequence[FamilyRow]) -> list[list[FamilyRow]]:
     """Return the families, the most complete first, each in the order of a licence's life."""
     groups = defaultdict(list)
     for row in sorted(rows, key=lambda row: (EFFECTS.index(row.link.effects[0][1]), row.first.name, row.id)):
-        groups[row.first.department, row.new_type, row.ending, replace(row.link, effects=())].append(row)
+        terms = replace(row.link, effects=(), once_per="", benefit="")
+        groups[row.first.department, row.new_type, row.ending, terms].append(row)
     ordered = sorted(groups.values(), key=lambda group: -len({pair[1] for row in group for pair in row.link.effects}))
     return [group[start : start + _MAX_MEMBERS] for group in ordered for start in range(0, len(group), _MAX_MEMBERS)]
 
@@ -162,4 +169,6 @@ def _member_view(row: FamilyRow) -> FamilyMember:
         "situations": row.first.situations,
         "effects": dict(row.link.effects),
         "translations": row.first.translate_names(),
+        "once_per": row.once_per,
+        "benefit": row.link.benefit,
     }

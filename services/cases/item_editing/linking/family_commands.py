@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from chassis.db import change_log
 from chassis.db.database import Session
+from chassis.domain.responses.families import ONCE_PER
 from chassis.util import clock
 from onehall.contracts.errors import InvalidInput
 from onehall.contracts.responses.document_links import MAX_TYPE_NAME
@@ -16,6 +18,7 @@ from services.cases.catalogue.links import store
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Link, Links, ResultLink, Target, normalize
 from services.cases.catalogue.links.proposals import Proposer
 from services.cases.catalogue.record_types import load_types
+from services.cases.catalogue.validation.item_rules import item_schema
 from services.cases.item_editing.linking.commands import Decision, find_or_make_type, is_type_name, save_links
 from services.cases.item_editing.linking.family_rows import FamilyRow, Service, name_type
 from services.cases.item_editing.linking.materials import load_materials
@@ -82,8 +85,12 @@ def _complete(link: ResultLink, decision: FamilyDecision, links: Links) -> Resul
     link = replace(link, effects=tuple(sorted(effects.items())))
     if set(effects.values()) != {"answers"}:
         link = replace(link, record_type="")
+    if link.pays:
+        _require_valid_rule(link, decision.services)
+    else:
+        link = replace(link, once_per="", benefit="")
     if WITHOUT_DOCUMENT.issuperset(effects.values()):
-        return ResultLink(link.effects, record_type=link.record_type)
+        return ResultLink(link.effects, record_type=link.record_type, once_per=link.once_per, benefit=link.benefit)
     if decision.new_type:
         if not is_type_name(decision.new_type):
             raise InvalidInput([field_error("/new_type", "maxLength", MAX_TYPE_NAME)])
@@ -97,6 +104,19 @@ def _complete(link: ResultLink, decision: FamilyDecision, links: Links) -> Resul
     if is_printed is None or not known.can_be_printed:
         is_printed = links.propose_printing(known, decision.services[0].code)
     return replace(link, type=known.code, is_printed=is_printed)
+
+
+def _require_valid_rule(link: ResultLink, services: Sequence[Service]) -> None:
+    if link.once_per not in ("", *ONCE_PER):
+        raise InvalidInput([field_error("/once_per", "enum", list(ONCE_PER))])
+    if link.once_per == "invoice" and not all(service.counts_invoices for service in services):
+        raise InvalidInput([field_error("/once_per", "dependentRequired", "counts_once")])
+    if link.benefit and not is_benefit(link.benefit):
+        raise InvalidInput([field_error("/benefit", "pattern", item_schema()["$defs"]["code"]["pattern"])])
+
+
+def is_benefit(word: str) -> bool:
+    return re.fullmatch(item_schema()["$defs"]["code"]["pattern"], word) is not None
 
 
 def _link_own_materials(session: Session, changes: Mapping[str, ResultLink | None], author: str) -> None:
@@ -123,4 +143,8 @@ def _describe(link: ResultLink | None) -> str:
     described = (
         f"result {', '.join(dict.fromkeys(dict(link.effects).values()))} {link.type or link.record_type}".strip()
     )
+    if link.once_per:
+        described += f", once per {link.once_per}"
+    if link.benefit:
+        described += f", benefit {link.benefit}"
     return described if link.is_printed else f"{described}, not printed"

@@ -16,6 +16,7 @@ from onehall.contracts.responses.families import FamilyState
 from services.cases.catalogue.cooperative_yield import sliced
 from services.cases.catalogue.document_kinds import DocumentType
 from services.cases.catalogue.family_proposals import FamilyProposer
+from services.cases.catalogue.form_library import list_benefits, propose_form
 from services.cases.catalogue.links.model import WHOLE_SERVICE, Links, ResultLink
 from services.cases.catalogue.no_situation import NO_SITUATION_CODE
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
@@ -23,11 +24,13 @@ from services.cases.catalogue.source.compiler import Source, split_by_region
 from services.cases.catalogue.source.document_compiler import short_hash
 from services.cases.catalogue.source.result_links import takes_family, with_family
 from services.cases.catalogue.source.translations import in_all_languages
+from services.cases.catalogue.validation.item_rules import counts_invoices
 
 _SOURCES: Final = text(
     """
     SELECT v.code, to_json(written) AS source,
-        jsonb_path_query_first(content, '$.result ? (exists(@.effect))') AS result
+        jsonb_path_query_first(content, '$.result ? (exists(@.effect))') AS result,
+        CASE WHEN content ? 'counts_once' THEN content END AS counting
     FROM published_items JOIN item_versions v USING (code, version), json_to_record(source) AS written(
         code json, name json, main_item json, department json, region json, regions json, situations json,
         result json, parts json, form json, applicant json, generated json
@@ -50,6 +53,7 @@ class Service:
     source: Source
     published: Mapping[str, Any]
     """The published result, if it has an effect."""
+    counts_invoices: bool = False
 
     @property
     def written_names(self) -> list[str]:
@@ -67,6 +71,8 @@ class Service:
         wanted = with_family(self.source, links)["result"]
         if any(wanted.get(key) != self.published.get(key) for key in _COMPILED_KEYS):
             return True
+        if not links.is_upgrading and self._has_outdated_rule(links.results[self.code], wanted):
+            return True
         exceptions = dict(self.published.get("situation_effects", {}))
         if NO_SITUATION_CODE not in self.situations:
             # Its effect is one of the service's additions.
@@ -80,6 +86,16 @@ class Service:
         if "asks" not in wanted:
             return False
         return (VALID_UNTIL in wanted["asks"]) != (VALID_UNTIL in granted_in({"result": self.published}))
+
+    def _has_outdated_rule(self, link: ResultLink, written: Mapping[str, Any]) -> bool:
+        """A published rule that neither the source nor the link names is that of a ready-made form."""
+        once_per = written.get("once_per", link.once_per)
+        is_applicable = self.counts_invoices if once_per == "invoice" else bool(once_per)
+        if is_applicable and once_per != self.published.get("once_per"):
+            return True
+        benefit = written.get("benefit", link.benefit)
+        published = self.published.get("benefit", "")
+        return benefit != published and bool(benefit or published not in list_benefits())
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,6 +118,17 @@ class FamilyRow:
         return effect if effect in WITHOUT_APPROVAL else ""
 
     @property
+    def once_per(self) -> str:
+        """The confirmed or published rule. An unconfirmed payment has that of the form which its name proposes."""
+        if not self.link.pays:
+            return ""
+        if self.state == "confirmed":
+            return self.link.once_per or str(self.first.published.get("once_per", ""))
+        entry = propose_form(self.first.name)
+        proposed = entry.form.result.get("once_per", "") if entry else ""
+        return "" if proposed == "invoice" and not self.first.counts_invoices else str(proposed)
+
+    @property
     def id(self) -> str:
         first = self.first
         return short_hash(self.state, repr(self.link), self.new_type, first.department, first.name, *first.situations)
@@ -112,7 +139,8 @@ def load_services(session: Session) -> list[Service]:
     for row in sliced(session.execute(_SOURCES).all()):
         source = split_by_region({key: value for key, value in row.source.items() if value is not None}).get(row.code)
         if source and takes_family(source):
-            services.append(read_service(source, row.result or {}))
+            service = read_service(source, row.result or {})
+            services.append(replace(service, counts_invoices=counts_invoices(row.counting or {})))
     return services
 
 

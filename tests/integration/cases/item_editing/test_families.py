@@ -94,7 +94,7 @@ def test_enquiries_and_reports_are_proposed_confirmed_and_kept_by_an_import(city
 def test_an_enquiry_in_the_sheet_needs_a_known_record_type(city, tmp_path):
     sheet = tmp_path / "families.csv"
     confirmed = city.run()[1].replace("查询出证,,,", "查询出证,,,是")
-    sheet.write_text(confirmed.replace("social-insurance\r", "x\r").replace("social-insurance\n", "x\n"), "utf-8")
+    sheet.write_text(confirmed.replace(",social-insurance,", ",x,"), "utf-8")
     assert "provident-fund" in str(city.run(str(sheet)))
     sheet.write_text(confirmed, "utf-8")
     assert "effect" not in get_result(city, "insured")
@@ -164,8 +164,8 @@ def test_a_property_certificate_is_printed_only_if_somebody_says_so(city, tmp_pa
 
     sheet = tmp_path / "families.csv"
     (row,) = [line for line in city.run()[1].splitlines() if "deed|" in line]
-    head = city.run()[1].splitlines()[0].removesuffix(",记录类型")
-    row = row.replace("核发,,,", "核发,,,是").removesuffix(",是,")
+    head = city.run()[1].splitlines()[0].removesuffix(",记录类型,不得重复给付,合并核查代码")
+    row = row.replace("核发,,,", "核发,,,是").removesuffix(",是,,,")
     sheet.write_text(f"{head}\n{row},也许\n")
     assert "must be" in city.run(str(sheet))[2]
     sheet.write_text(f"{head}\n{row},否\n")

@@ -102,17 +102,18 @@ def test_the_officer_is_warned_if_both_parents_claim_a_childs_costs(office):
     office.confirm(code)
     answers = office.example(code, **office.become_citizen())
 
-    def claim():
+    def claim(invoice):
         office.become_citizen()
-        number = office.apply_for(code, answers, for_whom={"relation": "child"})
+        form = answers | {"invoices": [{"id": "r1", "number": invoice}]}
+        number = office.apply_for(code, form, for_whom={"relation": "child"})
         digest = office.call("get_result_draft", number, actor=office.officer)["digest"]
         result = {"digest": digest, "checked": True, "payment": {"amount": "800", "period": "once"}}
         office.act(number, "accept_and_approve", note=None, granted={}, result=result, confirmed=["other-person"])
         return number
 
-    first = claim()
+    first = claim("60000001")
     with pytest.raises(InvalidInput, match=f"granted-before:{first}"):
-        claim()
+        claim("60000002")
 
 
 def test_the_officer_is_warned_if_a_death_was_paid_for_under_another_name_of_the_benefit(office):

@@ -133,14 +133,15 @@ TYPED_DAY = {
     "asks": {"经营": {"since": {"title": "开业日期", "kind": "date"}}},
     "conditions": [{"field": "since", "months_ago": 6, "otherwise": "未满半年"}],
 }
+PAYS = {"effect": "pays", "once_per": "person"}
 TYPED_ROWS = {
     "asks": {"费用": {"bills": {"title": "票据", "rows": {"cost": {"title": "费用", "kind": "amount"}}}}},
-    "result": {"effect": "pays", "asks": {"amount": {"title": "金额", "kind": "amount", "sum": ["bills.cost"]}}},
+    "result": PAYS | {"asks": {"amount": {"title": "金额", "kind": "amount", "sum": ["bills.cost"]}}},
 }
 HELD = {"name": "缴费记录", "source": "platform", "proofs": ["dues"]}
 UNREAD = {"automatic": {"unread": ["sheet"]}}
 PERMIT = {"code": "stall-permit", "name": "摊位证", "form": "certificate", "electronic": True, "fields": ["full_name"]}
-GRANTS = {"result": {"effect": "pays", "asks": {"amount": {"title": "金额", "kind": "amount"}}}}
+GRANTS = {"result": PAYS | {"asks": {"amount": {"title": "金额", "kind": "amount"}}}}
 
 
 @pytest.mark.parametrize(
@@ -176,7 +177,7 @@ def test_a_service_that_needs_a_person_is_not_published_as_automatic(keys, error
         ({"result": {}, "kind": "licence"}, "pay"),
         (SHEET | UNREAD | {"result": {}}, "pay"),
         (SHEET | UNREAD | {"result": {"effect": "issues", "form": "certificate"}}, "unread uploads"),
-        ({"result": {"effect": "pays"}, "applicant": False, "asks": {"事由": {"why": "事由"}}}, "ID number"),
+        ({"result": PAYS, "applicant": False, "asks": {"事由": {"why": "事由"}}}, "ID number"),
         (
             {
                 "result": {"effect": "issues", "form": "certificate", "fields": ["child"]},

@@ -6,6 +6,7 @@ names: [残疾人两项补贴, 困难残疾人生活补贴和重度残疾人护�
 specific_names: [困难残疾人生活补贴, 重度残疾人护理补贴]
 implied: allowance
 effect: pays
+other_benefits: {重度残疾人护理补贴: disability-care-allowance}
 relations: [self, child, adult]
 section: {zh-Hans: 残疾情况, en: The disability}
 asks:
@@ -42,4 +43,6 @@ result:
   name: {zh-Hans: 残疾人补贴核定通知书, en: Decision on a disability allowance}
   name_is_title: true
   concerns: applicant
+  once_per: period
+  benefit: disability-allowance
   fields: [allowance, disability_grade]

@@ -19,6 +19,8 @@ result:
   name: {zh-Hans: 住房公积金提取核准通知书, en: Decision on a provident fund withdrawal}
   name_is_title: true
   concerns: applicant
+  once_per: period
+  benefit: fund-withdrawal-closing
   fields: [withdrawal_reason, last_employer]
   asks:
     fund_account:

@@ -33,4 +33,6 @@ result:
   name: {zh-Hans: 住房公积金提取核准通知书, en: Decision on a provident fund withdrawal}
   name_is_title: true
   concerns: applicant
+  once_per: period
+  benefit: fund-withdrawal-housing
   fields: [withdrawal_reason, home_address]

@@ -5,6 +5,7 @@ names: [生育保险待遇核准支付, 生育保险待遇申领]
 specific_names: [生育津贴支付, 生育津贴申领, 生育医疗费支付, 计划生育医疗费支付]
 implied: benefit
 effect: pays
+other_benefits: {生育医疗费支付: maternity-costs, 计划生育医疗费支付: maternity-costs}
 relations: [self, adult, employee]
 section: {zh-Hans: 生育情况, en: The birth or treatment}
 asks:
@@ -31,6 +32,8 @@ result:
   name: {zh-Hans: 生育保险待遇核定单, en: Decision on maternity benefits}
   name_is_title: true
   concerns: applicant
+  once_per: period
+  benefit: maternity-benefit
   fields: [benefit, event_day]
   asks:
     days_of_leave: {title: {zh-Hans: 津贴计发天数, en: Days of paid leave}, kind: number, max: 999, optional: true, example: 98}

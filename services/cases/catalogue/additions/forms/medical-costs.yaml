@@ -15,11 +15,19 @@ asks:
       inpatient: {zh-Hans: 住院, en: Inpatient}
   hospital: {title: {zh-Hans: 就诊医院, en: Hospital}, example: 市人民医院}
   treatment: {title: {zh-Hans: 就诊日期, en: Days of treatment}, kind: period, not_after: [today]}
+  invoices:
+    title: {zh-Hans: 医疗票据, en: Invoice}
+    max: 50
+    rows:
+      number: {title: {zh-Hans: 票据号码, en: Invoice number}, max: 40, example: "0012345678"}
+    # Copies of the template `medical-reimbursement` count their invoices under the same word.
+    counts_once: {column: number, shared_as: reimbursement-notice}
   invoice_numbers:
     title: {zh-Hans: 票据号码, en: Invoice numbers}
     hint: {zh-Hans: 有多张的，用逗号隔开, en: Separate several with commas.}
     max: 200
-    example: "0012345678"
+    optional: true
+    schema: {x-replaced-by: invoices}
   total_costs: {title: {zh-Hans: 医疗费用总额, en: Total costs}, kind: amount, min: 0.01, example: 3200, schema: {x-limits-payment: true}}
   liability:
     title: {zh-Hans: 是否因工伤或他人责任就医, en: "Is somebody else liable?"}
@@ -31,4 +39,6 @@ result:
   name: {zh-Hans: 医疗费用报销核定单, en: Decision on the refund of medical costs}
   name_is_title: true
   concerns: applicant
+  once_per: invoice
+  benefit: medical-costs
   fields: [care_kind, hospital, treatment_from, treatment_to, total_costs]

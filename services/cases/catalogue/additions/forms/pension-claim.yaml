@@ -27,6 +27,8 @@ result:
   name: {zh-Hans: 养老保险待遇核定通知书, en: Decision on the pension}
   name_is_title: true
   concerns: applicant
+  once_per: person
+  benefit: pension-claim
   fields: []
   asks:
     months_recognised: {title: {zh-Hans: 累计缴费月数, en: Months of contributions}, kind: number, max: 900, example: 360}

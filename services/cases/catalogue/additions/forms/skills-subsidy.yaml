@@ -21,4 +21,6 @@ result:
   name: {zh-Hans: 技能提升补贴核定通知书, en: Decision on the skills subsidy}
   name_is_title: true
   concerns: applicant
+  once_per: period
+  benefit: skills-subsidy
   fields: [occupation, skill_grade, skill_certificate]

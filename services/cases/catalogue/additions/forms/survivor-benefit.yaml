@@ -24,6 +24,8 @@ result:
   name: {zh-Hans: 遗属待遇核定通知书, en: Decision on benefits after a death}
   name_is_title: true
   concerns: other
+  once_per: death
+  benefit: survivor-benefit
   fields: [died_on, kinship]
   labels:
     died_on: {zh-Hans: 逝者死亡日期, en: The deceased died on}

@@ -26,6 +26,8 @@ result:
   name: {zh-Hans: 失业保险金核定通知书, en: Decision on unemployment benefit}
   name_is_title: true
   concerns: applicant
+  once_per: period
+  benefit: unemployment-benefit
   fields: [last_employer, work_ended_on]
   asks:
     months_granted: {title: {zh-Hans: 可领取月数, en: Months of entitlement}, kind: number, min: 1, max: 900, example: 12}

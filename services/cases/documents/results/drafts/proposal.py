@@ -7,11 +7,12 @@ import json
 from dataclasses import replace
 
 from chassis.domain.responses.result_drafts import LICENCE_PARTICULARS, AskedEntries, Asking
+from services.cases.catalogue.result_fields import select_amounts
 from services.cases.core.for_whom.domain import Relation
 from services.cases.core.information_requests import may_be_information_request
 from services.cases.core.offers.matching import is_listed
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, money_format, views
+from services.cases.documents.results import domain, views
 from services.cases.documents.results.composition import Basis, Draft, Entries, compose, find_default_edits
 from services.cases.documents.results.drafts import reopened, stated_values
 from services.cases.documents.results.licences.on_paper import ENDED_NUMBER
@@ -64,7 +65,7 @@ def _ask_line(draft: Draft) -> Asking:
 
 def _ask_payment(draft: Draft) -> Asking:
     if draft.basis.may_pay:
-        return "no" if money_format.select_amounts(draft.basis.plan.granted) else "required"
+        return "no" if select_amounts(draft.basis.plan.granted) else "required"
     # a reopened case repeats its amount, whatever an editor has said since
     if draft.entries.edits and draft.entries.edits.payment:
         return "folded"

@@ -12,12 +12,12 @@ from onehall.contracts.actors import is_company
 from onehall.contracts.errors import Fault, InvalidInput
 from services.cases.catalogue import applicant_facts as facts
 from services.cases.catalogue.in_memory import ServiceItem
-from services.cases.catalogue.result_fields import UNIQUE, Fields, list_office_numbers
+from services.cases.catalogue.result_fields import UNIQUE, Fields, is_amount, list_office_numbers
 from services.cases.core import store as cases
 from services.cases.core.holdings.domain import Holdings
 from services.cases.core.renewal_period import is_renewable
 from services.cases.core.transaction import Transaction
-from services.cases.documents.results import domain, holder, money_format, outlines, store, validity
+from services.cases.documents.results import domain, holder, outlines, store, validity
 from services.cases.documents.results.domain import Content, Licence, Result
 from services.cases.documents.results.licences import approval, changes, choices, family, values
 from services.cases.documents.results.licences.held import Held, Search, load_held
@@ -194,7 +194,7 @@ class _Comparison:
 
 def _is_plain_text(schemas: Fields, stated: Mapping[str, Any], name: str) -> bool:
     field = describe_value(schemas, stated, name)
-    is_formatted = field["labels"] or "unit" in field or money_format.is_amount(schemas[name])
+    is_formatted = field["labels"] or "unit" in field or is_amount(schemas[name])
     return isinstance(stated[name], str) and not is_formatted
 
 

@@ -1,0 +1,191 @@
+"""A service says what it pays only once: on pages, in a sheet, or through its ready-made form."""
+
+import csv
+import io
+from dataclasses import replace
+
+import pytest
+from sqlalchemy import text
+
+from onehall.contracts.errors import InvalidInput
+from onehall.contracts.release import VERSION
+from services.cases.catalogue.additions import store as additions
+from services.cases.catalogue.additions.model import Additions
+from services.cases.catalogue.form_library import load_library
+from services.cases.catalogue.source import publishing
+from services.cases.core.duplicate_claims.commands import backfill_hashes
+from services.cases.diagnostics import undeclared_payments
+from services.cases.documents.for_whom.question import find_question
+from services.cases.item_editing.linking import commands
+from tests.support.cases.additions import Department
+from tests.support.cases.linking import OPERATOR, PERSON, guide
+from tests.support.factories.encryption_keys import CIPHERS
+from tests.support.gateway.item_editing import PageForm
+
+URL = "/department/document-links/families"
+NAMES = {
+    "meal": "助餐补贴申领",
+    "funeral": "遗属待遇申领",
+    "medical": "门诊费用报销",
+    "inpatient": "住院费用报销",
+    "living": "困难残疾人生活补贴",
+    "care": "重度残疾人护理补贴",
+}
+GUIDES = [guide(code, name) | {"audience": "individual"} for code, name in NAMES.items()]
+
+
+@pytest.fixture(scope="module")
+def imported(cases_database):
+    return Department(cases_database, GUIDES).given(command="families")
+
+
+@pytest.fixture
+def city(imported):
+    with imported.database.transaction() as session:
+        session.execute(text("DELETE FROM result_links; DELETE FROM service_additions"))
+    imported.apply(publishing.plan_linking(imported.database, NAMES))
+    return imported
+
+
+def find_row(city, state, code):
+    (family,) = city.call("list_families", state, NAMES[code], actor=OPERATOR)["families"]
+    return family["members"][0]["id"]
+
+
+def get_rule(city, code):
+    result = city.call("get_item", code, actor=PERSON)["result"]
+    return result.get("once_per"), result.get("benefit")
+
+
+def list_findings(city):
+    city.refresh()
+    findings = city.do(lambda tx: undeclared_payments.find(tx.session, tx.catalogue))
+    return {finding.code: finding.values["items"] for finding in findings}
+
+
+def store_form_of_0_9(city, code, form_code):
+    form = load_library()[form_code].form
+    result = {key: value for key, value in form.result.items() if key not in ("once_per", "benefit")}
+    asks = {name: question for name, question in form.asks.items() if name != "invoices"}
+    if "invoice_numbers" in asks:
+        asks["invoice_numbers"] = {"title": "票据号码", "max": 200}
+    with city.database.transaction() as session:
+        additions.save(session, {code: Additions(replace(form, asks=asks, result=result))})
+    city.apply(publishing.plan_linking(city.database, [code]))
+
+
+def test_the_page_confirms_a_payment_only_with_its_rule(city):
+    row = find_row(city, "proposed", "meal")
+    form = PageForm(city.open(f"{URL}?q=助餐"), "family-1").fields | {"row": row}
+    assert city.post("/families", form).status_code == 422
+    assert city.post("/families", form | {f"once_per-{row}": "invoice"}).status_code == 422
+    assert "effect" not in city.call("get_item", "meal", actor=PERSON)["result"]
+    assert city.post("/families", form | {f"once_per-{row}": "period"}).status_code == 303
+    assert get_rule(city, "meal") == ("period", None)
+
+    for benefit in ("meals", ""):
+        edit = f"/families/edit?row={find_row(city, 'confirmed', 'meal')}"
+        form = PageForm(city.open(f"/department/document-links{edit}"), "effects").fields
+        assert city.post(edit, form | {"benefit": "助餐"}).status_code == 422
+        assert city.post(edit, form | {"once_per": "person", "benefit": benefit}).status_code == 303
+        assert get_rule(city, "meal") == ("person", benefit or None)
+        assert city.call("list_families", "confirmed", actor=OPERATOR)["outdated"] == 0
+
+
+def test_a_sheet_without_the_rule_warns_and_keeps_a_confirmed_one(city, tmp_path):
+    headings, *rows = csv.reader(io.StringIO(city.run()[1].lstrip("\ufeff")))
+    row = dict(zip(headings, next(row for row in rows if row[0] == NAMES["meal"]), strict=True)) | {"确认": "是"}
+    older = {heading: row[heading] for heading in headings[:-2]}
+
+    def send(cells):
+        (tmp_path / "families.csv").write_text(f"{','.join(cells)}\n{','.join(cells.values())}\n", "utf-8")
+        return city.run(str(tmp_path / "families.csv"))
+
+    outcome = send(older)
+    assert (outcome[0], "what it pays only once" in str(outcome)) == (0, True)
+    assert list_findings(city) == {"once-per-missing": "meal"}
+    for wrong in ({"不得重复给付": "每年"}, {"不得重复给付": "每张票据"}, {"合并核查代码": "助餐"}):
+        assert send(row | wrong)[0] == 2
+    assert send(row | {"不得重复给付": "每人", "合并核查代码": "meals"})[0] == 0
+    assert "what it pays only once" not in str(send(older))
+    assert (get_rule(city, "meal"), list_findings(city)) == (("person", "meals"), {})
+
+
+def test_every_ready_made_form_that_pays_declares_both_keys():
+    for entry in load_library().values():
+        assert ({"once_per", "benefit"} <= entry.form.result.keys()) == (entry.effect == "pays"), entry.form.code
+
+
+def test_two_allowances_that_one_person_gets_together_are_two_benefits(city):
+    city.confirm("living")
+    city.confirm("care")
+    assert get_rule(city, "living") == ("period", "disability-allowance")
+    assert get_rule(city, "care") == ("period", "disability-care-allowance")
+
+
+def test_an_older_copy_of_a_form_gets_its_benefit_when_the_upgrade_is_finished(city):
+    city.sql("UPDATE finished_releases SET version = '0.9.0'")
+    try:
+        store_form_of_0_9(city, "funeral", "survivor-benefit")
+        row = find_row(city, "proposed", "meal")
+        assert city.post("/families", {"row": row, f"once_per-{row}": "person"}).status_code == 303
+        assert [get_rule(city, "funeral"), get_rule(city, "meal")] == [(None, None)] * 2
+    finally:
+        city.sql("UPDATE finished_releases SET version = :version", version=VERSION)
+    assert commands.publish_all(city.database)["published"] == 2
+    assert [get_rule(city, "funeral"), get_rule(city, "meal")] == [(None, "survivor-benefit"), ("person", None)]
+
+
+def test_a_guardian_is_asked_unless_a_payment_concerns_only_the_applicant(city):
+    city.confirm("living")
+    city.refresh()
+
+    def list_choices(code):
+        guardian = replace(PERSON, act="guardian")
+        return city.do(lambda tx: find_question(tx, tx.catalogue.get(code), {}), actor=guardian)["choices"]
+
+    assert "deceased" in list_choices("meal")
+    assert list_choices("living") == []
+
+
+def claim(city, code, client="web", **invoices):
+    """Return the case, and the warnings that its approval needed."""
+    answers = {name: value for name, value in city.example(code).items() if not name.startswith("invoice")}
+    number = city.apply_for(code, answers | city.become_citizen(client) | invoices)
+    digest = city.call("get_result_draft", number, actor=city.officer)["digest"]
+    details = {"note": None, "result": {"digest": digest, "payment": {"amount": "800", "period": "once"}}}
+    try:
+        city.act(number, "accept_and_approve", confirmed=[], **details)
+    except InvalidInput as error:
+        return number, [fault["value"] for fault in error.faults]
+    return number, []
+
+
+def table(*numbers):
+    return [{"id": f"r{index}", "number": number} for index, number in enumerate(numbers)]
+
+
+def test_the_medical_form_compares_invoices_from_its_table_and_from_a_released_clients_text(city):
+    city.confirm("medical")
+    city.confirm("inpatient")
+    first, warnings = claim(city, "medical", invoices=table("70000001", "70000002"))
+    assert warnings == []
+    assert claim(city, "inpatient", invoices=table("70000002"))[1] == [f"repeat:{first}"]
+    assert claim(city, "medical", "city-app", invoice_numbers="70000003，7000 0001")[1] == [f"repeat:{first}"]
+    as_text, warnings = claim(city, "medical", "city-app", invoice_numbers="70000004 70000005")
+    assert warnings == []
+    assert claim(city, "medical", invoices=table("70000005"))[1] == [f"repeat:{as_text}"]
+    for client in ("web", "city-app"):
+        with pytest.raises(InvalidInput, match="/form/invoices"):
+            claim(city, "medical", client)
+
+
+def test_the_newer_medical_form_knows_the_invoices_of_older_cases(city):
+    store_form_of_0_9(city, "medical", "medical-costs")
+    first, _ = claim(city, "medical", invoice_numbers="80000001、80000002")
+    assert list_findings(city)["invoices-uncompared"] == "medical"
+    city.confirm("medical", "medical-costs", asked=[*load_library()["medical-costs"].form.questions])
+    assert "invoices-uncompared" not in list_findings(city)
+    city.refresh()
+    backfill_hashes(city.database, city.catalogue, CIPHERS)
+    assert claim(city, "medical", invoices=table("80000002"))[1] == [f"repeat:{first}"]
