@@ -10,6 +10,7 @@ from typing import Any, Final
 from chassis.domain.service_referrals import ServiceReferral
 from services.cases.catalogue.search.intents import EVERY_ACT, acts_in, variants_in
 from services.cases.catalogue.search.item_synonyms import everyday_names, synonyms_of
+from services.cases.catalogue.search.situation_subjects import find_subjects
 from services.cases.catalogue.search.tokenizer import (
     fold,
     fold_code,
@@ -24,6 +25,7 @@ NAME: Final = 1.0
 KEYWORD: Final = 0.9
 MAIN_ITEM: Final = 0.4
 SUMMARY: Final = 0.35
+SITUATION: Final = 0.35
 DEPARTMENT: Final = 0.3
 
 ALL_AT_ONCE: Final = 1.25
@@ -106,6 +108,10 @@ def entry_of(description: Mapping[str, Any], siblings: Iterable[Mapping[str, Any
     # a variant such as 参保人员死亡情形 does not say what it is about, but its main item does
     main = fold(description.get("main_item", {}).get("zh-Hans", ""))
     subject = [main] if len(set(main) - set(name)) > len(main) / 2 else []
+    situations = _situations(description)
+    unnamed = [word for word in find_subjects([each.folded for each in situations]) if word not in name]
+    texts += (*situations, *(Text(word, word, KEYWORD) for word in unnamed))
+    subject += [word + name for word in unnamed]
     return Entry(
         code=description["code"],
         texts=texts,
@@ -155,6 +161,11 @@ def _texts(description: Mapping[str, Any]) -> Iterator[Text]:
     yield from _folded(description.get("main_item", {}), MAIN_ITEM)
     yield from _folded(description.get("summary", {}), SUMMARY)
     yield from _folded(description.get("department_name", {}), DEPARTMENT)
+
+
+def _situations(description: Mapping[str, Any]) -> list[Text]:
+    names = [situation["name"]["zh-Hans"] for situation in description.get("situations", ())]
+    return [Text(name, fold(name), SITUATION) for name in names]
 
 
 def _folded(text: Mapping[str, str], weight: float) -> Iterator[Text]:
