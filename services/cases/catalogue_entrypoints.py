@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from chassis.domain.responses.records import RecordTile
 from chassis.runtime.rpc import rpc
 from onehall.contracts.authorization import may_file
 from onehall.contracts.errors import ServiceUnavailable
@@ -26,7 +27,7 @@ from services.cases.documents.evidence import fetchable_documents
 from services.cases.documents.evidence.linked_documents import list_linked, list_spared
 from services.cases.documents.for_whom.question import find_for_page, narrow_to_offer
 from services.cases.documents.prefilling.queries import get_known_answers
-from services.cases.documents.records.tiles import add_tiles
+from services.cases.documents.records.tiles import add_tiles, search_tiles
 from services.cases.documents.requirements import joint as joint_documents
 from services.cases.documents.results.licences import choices as licence_choices
 from services.cases.filing.automatic.promise import is_usually_instant
@@ -56,13 +57,26 @@ class CatalogueEntrypoints(CasesBase):
         """List every item, or with `cards` (the fields of a `Folding`) one card for each service."""
         folding = Folding(**cards) if cards else None
         filters = Filter(department, kind, audience, online, theme, channel)
+        # people search with cards. Programs, and searches with filters, ask for services only
+        records = self._search_records(q, folding.district) if q and folding and filters == Filter() else []
+        directory, name_of = self.city["directory"], self.places.name_of
         response = listing.list_items(
-            self.catalogue, q, filters, cursor, limit, facets, self.city["directory"], folding, self.places.name_of
+            self.catalogue, q, filters, cursor, limit, facets, directory, folding, name_of, records
         )
         # only the search page asks for facets. A message is also compared with the items, and nobody collects its text
         if q and facets and not cursor and filters == Filter():
             buffer.record(q, response)
         return response
+
+    def _search_records(self, q: str, district: str) -> list[RecordTile]:
+        if not self.has_records:
+            return []
+        try:
+            with self.transaction() as tx:
+                return search_tiles(tx, q, district or None)
+        except ServiceUnavailable:
+            # the services come from memory, and no enquiry would work now
+            return []
 
     @rpc
     def get_guide(self, district: str | None = None) -> dict[str, Any]:

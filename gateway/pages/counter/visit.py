@@ -122,7 +122,9 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
     booked = [] if found else await _booked_services(page)
     services = found["items"] if found else booked or await _suggested_services(page)
     records = []
-    if not (found or booked or page.actor.is_company):
+    if found and found["elsewhere"] and not page.actor.is_company:
+        records = [tile for tile in found["elsewhere"][0].get("records", ()) if tile["at_counter"]]
+    elif not (found or booked or page.actor.is_company):
         # the suggestions have just cached this response
         records = (await page.items.offered_at(HALL_CHANNEL.name, district)).get("records", [])
     memberships = page.signed_in.memberships

@@ -4,10 +4,12 @@ would leave."""
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import Any
 from weakref import WeakKeyDictionary
 
 from chassis.domain.places import UNKNOWN
+from chassis.domain.responses.records import RecordTile
 from chassis.domain.service_referrals import ServiceReferral
 from chassis.util.pagination import decode, invalid_cursor, page, require_limit
 from onehall.contracts.city import Directory, empty_directory
@@ -17,6 +19,7 @@ from services.cases.catalogue.district_selection import RegionName, candidates, 
 from services.cases.catalogue.in_memory import Catalogue, Filter, Search, ServiceItem
 from services.cases.catalogue.item_grouping import AUDIENCES, Folding, Selection
 from services.cases.catalogue.search.hall_queries import halls_asked_for, names_a_hall
+from services.cases.catalogue.search.record_queries import has_look_up_words
 from services.cases.rules.validation import field_error
 
 MAX_QUERY_LENGTH = 200
@@ -39,6 +42,16 @@ HALLS = ServiceReferral(
 )
 """The result of a search for a hall. It has no `page`, because API clients written for release 0.4 know only two."""
 
+_RECORDS = replace(
+    HALLS,
+    code="records",
+    how={
+        "zh-Hans": "本人登录后可立即查看，并下载证明。",
+        "zh-Hant": "本人登入後可立即查看，並下載證明。",
+        "en": "Sign in as yourself to see it at once, and to download a proof.",
+    },
+)
+
 _MAX_CACHED = 16
 _WITHOUT_QUERY = WeakKeyDictionary[Catalogue, dict[str, Selection]]()
 """The latest lists without a query, each of which has to read the whole catalogue."""
@@ -54,11 +67,13 @@ def list_items(
     directory: Directory | None = None,
     folding: Folding | None = None,
     name_of: RegionName = lambda region: {"zh-Hans": region},
+    records: Sequence[RecordTile] = (),
 ) -> dict[str, Any]:
     """Return `{"items", "next", "total", "did_you_mean", "elsewhere", "uncertain"}`.
 
     `elsewhere` has referrals to services that other offices handle, if they match the search better than every item.
     Only the first page has them. In a search for a hall, the first has `halls`.
+    If the search asks for these `records`, the first has them.
     `uncertain` says that even the first result only shares words with the search.
     `with_facets` adds `facets`: the number of items for each department, kind and audience, and of online items.
     It also adds `is_empty` if the platform offers no item at all.
@@ -71,6 +86,8 @@ def list_items(
         raise InvalidInput([field_error("/q", "maxLength", MAX_QUERY_LENGTH)])
     after = decode(cursor, catalogue.__contains__)
     search, halls = _with_halls(catalogue.search(q), q or "", directory or empty_directory())
+    if records:
+        search, halls = _with_records(search, q or "", records[0]), None
     selection = Selection(catalogue, search.items, filters, folding) if q else _browse(catalogue, filters, folding)
     found, cards = selection.found, selection.cards
 
@@ -91,6 +108,8 @@ def list_items(
     response["elsewhere"] = [] if cursor else [_referral_view(each) for each in search.referrals[:MAX_REFERRALS]]
     if halls is not None and not cursor:
         response["elsewhere"][0]["halls"] = halls
+    if records and not cursor:
+        response["elsewhere"][0]["records"] = list(records)
     response["uncertain"] = bool(q and q.strip()) and _is_uncertain(search, found)
     if with_facets and not search.items and not catalogue.search(None).items:
         response["is_empty"] = True
@@ -147,6 +166,16 @@ def _with_halls(search: Search, q: str, directory: Directory) -> tuple[Search, l
     items = [item for item in search.items if halls is None or (item.code in search.answering and not search.meant)]
     others = search.referrals if search.is_answered_by_referral and not search.meant else []
     return Search(items, None, [HALLS, *others], search.answering, True), halls or []
+
+
+def _with_records(search: Search, q: str, first: RecordTile) -> Search:
+    """Put the records first. Leave out results that only share words with the search, and send nobody to another
+    office for what the record shows."""
+    items = [item for item in search.items if item.code in search.answering and not search.meant]
+    referrals = [replace(_RECORDS, name=dict(first["title"]))]
+    if search.is_answered_by_referral and not has_look_up_words(q):
+        referrals += [each for each in search.referrals if each is not HALLS]
+    return Search(items, None, referrals, search.answering, True)
 
 
 def _is_uncertain(search: Search, found: Sequence[ServiceItem]) -> bool:

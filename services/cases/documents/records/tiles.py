@@ -8,6 +8,7 @@ from chassis.domain import department_codes
 from chassis.domain.responses.records import ProofIssuer, RecordApplication, RecordTile
 from onehall.contracts.successors import ANY_REGION
 from services.cases.catalogue import district_selection
+from services.cases.catalogue.search.record_queries import find_record_types
 from services.cases.city.cross_region.issuing_authority import derive_name
 from services.cases.core.transaction import Transaction
 from services.cases.documents.records.registers import RecordSource, load_sources
@@ -15,6 +16,12 @@ from services.cases.documents.records.registers import RecordSource, load_source
 
 def list_tiles(tx: Transaction, district: str | None = None) -> list[RecordTile]:
     return [describe_tile(tx, source, district) for source in load_sources(tx.session).values()]
+
+
+def search_tiles(tx: Transaction, query: str, district: str | None) -> list[RecordTile]:
+    sources = load_sources(tx.session)
+    codes = find_record_types(query, [source.type for source in sources.values()])
+    return [describe_tile(tx, sources[code], district) for code in codes]
 
 
 def add_tiles(tx: Transaction, page: dict[str, Any], district: str | None, channel: str) -> dict[str, Any]:

@@ -6,9 +6,11 @@ from hypothesis import strategies as st
 
 from chassis.util.pagination import MAX_LIMIT
 from onehall.contracts.errors import InvalidInput
+from onehall.contracts.records.record_type import shipped_types
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.in_memory import Catalogue, Filter, ServiceItem
 from services.cases.catalogue.search import tokenizer
+from services.cases.catalogue.search.record_queries import find_record_types
 from tests.support.cases.places import read_referrals
 from tests.support.factories.official_lists import as_csv, imported, rows
 
@@ -266,3 +268,41 @@ def test_meals_for_older_people_come_before_their_allowances_and_other_meals(que
 def test_help_for_older_people_is_listed_under_old_age():
     items = signposts("社区助餐服务申请", "居家适老化改造", "长期护理保险待遇申请", "养老机构设立备案")
     assert ["old-age" in item.themes for item in items] == [True, True, True, False]
+
+
+@pytest.mark.parametrize(
+    ("codes", "queries"),
+    [
+        (["provident-fund"], "公积金余额,查公积金,我的公積金還有多少錢,住房公积金缴存证明,provident fund balance"),
+        (["medical-insurance"], "医保余额,医保个人账户,怎么查医保参保状态,medical insurance balance"),
+        (["social-insurance"], "社保缴费记录,社保证明,打印社保流水,养老保险交了多少年,社保个人权益记录单"),
+        ([], "公积金提取,公积金贷款,社保卡,医保报销,社保转移,余额,证明,无犯罪记录证明,正常,fund a shop"),
+    ],
+)
+def test_a_search_is_about_a_record_only_if_it_asks_for_nothing_else(codes, queries):
+    found = {q: find_record_types(q, shipped_types().values()) for q in queries.split(",")}
+    assert found == dict.fromkeys(found, codes)
+
+
+def test_a_record_replaces_the_other_office_unless_the_search_may_mean_a_service():
+    catalogue = Catalogue([], referrals=read_referrals())
+    tile = {"type": "provident-fund", "title": {"zh-Hans": "住房公积金缴存记录"}}
+
+    def refer(q):
+        result = listing.list_items(catalogue, q, ALL, None, None, records=[tile])
+        return [each.get("records") for each in result["elsewhere"]]
+
+    assert refer("公积金余额") == [[tile]]
+    assert refer("公积金") == [[tile], None]
+
+
+def test_a_service_is_found_by_what_only_its_situations_name():
+    names = ("驾驶证有效期满", "驾驶证损毁", "达到规定年龄")
+    situations = [{"code": f"s-{at}", "name": {"zh-Hans": name}} for at, name in enumerate(names)]
+    (renewal,) = signposts("期满换证")
+    renewal = ServiceItem(renewal.description | {"situations": situations})
+    catalogue = Catalogue([renewal, *yaml_loader.shipped().all()], referrals=read_referrals())
+    for q in ("驾驶证换证", "换驾照", "规定年龄"):
+        result = listing.list_items(catalogue, q, ALL, None, None)
+        assert result["items"][0]["code"] == renewal.code
+        assert result["elsewhere"] == []

@@ -55,6 +55,17 @@ def test_a_city_pays_for_tiles_only_once_it_has_a_register(person, register):
     assert [tile["type"] for tile in live.call("get_guide")["records"]] == [FUND]
 
 
+def test_a_search_finds_only_connected_records(person, register):
+    def search(words):
+        found = person.call("list_items", words, cards={"district": ""})
+        return [tile["type"] for each in found["elsewhere"] for tile in each["records"]]
+
+    assert search("公积金余额") == []
+    person.connect("fund", register.url, FUND)
+    assert search("公积金余额") == [FUND]
+    assert search("社保证明") == [SOCIAL]
+
+
 def test_tiles_exist_only_for_connected_registers(person):
     assert [tile["type"] for tile in person.call("get_guide")["records"]] == [SOCIAL]
     assert "records" not in person.call("get_offered_at", "hall")

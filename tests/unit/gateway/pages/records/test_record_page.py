@@ -80,6 +80,15 @@ def test_a_city_without_a_register_has_no_tiles() -> None:
     assert "/records/" not in signed_in({})[1].get("/").text
 
 
+def test_a_search_shows_the_tile_of_its_record_and_no_hotline() -> None:
+    referral = {"code": "records", "name": TILE["title"], "office": None, "how": None, "records": [TILE]}
+    found = {"items": [], "next": None, "total": 0, "did_you_mean": None, "uncertain": False, "elsewhere": [referral]}
+    page = with_register(list_items=found)[1].get("/?q=balance", headers=EN).text
+    assert f'formaction="/records/{TILE["type"]}"' in page
+    assert t("search.ask-us") not in page
+    assert t("home.nothing-found") not in page
+
+
 def test_a_missing_value_is_not_zero_and_markup_stays_text() -> None:
     _, gateway = with_register(get_enquiry=ENQUIRY | {"status": "provided", "record": RECORD})
     page = gateway.get(URL, headers=EN).text
