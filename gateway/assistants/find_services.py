@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any, Final
 
 from gateway.assistants.districts import read_district
 from gateway.assistants.schemas import Filing, FindArguments, FoundService, FoundServices, Referral
 from gateway.assistants.tool_call import ToolCall
-from gateway.pages.home.index import SearchFilters
 from gateway.pages.home.service_guide import name_department
-from gateway.rpc.catalogue_cache import Cards
+from gateway.usecases.service_search import find_referral_page, search_services
 
 MAX_SERVICES: Final = 5
 _AUDIENCES: Final = {"any": "", "person": "individual", "company": "organisation"}
@@ -18,9 +16,9 @@ _AUDIENCES: Final = {"any": "", "person": "individual", "company": "organisation
 
 async def find_services(call: ToolCall, given: FindArguments) -> FoundServices:
     district = read_district(call, given.district)
-    filters = SearchFilters(q=given.words, audience=_AUDIENCES[given.applicant])
-    # `cases` keeps the words of failed searches that ask for facets, and a model's words may describe a person
-    found = await call.items.search(replace(filters.search(Cards(district)), limit=MAX_SERVICES, facets=False))
+    found = await search_services(
+        call.items, given.words, limit=MAX_SERVICES, district=district, audience=_AUDIENCES[given.applicant]
+    )
     services = [_describe_card(call, card, district) for card in found["items"]]
     referrals = [_describe_referral(call, referral) for referral in found["elsewhere"]]
     notes = []
@@ -75,10 +73,5 @@ def _describe_referral(call: ToolCall, referral: dict[str, Any]) -> Referral:
 
 
 def _link_referral(call: ToolCall, referral: dict[str, Any]) -> str:
-    if referral.get("halls") is not None:
-        return call.link("/halls")
-    if referral["page"] == "message":
-        return call.link("/messages/new", kind="complaint")
-    if referral["page"]:
-        return call.link("/progress")
-    return referral["site"] or call.link("/messages/new")
+    page = find_referral_page(referral)
+    return call.link(page.path, **page.query) if page else str(referral["site"])

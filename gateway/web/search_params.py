@@ -14,11 +14,11 @@ MAX_SEARCH_LENGTH: Final = 200
 """The maximum length of a search text. The services ignore everything after them."""
 
 
-def _shortened(text: str) -> str:
+def shorten(text: str) -> str:
     return text.replace("\x00", "").strip()[:MAX_SEARCH_LENGTH]
 
 
-SearchText = Annotated[str, AfterValidator(_shortened)]
+SearchText = Annotated[str, AfterValidator(shorten)]
 
 
 def matches(query: str, *texts: str) -> bool:

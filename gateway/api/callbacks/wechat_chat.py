@@ -1,4 +1,4 @@
-"""A chat bot that answers "where is my case?" in the chat of the city's WeChat official account.
+"""A chat bot that answers "where is my case?" and "how do I apply?" in the chat of the city's WeChat account.
 
 WeChat posts each message here and shows the answer in the same chat. Whoever sends the progress code of a case gets
 what the progress page shows. Nobody has to link an account, and the answer has no personal data. The account's server
@@ -11,6 +11,7 @@ import hashlib
 import hmac
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Annotated, Any, Final
 from xml.etree import ElementTree
@@ -21,6 +22,7 @@ from starlette.responses import PlainTextResponse, Response
 from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
 from gateway.api.callbacks.sms_callbacks import Receipt, settle
+from gateway.api.callbacks.wechat_answers import Answers
 from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
@@ -36,8 +38,8 @@ router = Router(prefix="/callbacks/wechat", include_in_schema=False)
 
 LANGUAGE: Final = "zh-Hans"
 FRESH_SECONDS: Final = 600
-LINKING: Final = ("绑定", "綁定", "bind")
-"""The words that people send in the chat if they want to be notified there about their cases."""
+LINKING: Final = re.compile(r"\W*(?:(?:我要|我想)\W*)?(?:绑定|綁定|bind)\W*", re.IGNORECASE)
+"""The whole message with which people ask to be notified in the chat. 社保卡怎么绑定 is a question about a service."""
 
 MAX_BYTES: Final = 65_536
 _OUTCOMES: Final = {
@@ -59,6 +61,12 @@ _CODE = re.compile(
 the case number with it."""
 
 QueryText = Annotated[str, Query(max_length=200)]
+
+
+@dataclass(frozen=True, slots=True)
+class _Progress:
+    text: str
+    is_found: bool = False
 
 
 @router.get("")
@@ -89,11 +97,9 @@ async def answer_message(
         return PlainTextResponse("success")
     # all messages come from WeChat's servers, so the rate limit counts by user and not by IP address
     request_context.client_ip.set(f"wechat {message.get('FromUserName', '')}"[:100])
-    rpc, translate = get_state(request).rpc, CATALOGUES[LANGUAGE]
+    answers = Answers(get_state(request), CATALOGUES[LANGUAGE])
     text = (
-        _link(request, message)
-        or await _rate(rpc, translate, message)
-        or await _answer(rpc, translate, message.get("Content", ""))
+        _link(request, message) or await _rate(answers, message) or await _answer(answers, message.get("Content", ""))
     )
     return Response(_reply(message, text), media_type="application/xml")
 
@@ -111,7 +117,7 @@ async def _settle(request: Request, message: Mapping[str, str]) -> None:
 def _link(request: Request, message: Mapping[str, str]) -> str | None:
     """Return the answer to somebody who wants to be notified in this chat. It contains a link that works for ten
     minutes. Return `None` if the message says something else."""
-    if message.get("Content", "").strip().lower() not in LINKING:
+    if not LINKING.fullmatch(message.get("Content", "")):
         return None
     cipher = get_state(request).ciphers.wechat
     encrypted = cipher.close({"openid": message.get("FromUserName", ""), "until": clock.timestamp() + FRESH_SECONDS})
@@ -120,7 +126,7 @@ def _link(request: Request, message: Mapping[str, str]) -> str | None:
     )
 
 
-async def _rate(rpc: Rpc, translate: Catalogue, message: Mapping[str, str]) -> str | None:
+async def _rate(answers: Answers, message: Mapping[str, str]) -> str | None:
     """Rate the case of the last invitation if the whole message is a digit, and return the answer. Return `None` for
     any other message."""
     at = message.get("CreateTime", "")
@@ -129,10 +135,10 @@ async def _rate(rpc: Rpc, translate: Catalogue, message: Mapping[str, str]) -> s
     )
     reply = Reply("wechat", "wechat", message.get("FromUserName", ""), message.get("Content", ""), sent_at)
     try:
-        outcome = await rate(rpc, reply)
+        outcome = await rate(answers.state.rpc, reply)
     except ServiceError:
-        return translate("wechat.later")
-    return translate(_OUTCOMES[outcome]) if outcome else None
+        return answers.say(answers.translate("wechat.later"))
+    return answers.say(answers.translate(_OUTCOMES[outcome])) if outcome else None
 
 
 def _require_signed(request: Request, signature: str, timestamp: str, nonce: str) -> None:
@@ -156,21 +162,37 @@ def _read(body: bytes) -> dict[str, str]:
         raise HTTPException(400) from error
 
 
-async def _answer(rpc: Rpc, translate: Catalogue, text: str) -> str:
+async def _answer(answers: Answers, text: str) -> str:
+    """A new follower, a voice message and a picture have no text, and get the welcome."""
     number = _NUMBER.search(text)
-    code = _CODE.search(_NUMBER.sub(" ", text))
-    if code is None:
-        return translate("wechat.help")
-    if number is None and len(typed.code(code[0])) == LENGTH:
-        return translate("progress.number-needed")
+    words = _NUMBER.sub(" ", text)
+    codes: list[str] = _CODE.findall(words)
+    if not codes:
+        return await answers.search(words)
+    # words such as "restaurant" and "juzhuzheng" look like codes, and only one code in twenty has no digit
+    code = min(codes, key=_may_be_words)
+    progress = await _find_progress(answers.state.rpc, answers.translate, number[0] if number else "", code)
+    if progress.is_found or number or not _may_be_words(code):
+        return answers.say(progress.text)
+    return await answers.search(words, if_unsure=progress.text)
+
+
+def _may_be_words(code: str) -> bool:
+    return not any(character.isdigit() for character in code)
+
+
+async def _find_progress(rpc: Rpc, translate: Catalogue, number: str, code: str) -> _Progress:
+    if not number and len(typed.code(code)) == LENGTH:
+        return _Progress(translate("progress.number-needed"))
     try:
-        return _progress_text(await rpc.call(cases.get_progress, number[0] if number else "", code[0]), translate)
+        case = await rpc.call(cases.get_progress, number, code)
     except NotFound:
-        return translate("progress.unknown")
+        return _Progress(translate("progress.unknown"))
     except TooManyAttempts as error:
-        return translate("progress.too-many", minutes=-(-int(error.args[0]) // 60))
+        return _Progress(translate("progress.too-many", minutes=-(-int(error.args[0]) // 60)))
     except ServiceError:
-        return translate("wechat.later")
+        return _Progress(translate("wechat.later"))
+    return _Progress(_progress_text(case, translate), is_found=True)
 
 
 def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:

@@ -14,13 +14,13 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.domain.responses.cases import Overview
 from gateway.http.lazy_routes import Router
-from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.pages.cases import company_todos, todo_links
 from gateway.pages.cases.case_lists import is_staff
 from gateway.pages.halls import own_bookings
 from gateway.pages.home.cached_sections import FEW, CachedSections, render_sections
 from gateway.rpc.catalogue_cache import Cards, ItemSearch
 from gateway.rpc.methods import cases
+from gateway.usecases.service_search import to_query
 from gateway.web.page import Page, ThisPage
 from gateway.web.query_strings import validate_query
 from gateway.web.search_params import SearchText
@@ -37,11 +37,6 @@ AUDIENCES = ("individual", "organisation")
 SEARCH_PARAMS = ("q", "department", "kind", "audience", "online", "theme", "cursor")
 """The parameters of a search. If the URL has any of them, the home page lists items. An empty `q` lists all items."""
 
-_STAGE_QUERIES = {
-    CATALOGUES["en"].word("company-stage-query", stage): CATALOGUES[DEFAULT].word("company-stage-query", stage)
-    for stage in ("start", "permits", "change", "close")
-}
-"""The home page's searches for businesses are shown in English and run in Chinese, the language of imported guides."""
 
 Part = Annotated[str, Field(max_length=64)]
 
@@ -62,7 +57,7 @@ class SearchFilters:
 
     def search(self, cards: Cards) -> ItemSearch:
         return ItemSearch(
-            q=_STAGE_QUERIES.get(self.q, self.q) or None,
+            q=to_query(self.q),
             department=self.department or None,
             kind=self.kind or None,
             audience=self.audience or None,

@@ -9,6 +9,7 @@ from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
 
 NUMBER, CODE = "202701010000018", "abcd-efgh-jkmn"
+NOTHING = {"items": [], "elsewhere": [], "uncertain": False, "did_you_mean": None}
 CASE = {
     "number": NUMBER,
     "item_name": {"zh-Hans": "居住证申领", "en": "Residence permit"},
@@ -23,7 +24,7 @@ CASE = {
 
 
 def send_chat(text, progress=CASE, **how):
-    rpc = FakeRpc({"cases.get_progress": progress})
+    rpc = FakeRpc({"cases.get_progress": progress, "cases.list_items": NOTHING})
     client = make_gateway_client(rpc, wechat_token=how.pop("set_token", TOKEN))
     body = how.pop("body", None) or message(text, **how.pop("more", {}))
     return rpc, client.post("/callbacks/wechat", params=signed(**how), content=body.encode())
@@ -92,8 +93,16 @@ def test_url_verification_is_echoed_and_events_get_no_reply():
     assert response.text == "success"
 
 
-def test_bind_request_gets_a_link_without_the_senders_id():
-    _, response = send_chat("绑定")
+@pytest.mark.parametrize("text", ["restaurant abcde-fgh23", "abcde-fghjk"])
+def test_a_code_is_tried_before_words_that_look_like_one(text):
+    rpc, response = send_chat(text)
+    assert rpc.of("cases.get_progress") == [("", text.split()[-1])]
+    assert reply_text(response).startswith("居住证申领")
+
+
+@pytest.mark.parametrize("text", ["绑定", "“绑定”", "我要绑定！", " 綁定。", "Bind"])
+def test_bind_request_gets_a_link_without_the_senders_id(text):
+    _, response = send_chat(text)
     link = reply_text(response)
     assert "https://" in link or "http://" in link
     assert "/account/wechat/" in link

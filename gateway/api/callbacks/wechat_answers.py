@@ -1,0 +1,98 @@
+"""Answers free text in the WeChat chat with services, and shows the way to applications and departments.
+
+Nothing is filed from the chat, because the writer has chosen no department and has not seen the privacy notice. Their
+text may be personal, so it goes into no URL, log or reply.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import dataclass
+from typing import Any, Final
+from urllib.parse import quote, urlencode
+
+from gateway.i18n import Catalogue
+from gateway.usecases.service_search import find_referral_page, search_services
+from gateway.web.search_params import shorten
+from gateway.web.state import GatewayState
+from onehall.contracts.errors import ServiceError
+
+MAX_RESULTS: Final = 3
+SEARCH_SECONDS: Final = 3.0
+"""WeChat waits five seconds for a reply, and then tells the person that the account does not work."""
+
+MAX_REPLY_BYTES: Final = 2_048
+"""WeChat refuses a longer reply."""
+
+_MAX_NAME, _MAX_HOW = 60, 150
+_NO_MARKUP: Final = str.maketrans("<>", "＜＞")
+
+
+@dataclass(frozen=True, slots=True)
+class Answers:
+    state: GatewayState
+    translate: Catalogue
+
+    def say(self, text: str) -> str:
+        return self._add_links(text.translate(_NO_MARKUP).splitlines())
+
+    async def search(self, text: str, if_unsure: str = "") -> str:
+        words = shorten(text)
+        if not words:
+            return self.say(self.translate("wechat.welcome"))
+        search = search_services(self.state.items, words, limit=MAX_RESULTS)
+        try:
+            # other requests may wait for the same cached search, so the timeout must not cancel it
+            found = await asyncio.wait_for(asyncio.shield(search), SEARCH_SECONDS)
+        except (TimeoutError, ServiceError):
+            return self.say(self.translate("wechat.later"))
+        results = [self._describe_referral(referral) for referral in found["elsewhere"]]
+        results += [self._describe_service(card) for card in found["items"]]
+        if not results:
+            return self.say(if_unsure or self.translate("wechat.nothing-found"))
+        is_sure = not found["uncertain"] and not found["did_you_mean"]
+        if if_unsure and not is_sure:
+            return self._add_links([if_unsure, self.translate("wechat.found"), *results[:MAX_RESULTS]])
+        heading = self.translate("wechat.found" if is_sure else "wechat.found-similar")
+        return self._add_links([heading, *results[:MAX_RESULTS]])
+
+    def _add_links(self, lines: list[str]) -> str:
+        """Return the lines, followed by the links with which every answer ends. Lines that do not fit are left out."""
+        ending = [
+            "",
+            self._link(self.translate("wechat.my-applications"), self._url("/cases")),
+            self._link(self.translate("wechat.write"), self._url("/messages/new")),
+            self.translate("wechat.help"),
+        ]
+        kept: list[str] = []
+        for line in lines:
+            if len("\n".join([*kept, line, *ending]).encode()) <= MAX_REPLY_BYTES:
+                kept.append(line)
+        return "\n".join([*kept, *ending])
+
+    def _describe_service(self, card: dict[str, Any]) -> str:
+        return self._link(self.translate.pick(card["name"]), self._url(f"/items/{card['code']}"))
+
+    def _describe_referral(self, referral: dict[str, Any]) -> str:
+        url = referral["site"]
+        if page := find_referral_page(referral):
+            url = self._url(page.path)
+            if page.query:
+                url += f"?{urlencode(page.query)}"
+        details = (self.translate.pick(referral["office"]), self.translate.pick(referral["how"]), referral["phone"])
+        lines = [self._link(self.translate.pick(referral["name"]), url)]
+        lines += [_as_text(detail, _MAX_HOW) for detail in details if detail]
+        return "\n".join(lines)
+
+    def _url(self, path: str) -> str:
+        return self.state.settings.base_url + path
+
+    def _link(self, name: str, url: str) -> str:
+        return f'<a href="{quote(url, safe="%/:?&=#@+,;")}">{_as_text(name, _MAX_NAME)}</a>'
+
+
+def _as_text(text: str, max_length: int) -> str:
+    """WeChat renders anchors in a reply, and shows HTML entities as they are."""
+    if len(text) > max_length:
+        text = text[: max_length - 1] + "…"
+    return text.translate(_NO_MARKUP)
