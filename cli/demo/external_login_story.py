@@ -81,4 +81,5 @@ def print_story(story: LoginsStory) -> None:
     print(f"  The citizen {CITIZEN} signed in with 浙里办 in {story.presses[CITIZEN]} clicks, and typed nothing.")
     print(f"  The new officer {OFFICER} signed in with the office's WeCom in {story.presses[OFFICER]} clicks.")
     print(f"  Within half a minute, {story.sign_in} shows the buttons of both logins.")
+    print("  It also offers WeChat if your browser's user agent contains MicroMessenger/8.0.")
     print(f"  Whoever is removed from the staff at {story.contacts} loses their roles within five minutes.")
