@@ -105,6 +105,7 @@ lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/node.lock deploy/setup/node.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/docs.lock deploy/setup/docs.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/sms-sdks.lock deploy/setup/sms-sdks.in
+	@$(LOCK) $(ARGS) --output-file=deploy/setup/wechatpy.lock deploy/setup/wechatpy.in
 
 pin: setup ## pin third-party images by digest; needs docker and access to the registries
 	@$(BIN)/python -m deploy.pin_images

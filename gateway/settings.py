@@ -83,8 +83,16 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
     wechat_token: SecretStr = Field(
         default=SecretStr(""),
         description=(
-            "the token of the city's WeChat official account, whose chat then reports the progress of a case; its "
-            "server URL is `ONEHALL_BASE_URL` with `/callbacks/wechat`, in plain text mode"
+            "the token of the city's WeChat official account, whose "
+            "[chat](docs/operate/connect/wechat.md#answer-in-the-chat) then answers questions; its server URL is "
+            "`ONEHALL_BASE_URL` with `/callbacks/wechat`"
+        ),
+    )
+    wechat_aes_key: SecretStr = Field(
+        default=SecretStr(""),
+        description=(
+            "the account's EncodingAESKey, for WeChat's safe mode. It needs `ONEHALL_WECHAT_APP_ID`. With it, messages "
+            "in plain text are refused"
         ),
     )
     wechat_app_id: str = ""
@@ -180,6 +188,15 @@ class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
             raise ValueError(
                 "ONEHALL_CLAMD must be set in production: nobody can open an uploaded file before it was scanned"
             )
+        return self
+
+    @model_validator(mode="after")
+    def require_usable_wechat_key(self) -> Self:
+        key = self.wechat_aes_key.get_secret_value()
+        if key and not re.fullmatch("[A-Za-z0-9+/]{43}", key):
+            raise ValueError("ONEHALL_WECHAT_AES_KEY must be the 43 characters of the account's EncodingAESKey")
+        if key and not self.wechat_app_id:
+            raise ValueError("ONEHALL_WECHAT_AES_KEY needs ONEHALL_WECHAT_APP_ID")
         return self
 
     @field_validator("place_picture")

@@ -91,6 +91,7 @@ onehall-staff-robots: # optional: group chats of staff
   robots: civil-affairs=https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=...
 onehall-wechat: # optional: the official account
   token: the token of its server configuration
+  aes-key: the EncodingAESKey of its server configuration
   secret: its AppSecret
 onehall-weibo: # optional: the account that posts bulletins
   token: its access token

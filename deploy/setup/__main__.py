@@ -108,6 +108,7 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
         await environment.provide_site_generator(steps)
     if purpose in (FOR_LONG, FOR_CHAOS):
         await environment.provide_sms_sdks(steps)
+        await environment.provide_wechatpy(steps)
         await debian.provide_clamd(steps)
         await binaries.provide_seaweedfs(steps)
     if purpose == FOR_CHAOS:

@@ -96,6 +96,10 @@ async def provide_sms_sdks(steps: Steps) -> None:
     await _provide_locked(steps, "sms-sdks", "installing the SDKs of the SMS providers")
 
 
+async def provide_wechatpy(steps: Steps) -> None:
+    await _provide_locked(steps, "wechatpy", "installing wechatpy, with which WeChat's encryption is compared")
+
+
 async def _provide_locked(steps: Steps, name: str, text: str) -> None:
     stamp = BuildStamp(FOLDER / f"{name}-set-up-from", (f"deploy/setup/{name}.lock",))
     if not stamp.is_current():

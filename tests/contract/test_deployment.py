@@ -90,6 +90,8 @@ OPERATOR_VALUES = {
         for name in ("COOKIE", "CASES", "WEBHOOK", "FILES", "RATING")
     },
     "ONEHALL_CLAMD": "scanner.example:3310",
+    # optional, and usable only with the app id of an overlay
+    "ONEHALL_WECHAT_AES_KEY": "",
     "ONEHALL_SMS_URL": "https://sms.example",
     "ONEHALL_STAFF_ROBOTS": "parks=https://robot.example/1",
     **{

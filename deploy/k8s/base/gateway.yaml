@@ -52,6 +52,12 @@ spec:
                   name: onehall-wechat
                   key: token
                   optional: true
+            - name: ONEHALL_WECHAT_AES_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: onehall-wechat
+                  key: aes-key
+                  optional: true
             - name: ONEHALL_FILES_URL
               valueFrom:
                 secretKeyRef:

@@ -2,13 +2,13 @@
 
 WeChat posts each message here and shows the answer in the same chat. Whoever sends the progress code of a case gets
 what the progress page shows. Nobody has to link an account, and the answer has no personal data. The account's server
-configuration names `/callbacks/wechat`, its token, and the plain text mode.
+configuration names `/callbacks/wechat`, its token, and in safe mode the key that encrypts the messages.
 """
 
 from __future__ import annotations
 
-import hashlib
 import hmac
+import logging
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -23,6 +23,7 @@ from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
 from gateway.api.callbacks.sms_callbacks import Receipt, settle
 from gateway.api.callbacks.wechat_answers import Answers
+from gateway.api.callbacks.wechat_encryption import MessageCipher, UnreadableMessage, sign
 from gateway.http.lazy_routes import Router
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.rpc.client import Rpc
@@ -34,6 +35,7 @@ from onehall.contracts import typed
 from onehall.contracts.errors import NotFound, ServiceError, TooManyAttempts
 from onehall.contracts.responses.tasks import QUESTION
 
+logger = logging.getLogger(__name__)
 router = Router(prefix="/callbacks/wechat", include_in_schema=False)
 
 LANGUAGE: Final = "zh-Hans"
@@ -85,12 +87,25 @@ async def confirm_address(
 
 @router.post("")
 async def answer_message(
-    request: Request, signature: QueryText = "", timestamp: QueryText = "", nonce: QueryText = ""
+    request: Request,
+    signature: QueryText = "",
+    msg_signature: QueryText = "",
+    timestamp: QueryText = "",
+    nonce: QueryText = "",
 ) -> Response:
     """Answer a message that somebody has sent in the chat. If the answer takes longer than five seconds, WeChat sends
     the message again. That does no harm: a case is rated only once."""
     _require_signed(request, signature, timestamp, nonce)
     message = _read(await request.body())
+    cipher = _find_cipher(request)
+    if cipher is not None:
+        # in compatibility mode WeChat also sends the plain text, which no signature covers
+        ciphertext = _require_ciphertext(message)
+        _require_signed(request, msg_signature, timestamp, nonce, ciphertext)
+        message = _decrypt(cipher, ciphertext)
+    elif "Encrypt" in message and "MsgType" not in message:
+        logger.warning("WeChat sent an encrypted message, but ONEHALL_WECHAT_AES_KEY is not set")
+        raise HTTPException(400)
     if message.get("Event") == "TEMPLATESENDJOBFINISH":
         await _settle(request, message)
     if message.get("MsgType") == "event" and message.get("Event") != "subscribe":
@@ -101,7 +116,38 @@ async def answer_message(
     text = (
         _link(request, message) or await _rate(answers, message) or await _answer(answers, message.get("Content", ""))
     )
-    return Response(_reply(message, text), media_type="application/xml")
+    reply = _reply(message, text)
+    if cipher is not None:
+        reply = _wrap_ciphertext(request, cipher.encrypt(reply), nonce)
+    return Response(reply, media_type="application/xml")
+
+
+def _find_cipher(request: Request) -> MessageCipher | None:
+    settings = get_state(request).settings
+    key = settings.wechat_aes_key.get_secret_value()
+    return MessageCipher(key, settings.wechat_app_id) if key else None
+
+
+def _require_ciphertext(message: Mapping[str, str]) -> str:
+    if not message.get("Encrypt"):
+        logger.warning("WeChat sent a plain message, but ONEHALL_WECHAT_AES_KEY is set: select the account's safe mode")
+        raise HTTPException(403)
+    return message["Encrypt"]
+
+
+def _decrypt(cipher: MessageCipher, ciphertext: str) -> dict[str, str]:
+    try:
+        return _read(cipher.decrypt(ciphertext))
+    except UnreadableMessage as error:
+        logger.warning("a message from WeChat cannot be decrypted: %s", error)
+        raise HTTPException(400) from None
+
+
+def _wrap_ciphertext(request: Request, ciphertext: str, nonce: str) -> bytes:
+    token = get_state(request).settings.wechat_token.get_secret_value()
+    timestamp = str(int(clock.timestamp()))
+    signature = sign(token, timestamp, nonce, ciphertext)
+    return _write({"Encrypt": ciphertext, "MsgSignature": signature, "TimeStamp": timestamp, "Nonce": nonce})
 
 
 async def _settle(request: Request, message: Mapping[str, str]) -> None:
@@ -141,11 +187,11 @@ async def _rate(answers: Answers, message: Mapping[str, str]) -> str | None:
     return answers.say(answers.translate(_OUTCOMES[outcome])) if outcome else None
 
 
-def _require_signed(request: Request, signature: str, timestamp: str, nonce: str) -> None:
+def _require_signed(request: Request, signature: str, timestamp: str, nonce: str, ciphertext: str = "") -> None:
     token = get_state(request).settings.wechat_token.get_secret_value()
     if not token:
         raise HTTPException(404)
-    signed = hashlib.sha1("".join(sorted((token, timestamp, nonce))).encode()).hexdigest()  # noqa: S324 WeChat's own way
+    signed = sign(token, timestamp, nonce, ciphertext)
     is_fresh = timestamp.isdecimal() and abs(clock.timestamp() - int(timestamp)) < FRESH_SECONDS
     if not hmac.compare_digest(signed.encode(), signature.encode()) or not is_fresh:
         raise HTTPException(403)
@@ -214,7 +260,6 @@ def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
 
 
 def _reply(message: Mapping[str, str], text: str) -> bytes:
-    reply = ElementTree.Element("xml")
     parts = {
         "ToUserName": message.get("FromUserName", ""),
         "FromUserName": message.get("ToUserName", ""),
@@ -222,7 +267,15 @@ def _reply(message: Mapping[str, str], text: str) -> bytes:
         "MsgType": "text",
         "Content": text,
     }
+    return _write(parts)
+
+
+def _write(parts: Mapping[str, str]) -> bytes:
+    """Write texts as CDATA and times as bare numbers, like WeChat's own examples."""
+    elements = []
     for name, value in parts.items():
-        ElementTree.SubElement(reply, name).text = value
-    sent: bytes = ElementTree.tostring(reply, encoding="utf-8")
-    return sent
+        content = value
+        if name not in ("CreateTime", "TimeStamp"):
+            content = "<![CDATA[" + value.replace("]]>", "]]]]><![CDATA[>") + "]]>"
+        elements.append(f"<{name}>{content}</{name}>")
+    return f"<xml>{''.join(elements)}</xml>".encode()

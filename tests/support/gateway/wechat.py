@@ -7,6 +7,9 @@ import time
 from xml.etree import ElementTree
 
 TOKEN = "city-token"
+AES_KEY = "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG"
+APP_ID = "wx0000000000000001"
+SAFE_MODE = {"wechat_token": TOKEN, "wechat_aes_key": AES_KEY, "wechat_app_id": APP_ID}
 
 
 def signed(token=TOKEN, at=None, nonce="7"):
